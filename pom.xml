@@ -57,50 +57,46 @@
 
     <!-- Wire -->
     <protobuf.version>4.36.2</protobuf.version>
-    <grpc.version>1.83.1</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
     <fabric-protos.version>0.3.7</fabric-protos.version>
 
     <!-- Cryptography -->
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <jna.version>5.19.1</jna.version>
 
     <!-- Program -->
     <guice.version>7.0.0</guice.version>
-    <guava.version>33.6.0-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson-jr.version>2.22.3</jackson-jr.version>
+    <jackson-jr.version>2.23.0</jackson-jr.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
-    <prometheus.version>1.8.0</prometheus.version>
-    <h2.version>2.3.232</h2.version>
+    <logback.version>1.6.8</logback.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <h2.version>2.5.252</h2.version>
     <jspecify.version>1.0.1</jspecify.version>
 
     <!-- Nodes in a web page -->
     <teavm.version>0.16.0</teavm.version>
 
     <!-- Tests -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
-    <jqwik.version>1.9.3</jqwik.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
-    <jcstress.version>0.16</jcstress.version>
-    <lincheck.version>3.7</lincheck.version>
     <micrometer.version>1.18.0</micrometer.version>
     <!-- the last one for JUnit 5 -->
     <spring.version>6.2.19</spring.version>
     <testcontainers.version>2.0.5</testcontainers.version>
 
     <!-- Quality -->
-    <error-prone.version>2.50.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <error-prone.version>2.53.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <jacoco.version>0.8.15</jacoco.version>
-    <pitest.version>1.30.0</pitest.version>
+    <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
     <!-- Plugins -->
@@ -134,7 +130,7 @@
     <test.parallel>true</test.parallel>
     <test.jvms>1</test.jvms>
 
-    <!-- Modules extend what the forked test JVM gets, e.g. by a coverage agent. -->
+    <!-- Additional options for the test JVM, such as -DargLine=-Xlog:gc. -->
     <argLine/>
     <!-- Half of the time of a test run goes into compiling machine code. A simple compiler is enough for most. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
@@ -300,11 +296,6 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>${jqwik.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
         <version>${awaitility.version}</version>
@@ -323,16 +314,6 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-generator-annprocess</artifactId>
         <version>${jmh.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jcstress</groupId>
-        <artifactId>jcstress-core</artifactId>
-        <version>${jcstress.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jetbrains.lincheck</groupId>
-        <artifactId>lincheck</artifactId>
-        <version>${lincheck.version}</version>
       </dependency>
       <dependency>
         <groupId>org.testcontainers</groupId>
@@ -487,11 +468,6 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>${exec-maven-plugin.version}</version>
-        </plugin>
-        <plugin>
-          <groupId>org.jacoco</groupId>
-          <artifactId>jacoco-maven-plugin</artifactId>
-          <version>${jacoco.version}</version>
         </plugin>
         <plugin>
           <groupId>org.pitest</groupId>

@@ -17,7 +17,7 @@
 
   <properties>
     <protobuf.version>4.36.2</protobuf.version>
-    <grpc.version>1.83.1</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
   </properties>
 
   <dependencyManagement>
