@@ -60,7 +60,8 @@ class RandomnessContractTest {
                 new CorrectRandomness() {
                   @Override
                   public int nextInt(int bound) {
-                    return Math.min(super.nextInt(bound), super.nextInt(bound));
+                    int first = super.nextInt(bound);
+                    return Math.min(first, super.nextInt(bound));
                   }
                 }),
         faulty(
