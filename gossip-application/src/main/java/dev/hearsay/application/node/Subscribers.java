@@ -149,7 +149,7 @@ final class Subscribers {
   }
 
   private void deliver(Subscriber subscriber, ChannelMessage message, Now now) {
-    Load load = new Load(1, message.signed().envelope().weight());
+    Load load = new Load(1, message.signed().weight());
     if (message.content() instanceof Content.DataMessage) {
       subscriber.blocks = subscriber.blocks.plus(load);
       outputs.accept(new Output.Delivered(subscriber.id, message));
@@ -211,7 +211,7 @@ final class Subscribers {
 
   private void offer(Listener listener, ReceivedMessage message) {
     PkiId sender = message.from().peer().pkiId();
-    if (listener.unread().add(sender, message.signed().envelope().weight())) {
+    if (listener.unread().add(sender, message.signed().weight())) {
       outputs.accept(new Output.PassedThrough(listener.id(), message));
     } else {
       dropped(listener.id(), message.content());

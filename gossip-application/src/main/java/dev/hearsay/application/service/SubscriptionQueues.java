@@ -123,7 +123,7 @@ final class SubscriptionQueues {
         new Route<>(
             queue,
             message -> {
-              int bytes = message.signed().envelope().weight();
+              int bytes = message.signed().weight();
               Receipt receipt = new Receipt(receipts, false, bytes, readReport(id));
               queue.put(new IncomingMessage(message, answers), receipt::markRead);
             }));
@@ -140,7 +140,7 @@ final class SubscriptionQueues {
 
   private Receipt receipt(long id, ReadReceipts receipts, ChannelMessage message) {
     boolean isBlock = message.content() instanceof Content.DataMessage;
-    return new Receipt(receipts, isBlock, message.signed().envelope().weight(), readReport(id));
+    return new Receipt(receipts, isBlock, message.signed().weight(), readReport(id));
   }
 
   private BiConsumer<Load, Load> readReport(long id) {

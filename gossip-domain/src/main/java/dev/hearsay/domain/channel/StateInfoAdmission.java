@@ -153,7 +153,7 @@ final class StateInfoAdmission {
       rejections.add(Rejection.UNKNOWN_IDENTITY, from, "of " + info.pkiId());
     } else if (!orgs.contains(author.get().org())) {
       rejections.add(Rejection.NOT_IN_CHANNEL, from, "state info of " + author.get().org());
-    } else if (!store.hasRoomFor(info.pkiId(), author.get().org(), message.envelope().weight())) {
+    } else if (!store.hasRoomFor(info.pkiId(), author.get().org(), message.weight())) {
       rejections.add(Rejection.CHANNEL_FULL, from, "too many of " + author.get().org());
     } else {
       return true;

@@ -71,7 +71,7 @@ final class StateInfoStore {
 
     @Override
     public int weigh(StateInfoEntry entry) {
-      return entry.envelope().weight();
+      return entry.message().weight();
     }
   }
 
@@ -94,7 +94,7 @@ final class StateInfoStore {
    */
   boolean hasRoomFor(PkiId author, OrgId org, int weight) {
     Optional<StateInfoEntry> former = others.get(author);
-    int formerWeight = former.map(older -> older.envelope().weight()).orElse(0);
+    int formerWeight = former.map(older -> older.message().weight()).orElse(0);
     return org.equals(ownOrg)
         || shares.permits(org, former.isPresent() ? 0 : 1, weight - formerWeight);
   }
@@ -122,7 +122,7 @@ final class StateInfoStore {
     Optional<StateInfoEntry> former = others.get(entry.author());
     AddResult outcome = others.add(entry, now);
     if (outcome.isStored()) {
-      shares.add(entry.org(), entry.envelope().weight());
+      shares.add(entry.org(), entry.message().weight());
       former.ifPresentOrElse(this::left, () -> macListener.added(entry.author(), entry.mac()));
       byBytes.put(entry.envelope().key(), entry.author());
       version++;
@@ -155,7 +155,7 @@ final class StateInfoStore {
 
   private void left(StateInfoEntry entry) {
     byBytes.remove(entry.envelope().key());
-    shares.remove(entry.org(), entry.envelope().weight());
+    shares.remove(entry.org(), entry.message().weight());
   }
 
   /** Removes the StateInfos of other peers that match; returns whether there were any. */

@@ -59,7 +59,7 @@ final class UnjoinedChannels {
 
   /** A StateInfo was replaced, or has expired. */
   private void gone(SignedMessage message) {
-    shares.remove(keyOf(message).author(), message.envelope().weight());
+    shares.remove(keyOf(message).author(), message.weight());
   }
 
   private static Key keyOf(SignedMessage message) {
@@ -113,10 +113,9 @@ final class UnjoinedChannels {
   private boolean isWithinShare(SignedMessage message, PkiId from) {
     Key key = keyOf(message);
     Optional<SignedMessage> former = newest.get(key);
-    int formerWeight = former.map(older -> older.envelope().weight()).orElse(0);
+    int formerWeight = former.map(SignedMessage::weight).orElse(0);
     boolean isWithin =
-        shares.permits(
-            key.author(), former.isPresent() ? 0 : 1, message.envelope().weight() - formerWeight);
+        shares.permits(key.author(), former.isPresent() ? 0 : 1, message.weight() - formerWeight);
     if (!isWithin) {
       rejections.add(Rejection.CHANNEL_FULL, from, "too many of " + key.author());
     }
@@ -132,7 +131,7 @@ final class UnjoinedChannels {
     }
     switch (newest.add(entry.message(), now)) {
       case ADDED, REPLACED -> {
-        shares.add(info.pkiId(), entry.envelope().weight());
+        shares.add(info.pkiId(), entry.message().weight());
         messenger.gossip(entry.message(), from, now);
       }
       case REFUSED ->

@@ -33,15 +33,17 @@ final class MessageReceiver {
   void received(
       Link link, ConnectionInfo peer, Decoded<SignedMessage> message, int bytes, Now now) {
     link.receiveWindow().received();
+    int weight = bytes;
     switch (message) {
       case Decoded.Value<SignedMessage>(SignedMessage signed) -> {
+        weight = Math.max(bytes, signed.weight());
         Lane lane = Lane.of(signed.content());
         context.emit(new MessageReceived(peer.peer().pkiId(), lane, bytes));
         handle(new ReceivedMessage(signed, peer), now);
       }
       case Decoded.Failed<SignedMessage> failed -> reject(link, peer.peer().pkiId(), failed, now);
     }
-    link.receiveWindow().handled(bytes);
+    link.receiveWindow().handled(weight);
     requestMore(link);
   }
 

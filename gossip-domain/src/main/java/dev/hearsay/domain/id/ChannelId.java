@@ -11,6 +11,8 @@ public record ChannelId(Bytes name) implements Comparable<ChannelId> {
   /** The most characters of a well-formed name. */
   public static final int MAX_LENGTH = 249;
 
+  private static final int MAX_SHOWN = 2 * MAX_LENGTH;
+
   /** No channel, as in messages that concern none. */
   public static final ChannelId NONE = new ChannelId(Bytes.EMPTY);
 
@@ -55,8 +57,9 @@ public record ChannelId(Bytes name) implements Comparable<ChannelId> {
     return name.compareTo(other.name);
   }
 
+  /** The name, cut off if it is far too long to be valid: a peer may send one of many megabytes. */
   @Override
   public String toString() {
-    return name.toUtf8();
+    return name.length() <= MAX_SHOWN ? name.toUtf8() : name.slice(0, MAX_SHOWN).toUtf8() + "...";
   }
 }

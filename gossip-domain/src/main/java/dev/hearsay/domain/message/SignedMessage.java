@@ -10,8 +10,39 @@ package dev.hearsay.domain.message;
  */
 public record SignedMessage(Envelope envelope, GossipMessage message) {
 
+  /** The approximate size of a decoded list element, without the bytes that it refers to. */
+  private static final int ELEMENT_BYTES = 64;
+
   /** The content of the message. */
   public Content content() {
     return message.content();
+  }
+
+  /**
+   * The memory that the message occupies in a queue or store: its bytes plus its decoded list
+   * elements. A list of empty elements is small on the wire but not on the heap.
+   */
+  public int weight() {
+    return (int) Math.min(Integer.MAX_VALUE, envelope.weight() + ELEMENT_BYTES * elements());
+  }
+
+  private long elements() {
+    return switch (content()) {
+      case Content.MembershipRequest request -> request.known().size();
+      case Content.MembershipResponse response ->
+          (long) response.alive().size() + response.dead().size();
+      case Content.DataDigest digest -> digest.digests().size();
+      case Content.DataRequest request -> request.digests().size();
+      case Content.DataUpdate update -> update.data().size();
+      case Content.DataMessage data -> data.payload().privateData().size();
+      case Content.RemoteStateResponse response ->
+          response.payloads().stream().mapToLong(block -> 1 + block.privateData().size()).sum();
+      case Content.StateInfo info -> info.properties().chaincodes().size();
+      case Content.StateInfoSnapshot snapshot -> snapshot.elements().size();
+      case Content.RemotePrivateDataRequest request -> request.digests().size();
+      case Content.RemotePrivateDataResponse response ->
+          response.elements().stream().mapToLong(element -> 1 + element.payload().size()).sum();
+      case Content withoutLists -> 0;
+    };
   }
 }

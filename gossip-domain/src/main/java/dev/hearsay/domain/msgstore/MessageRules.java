@@ -48,7 +48,7 @@ public interface MessageRules<K, M> {
 
       @Override
       public int weigh(SignedMessage message) {
-        return message.envelope().weight();
+        return message.weight();
       }
     };
   }

@@ -74,7 +74,7 @@ public abstract class VerificationQueue<C extends Check, V> {
       C check, PkiId from, Now asked, BiConsumer<VerificationResult<V>, Now> callback) {
 
     int weight() {
-      return check.message().envelope().weight();
+      return check.message().weight();
     }
   }
 

@@ -259,7 +259,7 @@ final class ScenarioChannel implements SimulationListener {
         && message.content() instanceof Content.DataMessage(Content.Payload payload)) {
       boolean hasGrown = ledger(node).add(payload.number());
       int start = node.starts();
-      Load read = new Load(1, message.signed().envelope().weight());
+      Load read = new Load(1, message.signed().weight());
       simulation.plan(Duration.ZERO, () -> handled(node, start, read, hasGrown));
     }
   }
