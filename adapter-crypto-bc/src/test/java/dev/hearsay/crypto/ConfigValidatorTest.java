@@ -448,22 +448,31 @@ class ConfigValidatorTest {
 
   @Test
   void updateWithTooManyElementsIsRefused() {
-    ConfigPolicy policy = ConfigPolicy.newBuilder().setModPolicy("Admins").build();
-    String longName = "x".repeat(240);
-    UnaryOperator<ConfigGroup.Builder> huge =
-        inOrg1(org -> {
-          for (int i = 0; i < 20_000; i++) {
-            org.putPolicies(longName + i, policy);
-          }
-          return org;
-        });
-    ConfigUpdate update = ConfigUpdates.compute(GENESIS, huge);
-    ConfigEnvelope next =
-        after(GENESIS, anchor(7051), ADMIN1).toBuilder()
-            .setLastUpdate(maker(ADMIN1).sign(update))
-            .build();
+    assertThat(refused(addingPolicies(20_000, "x".repeat(240), 0)))
+        .startsWith("the configuration is too complex");
+  }
 
-    assertThat(refused(next)).isEqualTo("there are too many groups, values and policies");
+  @Test
+  void updateWhosePathsAreTooLongTogetherIsRefused() {
+    assertThat(refused(addingPolicies(2_000, "x", 10)))
+        .isEqualTo("there are too many groups, values and policies");
+  }
+
+  /** A configuration whose update adds policies, below a chain of groups with long names. */
+  private static ConfigEnvelope addingPolicies(int count, String name, int depth) {
+    ConfigPolicy policy = ConfigPolicy.newBuilder().setModPolicy("Admins").build();
+    ConfigGroup.Builder added = ConfigGroup.newBuilder();
+    for (int i = 0; i < count; i++) {
+      added.putPolicies(name + i, policy);
+    }
+    for (int i = 0; i < depth; i++) {
+      added = ConfigGroup.newBuilder().putGroups("g".repeat(240), added.build());
+    }
+    ConfigGroup addition = added.build();
+    ConfigUpdate update = ConfigUpdates.compute(GENESIS, inOrg1(org -> org.mergeFrom(addition)));
+    return after(GENESIS, anchor(7051), ADMIN1).toBuilder()
+        .setLastUpdate(maker(ADMIN1).sign(update))
+        .build();
   }
 
   @Test

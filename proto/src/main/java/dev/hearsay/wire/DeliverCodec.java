@@ -2,12 +2,9 @@
 package dev.hearsay.wire;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
-import com.google.protobuf.WireFormat;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.message.DecodeFailure;
@@ -15,8 +12,6 @@ import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.wire.common.ChannelHeader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 
@@ -122,28 +117,24 @@ public final class DeliverCodec {
    * @return the response, or {@link DecodeFailure#MALFORMED}
    */
   public static Decoded<Response> decode(byte[] bytes) {
-    try {
-      CodedInputStream input = ZeroCopy.newInput(ZeroCopy.toByteString(Bytes.wrap(bytes)));
-      Decoded<Response> found = malformed("it contains neither a block nor a status");
-      for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
-        if (tag == tag(STATUS, WireFormat.WIRETYPE_VARINT)) {
-          found = new Decoded.Value<>(new Response.Status(input.readEnum()));
-        } else if (tag == tag(BLOCK, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
-          found = new Decoded.Value<>(new Response.Block(ZeroCopy.toBytes(input.readBytes())));
-        } else {
-          var ignored = input.skipField(tag);
-        }
+    Bytes response = Bytes.wrap(bytes);
+    ProtobufFields fields = new ProtobufFields(response);
+    // the two fields are alternatives, and the last one wins
+    int last = 0;
+    while (fields.next()) {
+      if (fields.isVarint(STATUS) || fields.isLengthDelimited(BLOCK)) {
+        last = fields.number();
       }
-      return found;
-    } catch (InvalidProtocolBufferException e) {
-      return malformed(String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      throw new UncheckedIOException("an array cannot fail to be read", e);
     }
-  }
-
-  private static int tag(int field, int type) {
-    return field << 3 | type;
+    if (fields.isMalformed()) {
+      return malformed("invalid field at byte " + fields.begin());
+    }
+    return switch (last) {
+      case STATUS ->
+          new Decoded.Value<>(new Response.Status((int) ProtobufFields.varint(response, STATUS)));
+      case BLOCK -> new Decoded.Value<>(new Response.Block(ProtobufFields.value(response, BLOCK)));
+      default -> malformed("it contains neither a block nor a status");
+    };
   }
 
   private static Decoded<Response> malformed(String detail) {

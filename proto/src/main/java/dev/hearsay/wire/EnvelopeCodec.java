@@ -2,9 +2,7 @@
 package dev.hearsay.wire;
 
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Parser;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.DecodeFailure;
 import dev.hearsay.domain.message.Decoded;
@@ -23,11 +21,11 @@ import java.util.List;
  */
 public final class EnvelopeCodec {
 
-  private static final Parser<dev.hearsay.wire.gossip.Envelope> PARSER =
-      DiscardUnknownFieldsParser.wrap(dev.hearsay.wire.gossip.Envelope.parser());
-
   /** Holds tags and lengths; byte fields larger than this are written directly. */
   private static final int BUFFER_BYTES = 64;
+
+  /** More than the tags and lengths of an envelope without unknown or repeated fields. */
+  private static final int MAX_FRAMING_BYTES = 64;
 
   private EnvelopeCodec() {}
 
@@ -56,7 +54,7 @@ public final class EnvelopeCodec {
    * Parses an envelope from an array that must never change afterwards. An envelope without a
    * payload is valid here; decoding its message fails.
    *
-   * @return the envelope, or {@link DecodeFailure#MALFORMED}
+   * @return the envelope, {@link DecodeFailure#MALFORMED}, or {@link DecodeFailure#TOO_MANY_PARTS}
    */
   public static Decoded<Envelope> parse(byte[] bytes) {
     return parse(Bytes.wrap(bytes));
@@ -64,9 +62,14 @@ public final class EnvelopeCodec {
 
   static Decoded<Envelope> parse(Bytes bytes) {
     try {
-      return new Decoded.Value<>(fromProto(ZeroCopy.parse(PARSER, ZeroCopy.toByteString(bytes))));
+      var wire =
+          BoundedParser.parseAlone(dev.hearsay.wire.gossip.Envelope.getDefaultInstance(), bytes);
+      Envelope envelope = fromProto(wire);
+      // Queues count an envelope's weight, so it must not keep a much larger array alive.
+      boolean isPadded = bytes.length() - envelope.weight() > MAX_FRAMING_BYTES;
+      return new Decoded.Value<>(isPadded ? envelope.compact() : envelope);
     } catch (InvalidProtocolBufferException e) {
-      return new Decoded.Failed<>(DecodeFailure.MALFORMED, "malformed envelope: " + e.getMessage());
+      return ProtobufCodec.rejection("envelope", e);
     }
   }
 

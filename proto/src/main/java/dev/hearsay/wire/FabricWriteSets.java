@@ -1,23 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
-import dev.hearsay.wire.ProtobufFields.Field;
-import dev.hearsay.wire.common.Block;
-import dev.hearsay.wire.common.ChannelHeader;
-import dev.hearsay.wire.common.Envelope;
-import dev.hearsay.wire.common.Payload;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,7 +25,8 @@ import java.util.stream.Stream;
 public final class FabricWriteSets implements WriteSets {
   private static final int HASH_BYTES = 32;
 
-  private static final int ENDORSER_TRANSACTION = 3;
+  /** Far longer than the name of any chaincode or collection, which Fabric uses in file names. */
+  private static final int MAX_NAME_BYTES = 1024;
 
   /** From the {@code Transaction} to its results, a {@code TxReadWriteSet}. */
   private static final int[] TRANSACTION_TO_RESULTS = {
@@ -56,99 +53,123 @@ public final class FabricWriteSets implements WriteSets {
   /** In a {@code KVWrite}. */
   private static final int KEY = 1;
 
-  private record Collection(String namespace, String name) {}
+  private record Collection(Bytes namespace, Bytes name) {
+    boolean canExist() {
+      return namespace.length() <= MAX_NAME_BYTES && name.length() <= MAX_NAME_BYTES;
+    }
+  }
 
   @Override
   public List<Purge> purges(Bytes block) {
     Map<Collection, Map<Bytes, Long>> purges = new LinkedHashMap<>();
     long position = 0;
-    for (ByteString transaction : transactions(block)) {
+    for (Bytes transaction : transactions(block)) {
       addPurges(results(transaction), position++, purges);
     }
     List<Purge> found = new ArrayList<>();
     purges.forEach((collection, keys) ->
-        found.add(new Purge(collection.namespace(), collection.name(), keys)));
+        found.add(new Purge(collection.namespace().toUtf8(), collection.name().toUtf8(), keys)));
     return found;
   }
 
-  private static List<ByteString> transactions(Bytes block) {
+  private static List<Bytes> transactions(Bytes block) {
     try {
-      return ZeroCopy.parse(Block.parser(), ZeroCopy.toByteString(block)).getData().getDataList();
+      return SerializedBlocks.transactions(block);
     } catch (InvalidProtocolBufferException malformed) {
       return List.of();
     }
   }
 
   /** Empty if this is another kind of transaction, or malformed. */
-  private static ByteString results(ByteString transaction) {
-    try {
-      ByteString bytes = ZeroCopy.parse(Envelope.parser(), transaction).getPayload();
-      Payload payload = ZeroCopy.parse(Payload.parser(), bytes);
-      int type = ChannelHeader.parseFrom(payload.getHeader().getChannelHeader()).getType();
-      ByteString found = type == ENDORSER_TRANSACTION ? payload.getData() : ByteString.EMPTY;
-      for (int field : TRANSACTION_TO_RESULTS) {
-        found = ProtobufFields.value(found, field);
-      }
-      return found;
-    } catch (InvalidProtocolBufferException malformed) {
-      return ByteString.EMPTY;
+  private static Bytes results(Bytes envelope) {
+    Bytes found =
+        Transaction.read(envelope)
+            .filter(transaction -> transaction.type() == Transaction.ENDORSER_TRANSACTION)
+            .map(Transaction::data)
+            .orElse(Bytes.EMPTY);
+    for (int i = 0; i < TRANSACTION_TO_RESULTS.length && !found.isEmpty(); i++) {
+      found = ProtobufFields.value(found, TRANSACTION_TO_RESULTS[i]);
     }
+    return found;
   }
 
   private static void addPurges(
-      ByteString results, long position, Map<Collection, Map<Bytes, Long>> purges) {
-    ProtobufFields.values(results, NS_RWSET)
-        .forEach(writes -> {
-          String namespace = ProtobufFields.value(writes, NAMESPACE).toStringUtf8();
-          ProtobufFields.values(writes, COLLECTION_HASHED_RWSET)
-              .forEach(hashes -> {
-                String name = ProtobufFields.value(hashes, COLLECTION_NAME).toStringUtf8();
-                Collection collection = new Collection(namespace, name);
-                purgedKeys(hashes)
-                    .forEach(key ->
-                        purges
-                            .computeIfAbsent(collection, added -> new LinkedHashMap<>())
-                            .put(key, position));
+      Bytes results, long position, Map<Collection, Map<Bytes, Long>> purges) {
+    forEachWithHash(
+        results,
+        NS_RWSET,
+        writes -> {
+          Bytes namespace = ProtobufFields.value(writes, NAMESPACE);
+          forEachWithHash(
+              writes,
+              COLLECTION_HASHED_RWSET,
+              hashes -> {
+                Collection collection =
+                    new Collection(namespace, ProtobufFields.value(hashes, COLLECTION_NAME));
+                if (collection.canExist()) {
+                  forEachPurgedKey(
+                      hashes,
+                      key ->
+                          purges
+                              .computeIfAbsent(collection, added -> new LinkedHashMap<>())
+                              .put(key, position));
+                }
               });
         });
   }
 
-  private static Stream<Bytes> purgedKeys(ByteString collection) {
-    return ProtobufFields.values(ProtobufFields.value(collection, HASHED_RWSET), HASHED_WRITES)
-        .filter(write ->
-            ProtobufFields.of(write)
-                .anyMatch(field -> field.number() == IS_PURGE && field.varint() != 0))
-        .map(write -> ProtobufFields.value(write, KEY_HASH))
-        .filter(hash -> hash.size() == HASH_BYTES)
-        .map(hash -> Bytes.wrap(hash.toByteArray()));
+  private static void forEachPurgedKey(Bytes collection, Consumer<Bytes> action) {
+    forEachWithHash(
+        ProtobufFields.value(collection, HASHED_RWSET),
+        HASHED_WRITES,
+        write -> {
+          Bytes hash = ProtobufFields.value(write, KEY_HASH);
+          if (hash.length() == HASH_BYTES && ProtobufFields.varint(write, IS_PURGE) != 0) {
+            action.accept(hash.compact());
+          }
+        });
+  }
+
+  /** Visits the values of a repeated field, except those that are too short to contain a hash. */
+  private static void forEachWithHash(Bytes message, int number, Consumer<Bytes> action) {
+    ProtobufFields fields = new ProtobufFields(message);
+    while (fields.next(number)) {
+      if (fields.length() > HASH_BYTES) {
+        action.accept(fields.value());
+      }
+    }
   }
 
   @Override
   public Stream<Bytes> keyHashes(Bytes writes) {
-    return ProtobufFields.values(ZeroCopy.toByteString(writes), WRITES)
-        .map(FabricWriteSets::keyHash);
+    MessageDigest digest = Sha256.digest();
+    return Stream.iterate(new ProtobufFields(writes), fields -> fields.next(WRITES), same -> same)
+        .map(fields -> keyHash(fields.value(), digest));
   }
 
-  private static Bytes keyHash(ByteString write) {
-    MessageDigest digest = Sha256.digest();
-    digest.update(ProtobufFields.value(write, KEY).asReadOnlyByteBuffer());
-    return Bytes.wrap(digest.digest());
+  private static Bytes keyHash(Bytes write, MessageDigest digest) {
+    return ProtobufFields.value(write, KEY)
+        .read((array, offset, length) -> {
+          digest.update(array, offset, length);
+          return Bytes.wrap(digest.digest());
+        });
   }
 
   @Override
   public Bytes without(Bytes writes, Predicate<Bytes> isRemoved) {
-    ByteString all = ZeroCopy.toByteString(writes);
-    byte[] left = new byte[all.size()];
+    ProtobufFields fields = new ProtobufFields(writes);
+    MessageDigest digest = Sha256.digest();
+    ByteBuffer all = writes.asByteBuffer();
+    byte[] kept = new byte[writes.length()];
     int length = 0;
-    int read = 0;
-    for (Field field : (Iterable<Field>) ProtobufFields.of(all)::iterator) {
-      read = field.end();
-      if (field.number() != WRITES || !isRemoved.test(keyHash(field.value()))) {
-        all.substring(field.begin(), read).copyTo(left, length);
-        length += read - field.begin();
+    while (fields.next()) {
+      if (!fields.isLengthDelimited(WRITES) || !isRemoved.test(keyHash(fields.value(), digest))) {
+        all.get(fields.begin(), kept, length, fields.end() - fields.begin());
+        length += fields.end() - fields.begin();
       }
     }
-    boolean isMalformed = read < all.size();
-    return isMalformed || length == read ? writes : Bytes.wrap(Arrays.copyOf(left, length));
+    return fields.isMalformed() || length == writes.length()
+        ? writes
+        : Bytes.wrap(Arrays.copyOf(kept, length));
   }
 }

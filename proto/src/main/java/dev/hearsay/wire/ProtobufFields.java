@@ -1,66 +1,208 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.stream.Stream;
+import dev.hearsay.domain.id.Bytes;
 
 /**
- * Reads the fields of a serialized message one after the other. A generated class would keep an
- * object for each part, and a message from the network may consist of millions of empty ones.
+ * A cursor over the fields of a serialized protobuf message. Unlike a generated class, it allocates
+ * nothing for the fields that it passes and throws nothing for malformed bytes, so its cost does
+ * not depend on what a sender put into the message.
  */
 final class ProtobufFields {
 
-  /**
-   * A field of a message.
-   *
-   * @param value empty unless the field has a length: text, bytes, and messages
-   * @param varint 0 unless the field is a number or truth value of variable length
-   * @param end where the next field begins
-   */
-  record Field(int number, ByteString value, long varint, int begin, int end) {}
+  /** The number of a group and of every field inside it. No schema of Fabric uses groups. */
+  private static final int IN_GROUP = 0;
 
-  private ProtobufFields() {}
+  private final Bytes message;
+  private int limit;
+  private boolean malformed;
+  private int openGroups;
 
-  /** All fields in order, up to the first malformed one. */
-  static Stream<Field> of(ByteString message) {
-    CodedInputStream input = ZeroCopy.newInput(message);
-    return Stream.generate(() -> next(input))
-        .takeWhile(Optional::isPresent)
-        .map(Optional::orElseThrow);
+  private int begin;
+  private int end;
+  private int number;
+  private int wireType;
+
+  /** The value of the current field if it is a varint, or its length if it has one. */
+  private long varint;
+
+  /** Creates a cursor that is positioned before the first field. */
+  ProtobufFields(Bytes message) {
+    this.message = message;
+    this.limit = message.length();
   }
 
-  private static Optional<Field> next(CodedInputStream input) {
-    try {
-      int begin = input.getTotalBytesRead();
-      int tag = input.readTag();
-      if (tag == 0) {
-        return Optional.empty();
+  /**
+   * Returns the value of a length-delimited field that is not repeated. As in protobuf, the last
+   * occurrence wins. Fields after a malformed one are ignored.
+   *
+   * @return empty if the message has no such field
+   */
+  static Bytes value(Bytes message, int number) {
+    ProtobufFields fields = new ProtobufFields(message);
+    int length = 0;
+    int end = 0;
+    while (fields.next(number)) {
+      length = fields.length();
+      end = fields.end;
+    }
+    return message.slice(end - length, length);
+  }
+
+  /**
+   * Returns the value of a length-delimited field in a nested message, in the same way as {@link
+   * #value(Bytes, int)}. As in protobuf, several occurrences of the nested message are merged.
+   */
+  static Bytes nestedValue(Bytes message, int outerNumber, int number) {
+    ProtobufFields outer = new ProtobufFields(message);
+    ProtobufFields inner = new ProtobufFields(message);
+    int length = 0;
+    int end = 0;
+    while (!inner.malformed && outer.next(outerNumber)) {
+      inner.end = outer.end - outer.length();
+      inner.limit = outer.end;
+      while (inner.next(number)) {
+        length = inner.length();
+        end = inner.end;
       }
-      ByteString value = ByteString.EMPTY;
-      long varint = 0;
-      switch (WireFormat.getTagWireType(tag)) {
-        case WireFormat.WIRETYPE_LENGTH_DELIMITED -> value = input.readBytes();
-        case WireFormat.WIRETYPE_VARINT -> varint = input.readUInt64();
-        default -> input.skipField(tag);
+    }
+    return message.slice(end - length, length);
+  }
+
+  /** Returns the value of a varint field, in the same way as {@link #value(Bytes, int)}; or 0. */
+  static long varint(Bytes message, int number) {
+    ProtobufFields fields = new ProtobufFields(message);
+    long last = 0;
+    while (fields.next()) {
+      if (fields.isVarint(number)) {
+        last = fields.varint;
       }
-      int number = WireFormat.getTagFieldNumber(tag);
-      return Optional.of(new Field(number, value, varint, begin, input.getTotalBytesRead()));
-    } catch (IOException malformed) {
-      return Optional.empty();
+    }
+    return last;
+  }
+
+  /** Whether the bytes are a sequence of complete fields. Nested messages are not examined. */
+  static boolean isWellFormed(Bytes message) {
+    ProtobufFields fields = new ProtobufFields(message);
+    while (fields.next()) {
+      // only the end matters
+    }
+    return !fields.malformed;
+  }
+
+  /** Moves to the next field. Returns false at the end of the message or at a malformed field. */
+  boolean next() {
+    begin = end;
+    if (malformed || end == limit) {
+      malformed |= openGroups > 0;
+      return false;
+    }
+    long tag = readVarint();
+    malformed |= tag < 1 << 3 || tag > 0xffff_ffffL;
+    wireType = WireFormat.getTagWireType((int) tag);
+    number =
+        openGroups > 0 || wireType == WireFormat.WIRETYPE_START_GROUP
+            ? IN_GROUP
+            : WireFormat.getTagFieldNumber((int) tag);
+    switch (wireType) {
+      case WireFormat.WIRETYPE_VARINT -> varint = readVarint();
+      case WireFormat.WIRETYPE_LENGTH_DELIMITED -> {
+        varint = readVarint();
+        skip(varint);
+      }
+      case WireFormat.WIRETYPE_FIXED32 -> skip(Integer.BYTES);
+      case WireFormat.WIRETYPE_FIXED64 -> skip(Long.BYTES);
+      case WireFormat.WIRETYPE_START_GROUP -> openGroups++;
+      case WireFormat.WIRETYPE_END_GROUP -> malformed |= --openGroups < 0;
+      default -> malformed = true;
+    }
+    return !malformed;
+  }
+
+  /** Moves to the next length-delimited field that has this number; false if there is none. */
+  boolean next(int wanted) {
+    while (next()) {
+      if (isLengthDelimited(wanted)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private long readVarint() {
+    long value = 0;
+    for (int shift = 0; shift < Long.SIZE && end < limit; shift += 7) {
+      byte next = message.at(end++);
+      value |= (next & 0x7fL) << shift;
+      if (next >= 0) {
+        return value;
+      }
+    }
+    malformed = true;
+    return 0;
+  }
+
+  private void skip(long bytes) {
+    if (bytes < 0 || bytes > limit - end) {
+      malformed = true;
+    } else {
+      end += (int) bytes;
     }
   }
 
-  /** The values of a field that may be repeated. */
-  static Stream<ByteString> values(ByteString message, int number) {
-    return of(message).filter(field -> field.number() == number).map(Field::value);
+  /** Whether {@link #next} stopped at a malformed field and not at the end of the message. */
+  boolean isMalformed() {
+    return malformed;
   }
 
-  /** The value of a field that should not be repeated: the last one, or empty if there is none. */
-  static ByteString value(ByteString message, int number) {
-    return values(message, number).reduce(ByteString.EMPTY, (former, last) -> last);
+  /** The number of the current field; 0 for a group and its contents. */
+  int number() {
+    return number;
+  }
+
+  /** The number of groups that have begun and not ended. */
+  int openGroups() {
+    return openGroups;
+  }
+
+  /** The wire type of the current field: a constant of {@link WireFormat}. */
+  int wireType() {
+    return wireType;
+  }
+
+  /** Whether the current field is a message, string, or byte string with this number. */
+  boolean isLengthDelimited(int wanted) {
+    return number == wanted && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED;
+  }
+
+  /** Whether the current field is a varint with this number. */
+  boolean isVarint(int wanted) {
+    return number == wanted && wireType == WireFormat.WIRETYPE_VARINT;
+  }
+
+  /** The value of the current field, which must be a varint. */
+  long varint() {
+    return varint;
+  }
+
+  /** The length of the current field's value, which must be length-delimited. */
+  int length() {
+    return (int) varint;
+  }
+
+  /** A view of the current field's value, which must be length-delimited. */
+  Bytes value() {
+    return message.slice(end - length(), length());
+  }
+
+  /** The offset of the current field's tag in the message. */
+  int begin() {
+    return begin;
+  }
+
+  /** The offset at which the next field begins. */
+  int end() {
+    return end;
   }
 }

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.wire.common.Block;
-import dev.hearsay.wire.common.ChannelHeader;
-import dev.hearsay.wire.common.Envelope;
-import dev.hearsay.wire.common.Payload;
 import java.util.List;
 
 /** Reads the IDs of the transactions in a block. */
 public final class TransactionIds {
+
+  /** The ID of a valid transaction is a hash in hexadecimal, usually of 64 characters. */
+  private static final int MAX_ID_BYTES = 1024;
 
   private TransactionIds() {}
 
@@ -21,24 +19,17 @@ public final class TransactionIds {
    */
   public static List<String> in(Bytes block) {
     try {
-      return ZeroCopy.parse(Block.parser(), ZeroCopy.toByteString(block))
-          .getData()
-          .getDataList()
-          .stream()
-          .map(TransactionIds::idOf)
-          .toList();
+      return SerializedBlocks.transactions(block).stream().map(TransactionIds::idOf).toList();
     } catch (InvalidProtocolBufferException malformed) {
       return List.of();
     }
   }
 
-  private static String idOf(ByteString transaction) {
-    try {
-      ByteString payload = ZeroCopy.parse(Envelope.parser(), transaction).getPayload();
-      ByteString header = ZeroCopy.parse(Payload.parser(), payload).getHeader().getChannelHeader();
-      return ChannelHeader.parseFrom(header).getTxId();
-    } catch (InvalidProtocolBufferException malformed) {
-      return "";
-    }
+  private static String idOf(Bytes envelope) {
+    return Transaction.read(envelope)
+        .map(Transaction::id)
+        .filter(id -> id.length() <= MAX_ID_BYTES)
+        .map(Bytes::toUtf8)
+        .orElse("");
   }
 }

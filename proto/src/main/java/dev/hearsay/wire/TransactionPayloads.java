@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.wire.common.Block;
-import dev.hearsay.wire.common.Envelope;
-import dev.hearsay.wire.common.Payload;
 import java.util.List;
 
 /** Reads the contents of the transactions in a block. */
@@ -20,10 +16,7 @@ public final class TransactionPayloads {
    */
   public static List<Bytes> in(Bytes block) {
     try {
-      return ZeroCopy.parse(Block.parser(), ZeroCopy.toByteString(block))
-          .getData()
-          .getDataList()
-          .stream()
+      return SerializedBlocks.transactions(block).stream()
           .map(TransactionPayloads::dataOf)
           .toList();
     } catch (InvalidProtocolBufferException malformed) {
@@ -31,12 +24,7 @@ public final class TransactionPayloads {
     }
   }
 
-  private static Bytes dataOf(ByteString transaction) {
-    try {
-      ByteString payload = ZeroCopy.parse(Envelope.parser(), transaction).getPayload();
-      return ZeroCopy.toBytes(ZeroCopy.parse(Payload.parser(), payload).getData());
-    } catch (InvalidProtocolBufferException malformed) {
-      return Bytes.EMPTY;
-    }
+  private static Bytes dataOf(Bytes envelope) {
+    return Transaction.read(envelope).map(Transaction::data).orElse(Bytes.EMPTY);
   }
 }

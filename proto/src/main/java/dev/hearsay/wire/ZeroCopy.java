@@ -3,9 +3,6 @@ package dev.hearsay.wire;
 
 import com.google.protobuf.ByteOutput;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
@@ -31,8 +28,8 @@ public final class ZeroCopy {
   }
 
   /**
-   * A view of {@code string}. Copies if the string is not backed by one array; strings from {@link
-   * #parse} always are.
+   * A view of {@code string}. Copies if the string is not backed by one array; those from a {@link
+   * BoundedParser} always are.
    */
   public static Bytes toBytes(ByteString string) {
     if (string.isEmpty()) {
@@ -48,26 +45,8 @@ public final class ZeroCopy {
   }
 
   static List<Bytes> toBytes(List<ByteString> list) {
-    return list.stream().map(ZeroCopy::toBytes).toList();
-  }
-
-  /**
-   * Parses all of {@code bytes}. Byte fields of the message are views of the same array.
-   *
-   * @throws InvalidProtocolBufferException if the bytes are not exactly one such message
-   */
-  public static <M> M parse(Parser<M> parser, ByteString bytes)
-      throws InvalidProtocolBufferException {
-    CodedInputStream input = newInput(bytes);
-    M message = parser.parseFrom(input);
-    input.checkLastTagWas(0);
-    return message;
-  }
-
-  static CodedInputStream newInput(ByteString bytes) {
-    CodedInputStream input = bytes.newCodedInput();
-    input.enableAliasing(true);
-    return input;
+    // a stream would cost more than all the rest of an element that has such an empty list
+    return list.isEmpty() ? List.of() : list.stream().map(ZeroCopy::toBytes).toList();
   }
 
   /**

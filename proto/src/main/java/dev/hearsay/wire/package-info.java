@@ -7,8 +7,9 @@
  * messages.
  *
  * <ul>
- *   <li>{@link dev.hearsay.wire.ProtobufCodec} implements the domain's codec. It also limits the
- *       number of fields of a message.
+ *   <li>{@link dev.hearsay.wire.ProtobufCodec} implements the domain's codec.
+ *   <li>{@link dev.hearsay.wire.BoundedParser} parses all untrusted messages within a memory
+ *       budget, except for transactions, which {@link dev.hearsay.wire.Transaction} reads in place.
  *   <li>{@code MessageDecoder} and {@code MessageEncoder} convert messages, field by field.
  *   <li>{@link dev.hearsay.wire.EnvelopeCodec} writes and parses envelopes for transports.
  *   <li>{@link dev.hearsay.wire.ZeroCopy} converts byte fields without copying them.

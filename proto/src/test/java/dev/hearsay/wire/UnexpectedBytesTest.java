@@ -10,10 +10,13 @@ import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.PullType;
+import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.message.Tag;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -137,13 +140,66 @@ class UnexpectedBytesTest {
 
   @Test
   void messageWithTheLargestNumberOfFieldsIsDecoded() {
-    int elements = ProtobufCodec.MAX_PARTS - 1; // the response itself is a part
-    assertThat(value(codec.decode(Envelope.unsigned(responseOf(elements)))).content())
+    int digests = ProtobufCodec.MAX_PARTS - 1; // the list itself is a part
+    assertThat(value(codec.decode(Envelope.unsigned(digestOf(digests)))).content())
         .isInstanceOfSatisfying(
-            Content.MembershipResponse.class,
-            response -> assertThat(response.alive()).hasSize(elements));
-    assertThat(reason(codec.decode(Envelope.unsigned(responseOf(elements + 1)))))
+            Content.DataDigest.class, digest -> assertThat(digest.digests()).hasSize(digests));
+    assertThat(reason(codec.decode(Envelope.unsigned(digestOf(digests + 1)))))
         .isEqualTo(DecodeFailure.TOO_MANY_PARTS);
+  }
+
+  @Test
+  void emptyElementsAreRejectedLongBeforeTheLargestNumberOfFields() {
+    Bytes response = field("3a", repeated("0a00", 64 << 10));
+    assertThat(reason(codec.decode(Envelope.unsigned(response))))
+        .isEqualTo(DecodeFailure.TOO_MANY_PARTS);
+  }
+
+  @Test
+  void megabytesOfTextAreRejected() {
+    Bytes acknowledgement = field("b201", field("0a", repeated("e4b8ad", 3 * MEBIBYTE)));
+    assertThat(reason(codec.decode(Envelope.unsigned(acknowledgement))))
+        .isEqualTo(DecodeFailure.TOO_MANY_PARTS);
+  }
+
+  @Test
+  void paddedEnvelopeDoesNotKeepThePaddingInMemory() {
+    byte[] padded = Arrays.copyOf(Bytes.hex("0a01417a808040").toArray(), 7 + MEBIBYTE);
+    Bytes payload = value(EnvelopeCodec.parse(padded)).payload();
+    assertThat(payload).isEqualTo(Bytes.utf8("A"));
+    assertThat(payload.<Integer>read((array, offset, length) -> array.length)).isOne();
+  }
+
+  // ---- dense messages of correct peers
+
+  @Test
+  void digestOfThirtyThousandBlockNumbersIsDecoded() {
+    List<Bytes> numbers = IntStream.range(0, 30_000).mapToObj(n -> Bytes.utf8("" + n)).toList();
+    assertSurvivesEncoding(new Content.DataDigest(1, numbers, PullType.BLOCK));
+  }
+
+  @Test
+  void requestForTenThousandPrivateDataEntriesIsDecoded() {
+    for (String txId : List.of("", "f".repeat(64))) {
+      var digest = new Content.PrivateDataDigest(txId, "cc", "c", 1, 1);
+      assertSurvivesEncoding(
+          new Content.RemotePrivateDataRequest(Collections.nCopies(10_000, digest)));
+    }
+  }
+
+  @Test
+  void membershipResponseOfFortyThousandPeersIsDecoded() {
+    Bytes signature = Bytes.wrap(new byte[64]);
+    Envelope alive =
+        Envelope.signed(Bytes.wrap(new byte[70]), signature)
+            .withSecret(new SecretEnvelope(Bytes.utf8("peer0.org1:7051"), signature));
+    assertSurvivesEncoding(
+        new Content.MembershipResponse(Collections.nCopies(40_000, alive), List.of()));
+  }
+
+  private void assertSurvivesEncoding(Content content) {
+    Bytes encoded = codec.encode(GossipMessage.of(content));
+    assertThat(value(codec.decode(Envelope.unsigned(encoded))).content()).isEqualTo(content);
   }
 
   @Test
@@ -165,8 +221,9 @@ class UnexpectedBytesTest {
         .isEqualTo(DecodeFailure.MALFORMED);
   }
 
-  private static Bytes responseOf(int elements) {
-    return field("3a", repeated("0a00", 2 * elements));
+  /** A list of PKI-IDs. */
+  private static Bytes digestOf(int digests) {
+    return field("52", repeated("1220" + "00".repeat(32), 34 * digests)); // data_dig
   }
 
   /** {@code pattern} again and again, {@code length} bytes in all. */
@@ -179,7 +236,7 @@ class UnexpectedBytesTest {
     return Bytes.wrap(bytes);
   }
 
-  /** A length-delimited field with a tag of one byte. */
+  /** A length-delimited field with an encoded tag. */
   private static Bytes field(String tag, Bytes value) {
     StringBuilder head = new StringBuilder(tag);
     int length = value.length();

@@ -7,7 +7,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.wire.HashFunction;
-import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.Metadata;
 import dev.hearsay.wire.config.ConfigBlocks;
@@ -94,10 +93,10 @@ public record BlockHeadline(
       return Optional.empty();
     }
     Metadata signatures = BlockParser.signatures(block);
-    return BlockParser.channelHeader(block.getData().getData(0))
+    return BlockParser.firstTransaction(block)
         .map(first ->
             new BlockHeadline(
-                new ChannelId(ZeroCopy.toBytes(first.getChannelIdBytes())),
+                first.channel(),
                 block.getHeader().getNumber(),
                 hash,
                 block.getData().getDataCount(),

@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.block;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.SerializedBlocks;
+import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.BlockHeader;
-import dev.hearsay.wire.common.ChannelHeader;
-import dev.hearsay.wire.common.Envelope;
 import dev.hearsay.wire.common.Metadata;
 import dev.hearsay.wire.common.OrdererBlockMetadata;
-import dev.hearsay.wire.common.Payload;
 import java.util.Optional;
 
 /** Parses the parts of a block that verification needs, without copying transactions. */
@@ -21,18 +20,12 @@ final class BlockParser {
   private BlockParser() {}
 
   static Block parse(Bytes serialized) throws InvalidProtocolBufferException {
-    return ZeroCopy.parse(Block.parser(), ZeroCopy.toByteString(serialized));
+    return SerializedBlocks.parse(serialized);
   }
 
-  /** The channel header of a transaction; empty if it is malformed. */
-  static Optional<ChannelHeader> channelHeader(ByteString transaction) {
-    try {
-      Envelope envelope = ZeroCopy.parse(Envelope.parser(), transaction);
-      Payload payload = ZeroCopy.parse(Payload.parser(), envelope.getPayload());
-      return Optional.of(ChannelHeader.parseFrom(payload.getHeader().getChannelHeader()));
-    } catch (InvalidProtocolBufferException malformed) {
-      return Optional.empty();
-    }
+  /** The first transaction of a block that has one; empty if it is malformed. */
+  static Optional<Transaction> firstTransaction(Block block) {
+    return Transaction.read(ZeroCopy.toBytes(block.getData().getData(0)));
   }
 
   /** Whether the hash in the header is that of the block's transactions. */
@@ -51,7 +44,8 @@ final class BlockParser {
 
   /** The first metadata entry: the signatures of the orderers, and the value that they signed. */
   static Metadata signatures(Block block) throws InvalidProtocolBufferException {
-    return Metadata.parseFrom(block.getMetadata().getMetadata(0));
+    return BoundedParser.parseAlone(
+        Metadata.getDefaultInstance(), ZeroCopy.toBytes(block.getMetadata().getMetadata(0)));
   }
 
   /**
@@ -60,7 +54,10 @@ final class BlockParser {
    */
   static long lastConfiguration(Metadata signatures) {
     try {
-      return OrdererBlockMetadata.parseFrom(signatures.getValue()).getLastConfig().getIndex();
+      return BoundedParser.parseAlone(
+              OrdererBlockMetadata.getDefaultInstance(), ZeroCopy.toBytes(signatures.getValue()))
+          .getLastConfig()
+          .getIndex();
     } catch (InvalidProtocolBufferException otherFormat) {
       return 0;
     }

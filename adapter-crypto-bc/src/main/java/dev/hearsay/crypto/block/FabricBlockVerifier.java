@@ -10,11 +10,11 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
-import dev.hearsay.wire.common.ChannelHeader;
-import dev.hearsay.wire.common.Envelope;
 import dev.hearsay.wire.common.IdentifierHeader;
 import dev.hearsay.wire.common.Metadata;
 import dev.hearsay.wire.common.MetadataSignature;
@@ -36,10 +36,11 @@ public final class FabricBlockVerifier {
   /** The maximum number of signatures; a block with more is rejected. */
   static final int MAX_SIGNATURES = 256;
 
-  private static final int CONFIG = 1;
-
-  /** The first byte of an envelope that begins with its payload. */
-  private static final byte PAYLOAD_TAG = 0x0a;
+  /**
+   * The maximum size of the header and the metadata value, which every signature covers. Orderers
+   * sign about 100 bytes; without a limit, a sender could have megabytes hashed per signature.
+   */
+  static final int MAX_SIGNED_BYTES = 16 << 10;
 
   private final ChannelId channel;
   private final SigningPolicy policy;
@@ -127,6 +128,8 @@ public final class FabricBlockVerifier {
       return problem(claimedNumber, block, checkOfData)
           .<BlockVerdict>map(BlockVerdict.Refused::new)
           .orElseGet(BlockVerdict.Valid::new);
+    } catch (BoundedParser.TooManyFieldsException tooMany) {
+      return new BlockVerdict.Refused(tooMany.getMessage());
     } catch (InvalidProtocolBufferException malformed) {
       return new BlockVerdict.Refused("the block or one of its signatures is malformed");
     }
@@ -165,40 +168,18 @@ public final class FabricBlockVerifier {
     if (transactions.isEmpty()) {
       return Optional.of("it contains no transaction");
     }
-    Optional<ChannelHeader> first = BlockParser.channelHeader(transactions.getFirst());
-    if (first.isEmpty()
-        || !first.get().getChannelIdBytes().equals(ZeroCopy.toByteString(channel.name()))) {
+    Optional<Transaction> first = BlockParser.firstTransaction(block);
+    if (first.isEmpty() || !first.get().channel().equals(channel)) {
       return Optional.of("its first transaction does not belong to channel " + channel);
     }
-    boolean isConfiguration = transactions.size() == 1 && first.get().getType() == CONFIG;
-    if (!isConfiguration && !transactions.stream().allMatch(FabricBlockVerifier::isWellFormed)) {
+    boolean isConfiguration = transactions.size() == 1 && first.get().type() == Transaction.CONFIG;
+    if (!isConfiguration
+        && !transactions.stream().map(ZeroCopy::toBytes).allMatch(Transaction::isCanonical)) {
       return Optional.of("one of its transactions is malformed");
     }
     return BlockParser.hasValidDataHash(block, hash)
         ? Optional.empty()
         : Optional.of("its data hash is not that of its transactions");
-  }
-
-  /** Whether a transaction is a signed envelope in canonical encoding. */
-  private static boolean isWellFormed(ByteString transaction) {
-    try {
-      Envelope envelope = ZeroCopy.parse(Envelope.parser(), transaction);
-      return !envelope.getPayload().isEmpty()
-          && !envelope.getSignature().isEmpty()
-          && envelope.getSerializedSize() == transaction.size()
-          && (isPayloadThenSignature(envelope, transaction)
-              || envelope.toByteString().equals(transaction));
-    } catch (InvalidProtocolBufferException malformed) {
-      return false;
-    }
-  }
-
-  /**
-   * Whether the encoding consists of the payload and then the signature. With the right size, it is
-   * canonical then, and need not be compared with a new encoding.
-   */
-  private static boolean isPayloadThenSignature(Envelope envelope, ByteString transaction) {
-    return envelope.getUnknownFields().asMap().isEmpty() && transaction.byteAt(0) == PAYLOAD_TAG;
   }
 
   // ---- signatures
@@ -208,8 +189,13 @@ public final class FabricBlockVerifier {
     if (block.getMetadata().getMetadataCount() == 0) {
       return Optional.of("it has no metadata");
     }
-    return BlockParser.signatures(block).getSignaturesCount() > MAX_SIGNATURES
-        ? Optional.of("it has more than " + MAX_SIGNATURES + " signatures")
+    Metadata signatures = BlockParser.signatures(block);
+    if (signatures.getSignaturesCount() > MAX_SIGNATURES) {
+      return Optional.of("it has more than " + MAX_SIGNATURES + " signatures");
+    }
+    return signatures.getValue().size() + block.getHeader().getSerializedSize() > MAX_SIGNED_BYTES
+        ? Optional.of(
+            "its header and signed metadata have more than " + MAX_SIGNED_BYTES + " bytes")
         : Optional.empty();
   }
 
@@ -218,8 +204,9 @@ public final class FabricBlockVerifier {
     ByteString header = ZeroCopy.toByteString(BlockParser.headerBytes(block.getHeader()));
     Map<String, Member> signers = new LinkedHashMap<>();
     String firstRejection = "";
+    BoundedParser parser = BoundedParser.of(ZeroCopy.toBytes(block.getMetadata().getMetadata(0)));
     for (MetadataSignature signature : signatures.getSignaturesList()) {
-      Optional<MspValidation> signer = signer(signature).map(policy::validate);
+      Optional<MspValidation> signer = signer(signature, parser).map(policy::validate);
       if (signer.orElse(null) instanceof MspValidation.Valid(Member member)
           && !signers.containsKey(member.identifier())
           && isValid(signature, signatures.getValue(), header, member)) {
@@ -241,13 +228,16 @@ public final class FabricBlockVerifier {
   }
 
   /** The identity of the signer; empty for an unknown consenter number. */
-  private Optional<PeerIdentity> signer(MetadataSignature signature)
+  private Optional<PeerIdentity> signer(MetadataSignature signature, BoundedParser parser)
       throws InvalidProtocolBufferException {
     if (namesConsenter(signature)) {
       return policy.consenter(
-          IdentifierHeader.parseFrom(signature.getIdentifierHeader()).getIdentifier());
+          parser
+              .parse(IdentifierHeader.getDefaultInstance(), signature.getIdentifierHeader())
+              .getIdentifier());
     }
-    SignatureHeader header = SignatureHeader.parseFrom(signature.getSignatureHeader());
+    SignatureHeader header =
+        parser.parse(SignatureHeader.getDefaultInstance(), signature.getSignatureHeader());
     return Optional.of(new PeerIdentity(ZeroCopy.toBytes(header.getCreator())));
   }
 

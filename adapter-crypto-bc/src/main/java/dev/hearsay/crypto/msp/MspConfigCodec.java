@@ -9,6 +9,7 @@ import dev.hearsay.crypto.msp.MspConfiguration.Hashes;
 import dev.hearsay.crypto.msp.MspConfiguration.Unit;
 import dev.hearsay.crypto.msp.MspConfiguration.Units;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.msp.FabricCryptoConfig;
 import dev.hearsay.wire.msp.FabricMSPConfig;
 import dev.hearsay.wire.msp.FabricNodeOUs;
@@ -24,6 +25,7 @@ import java.util.Optional;
 public final class MspConfigCodec {
 
   private static final int X509 = 0;
+  private static final int ORIGIN_SUFFIX_LENGTH = 64;
 
   private MspConfigCodec() {}
 
@@ -36,14 +38,29 @@ public final class MspConfigCodec {
    */
   public static Optional<MspConfiguration> decode(String where, Bytes mspConfig) {
     try {
-      MSPConfig outer = MSPConfig.parseFrom(mspConfig.asByteBuffer());
-      return outer.getType() == X509
-          ? Optional.of(configuration(where, FabricMSPConfig.parseFrom(outer.getConfig())))
-          : Optional.empty();
+      BoundedParser parser = BoundedParser.of(mspConfig);
+      MSPConfig outer = parser.parse(MSPConfig.getDefaultInstance(), mspConfig);
+      if (outer.getType() != X509) {
+        return Optional.empty();
+      }
+      FabricMSPConfig wire = parser.parse(FabricMSPConfig.getDefaultInstance(), outer.getConfig());
+      // each part gets a text that says where it came from
+      parser.spend(countParts(wire) * 2L * (where.length() + ORIGIN_SUFFIX_LENGTH));
+      return Optional.of(configuration(where, wire));
     } catch (InvalidProtocolBufferException e) {
       throw new CryptoConfigurationException(
           where, "is not an MSP configuration", "check the channel's configuration");
     }
+  }
+
+  private static int countParts(FabricMSPConfig wire) {
+    return wire.getRootCertsCount()
+        + wire.getIntermediateCertsCount()
+        + wire.getTlsRootCertsCount()
+        + wire.getTlsIntermediateCertsCount()
+        + wire.getAdminsCount()
+        + wire.getRevocationListCount()
+        + wire.getOrganizationalUnitIdentifiersCount();
   }
 
   private static MspConfiguration configuration(String where, FabricMSPConfig wire) {

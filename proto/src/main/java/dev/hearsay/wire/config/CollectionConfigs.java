@@ -4,7 +4,7 @@ package dev.hearsay.wire.config;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.config.CollectionConfig;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.wire.ZeroCopy;
+import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.peer.CollectionConfigPackage;
 import dev.hearsay.wire.peer.StaticCollectionConfig;
 import java.util.Optional;
@@ -19,27 +19,29 @@ public final class CollectionConfigs {
    *
    * @param configs a serialized CollectionConfigPackage
    * @return empty if the package does not name the collection
-   * @throws UnusableConfigException if the package or the collection's policy is malformed; the
-   *     message has one line
+   * @throws UnusableConfigException if the package or the collection's policy is malformed or too
+   *     complex; the message has one line
    */
   public static Optional<CollectionConfig> find(Bytes configs, String collection) {
+    BoundedParser parser = BoundedParser.of(configs);
     try {
-      return CollectionConfigPackage.parseFrom(ZeroCopy.toByteString(configs))
+      return parser
+          .parse(CollectionConfigPackage.getDefaultInstance(), configs)
           .getConfigList()
           .stream()
           .map(config -> config.getStaticCollectionConfig())
           .filter(config -> config.getName().equals(collection))
           .findFirst()
-          .map(CollectionConfigs::read);
-    } catch (InvalidProtocolBufferException malformed) {
-      throw new UnusableConfigException("malformed collection configuration", malformed);
+          .map(config -> read(config, new PolicyReader(parser)));
+    } catch (InvalidProtocolBufferException rejected) {
+      throw UnusableConfigException.unparsed("malformed collection configuration", rejected);
     }
   }
 
-  private static CollectionConfig read(StaticCollectionConfig wire) {
+  private static CollectionConfig read(StaticCollectionConfig wire, PolicyReader policies) {
     return new CollectionConfig(
         wire.getName(),
-        PolicyReader.readSignaturePolicy(
+        policies.readSignaturePolicy(
             "of collection " + wire.getName(), wire.getMemberOrgsPolicy().getSignaturePolicy()),
         wire.getBlockToLive());
   }

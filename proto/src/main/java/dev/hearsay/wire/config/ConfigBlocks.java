@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.config;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
@@ -17,19 +15,19 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.policy.PolicyGroup;
+import dev.hearsay.wire.BoundedParser;
+import dev.hearsay.wire.SerializedBlocks;
+import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
-import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.BlockDataHashingStructure;
 import dev.hearsay.wire.common.Capabilities;
-import dev.hearsay.wire.common.ChannelHeader;
 import dev.hearsay.wire.common.Config;
 import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.common.ConfigValue;
-import dev.hearsay.wire.common.Envelope;
 import dev.hearsay.wire.common.HashingAlgorithm;
 import dev.hearsay.wire.common.OrdererAddresses;
 import dev.hearsay.wire.common.Orderers;
-import dev.hearsay.wire.common.Payload;
 import dev.hearsay.wire.msp.FabricMSPConfig;
 import dev.hearsay.wire.msp.MSPConfig;
 import dev.hearsay.wire.msp.SerializedIdentity;
@@ -50,6 +48,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -110,9 +109,13 @@ public final class ConfigBlocks {
   /** The width of a hash tree of block data that has one level only. */
   private static final int FLAT = -1;
 
-  /** A positive duration in Go's syntax, for example 2s, .5s or 1m30s. */
+  /**
+   * A positive duration in Go's syntax, for example 2s, .5s or 1m30s. The quantifiers are
+   * possessive so that long text cannot overflow the stack.
+   */
   private static final Pattern DURATION =
-      Pattern.compile("(?=.*[1-9])\\+?((\\d+\\.?\\d*|\\.\\d+)(ns|us|µs|μs|ms|s|m|h))+");
+      Pattern.compile(
+          "(?=[^1-9]*+[1-9])\\+?(?:(?:\\d++\\.?+\\d*+|\\.\\d++)(?:ns|us|µs|μs|ms|s|m|h))++");
 
   private static final int X509 = 0;
   private static final int MAX_PORT = 65_535;
@@ -174,20 +177,25 @@ public final class ConfigBlocks {
   /** The configuration in a block, unchecked. */
   private static Optional<Found> find(Bytes block) {
     try {
-      return ConfigTransaction.parse(block)
-          .map(found -> new Found(found.header().getChannelIdBytes(), found.content().getConfig()));
-    } catch (InvalidProtocolBufferException malformed) {
-      throw new UnusableConfigException("malformed configuration block", malformed);
+      return ConfigTransaction.parse(block).map(Found::of);
+    } catch (InvalidProtocolBufferException rejected) {
+      throw UnusableConfigException.unparsed("malformed configuration block", rejected);
     }
   }
 
-  private record Found(ByteString channel, Config config) {
+  /** A configuration, with the parser for the values and policies in it. */
+  private record Found(ChannelId channel, Config config, BoundedParser parser) {
+
+    static Found of(ConfigTransaction transaction) {
+      BoundedParser parser = transaction.newParser();
+      return new Found(transaction.channel(), transaction.content(parser).getConfig(), parser);
+    }
 
     Group root() {
       if (!config.hasChannelGroup()) {
         throw new UnusableConfigException("the configuration has no channel group");
       }
-      return new Group("/Channel", config.getChannelGroup());
+      return new Group("/Channel", config.getChannelGroup(), parser);
     }
   }
 
@@ -198,23 +206,18 @@ public final class ConfigBlocks {
    */
   public static Optional<Instant> creationTime(Bytes block) {
     try {
-      Block wire = Block.parseFrom(ZeroCopy.toByteString(block));
-      if (wire.getData().getDataCount() == 0) {
-        return Optional.empty();
-      }
-      Payload payload =
-          Payload.parseFrom(Envelope.parseFrom(wire.getData().getData(0)).getPayload());
-      ChannelHeader header = ChannelHeader.parseFrom(payload.getHeader().getChannelHeader());
-      return header.hasTimestamp()
-          ? Optional.of(Instant.ofEpochSecond(header.getTimestamp().getSeconds()))
-          : Optional.empty();
+      return SerializedBlocks.transactions(block).stream()
+          .findFirst()
+          .flatMap(Transaction::read)
+          .flatMap(Transaction::creationSeconds)
+          .map(Instant::ofEpochSecond);
     } catch (InvalidProtocolBufferException | DateTimeException malformed) {
       return Optional.empty();
     }
   }
 
   private static ChannelConfig read(Found found) {
-    ChannelId id = new ChannelId(ZeroCopy.toBytes(found.channel()));
+    ChannelId id = found.channel();
     if (!id.isWellFormed()) {
       throw new UnusableConfigException("'" + id + "' is not a valid channel name");
     }
@@ -227,23 +230,26 @@ public final class ConfigBlocks {
     checkHashing(root);
     ChannelLevel level = level(root.capabilities());
     checkApplication(application);
-    if (orderer.value("Capabilities", Capabilities.parser()).isEmpty()) {
+    if (orderer.value("Capabilities", Capabilities.getDefaultInstance()).isEmpty()) {
       throw new UnusableConfigException("the channel has capabilities, its orderers have none");
     }
     checkOrdererAddresses(root, orderer, level);
     List<Organization> members = organizations(application, APPLICATION_ORG_VALUES);
     List<Organization> orderers = organizations(orderer, ORDERER_ORG_VALUES);
     checkMsps(members, orderers);
+    // a configuration that is accepted here must not fail when its orderers are needed
+    var ignored = orderingService(root);
+    PolicyGroup policies = new PolicyReader(found.parser()).read(root.path(), root.wire());
     return new ChannelConfig(
         id,
         found.config().getSequence(),
         members,
         orderers,
-        new ChannelRules(PolicyReader.read(root.path(), root.wire()), level, consenters(orderer)));
+        new ChannelRules(policies, level, consenters(orderer)));
   }
 
   private static String hashingAlgorithm(Group root) {
-    return root.requireValue("HashingAlgorithm", HashingAlgorithm.parser()).getName();
+    return root.requireValue("HashingAlgorithm", HashingAlgorithm.getDefaultInstance()).getName();
   }
 
   // ---- checks
@@ -254,7 +260,8 @@ public final class ConfigBlocks {
       throw new UnusableConfigException("unknown hashing algorithm '" + algorithm + "'");
     }
     int width =
-        root.requireValue("BlockDataHashingStructure", BlockDataHashingStructure.parser())
+        root.requireValue(
+                "BlockDataHashingStructure", BlockDataHashingStructure.getDefaultInstance())
             .getWidth();
     if (width != FLAT) {
       throw new UnusableConfigException("block data is hashed as a tree, which is not supported");
@@ -294,7 +301,7 @@ public final class ConfigBlocks {
     Set<String> capabilities = application.capabilities();
     requireKnown("application", capabilities, APPLICATION_CAPABILITIES);
     boolean isBeforeV1_2 = capabilities.stream().allMatch(name -> name.startsWith("V1_1"));
-    if (isBeforeV1_2 && application.value("ACLs", ACLs.parser()).isPresent()) {
+    if (isBeforeV1_2 && application.value("ACLs", ACLs.getDefaultInstance()).isPresent()) {
       throw new UnusableConfigException(
           application.path() + " has ACLs, which need the capability V1_2");
     }
@@ -302,20 +309,21 @@ public final class ConfigBlocks {
 
   private static void checkOrderer(Group orderer) {
     orderer.requireValuesAmong(ORDERER_VALUES);
-    BatchSize size = orderer.requireValue("BatchSize", BatchSize.parser());
+    BatchSize size = orderer.requireValue("BatchSize", BatchSize.getDefaultInstance());
     if (size.getMaxMessageCount() == 0
         || size.getAbsoluteMaxBytes() == 0
         || size.getPreferredMaxBytes() == 0
         || Integer.compareUnsigned(size.getPreferredMaxBytes(), size.getAbsoluteMaxBytes()) > 0) {
       throw new UnusableConfigException(orderer.path() + " has an invalid BatchSize");
     }
-    String timeout = orderer.requireValue("BatchTimeout", BatchTimeout.parser()).getTimeout();
+    String timeout =
+        orderer.requireValue("BatchTimeout", BatchTimeout.getDefaultInstance()).getTimeout();
     if (!DURATION.matcher(timeout).matches()) {
       throw new UnusableConfigException(
           orderer.path() + " has an invalid BatchTimeout '" + timeout + "'");
     }
-    orderer.value("ConsensusType", ConsensusType.parser());
-    orderer.value("ChannelRestrictions", ChannelRestrictions.parser());
+    orderer.value("ConsensusType", ConsensusType.getDefaultInstance());
+    orderer.value("ChannelRestrictions", ChannelRestrictions.getDefaultInstance());
   }
 
   /** With V3_0, addresses of orderers belong to their organizations. */
@@ -335,7 +343,7 @@ public final class ConfigBlocks {
   }
 
   private static List<String> addresses(Group group, String value) {
-    return group.value(value, OrdererAddresses.parser()).stream()
+    return group.value(value, OrdererAddresses.getDefaultInstance()).stream()
         .flatMap(found -> found.getAddressesList().stream())
         .toList();
   }
@@ -364,7 +372,7 @@ public final class ConfigBlocks {
   private static Optional<Organization> organization(Group group, Set<String> values) {
     group.requireValuesAmong(values);
     group.requireGroupsAmong(Set.of());
-    MSPConfig msp = group.requireValue("MSP", MSPConfig.parser());
+    MSPConfig msp = group.requireValue("MSP", MSPConfig.getDefaultInstance());
     List<Endpoint> anchors = anchors(group);
     return msp.getType() == X509
         ? Optional.of(organization(group, msp, anchors))
@@ -374,9 +382,9 @@ public final class ConfigBlocks {
   private static Organization organization(Group group, MSPConfig msp, List<Endpoint> anchors) {
     FabricMSPConfig fabricMsp;
     try {
-      fabricMsp = FabricMSPConfig.parseFrom(msp.getConfig());
+      fabricMsp = group.parser().parse(FabricMSPConfig.getDefaultInstance(), msp.getConfig());
     } catch (InvalidProtocolBufferException malformed) {
-      throw new UnusableConfigException(group.path() + " has a malformed MSP", malformed);
+      throw UnusableConfigException.unparsed(group.path() + " has a malformed MSP", malformed);
     }
     if (fabricMsp.getName().isEmpty()) {
       throw new UnusableConfigException(group.path() + " has an MSP without a name");
@@ -385,7 +393,7 @@ public final class ConfigBlocks {
         Stream.concat(
                 fabricMsp.getTlsRootCertsList().stream(),
                 fabricMsp.getTlsIntermediateCertsList().stream())
-            .map(ZeroCopy::toBytes)
+            .map(certificate -> ZeroCopy.toBytes(certificate).compact())
             .toList();
     return new Organization(
         new OrgId(fabricMsp.getName()),
@@ -396,7 +404,7 @@ public final class ConfigBlocks {
 
   /** Leaves out anchor peers without a valid address, as Fabric does. */
   private static List<Endpoint> anchors(Group group) {
-    return group.value("AnchorPeers", AnchorPeers.parser()).stream()
+    return group.value("AnchorPeers", AnchorPeers.getDefaultInstance()).stream()
         .flatMap(found -> found.getAnchorPeersList().stream())
         .filter(ConfigBlocks::hasValidAddress)
         .map(anchor -> Endpoint.of(anchor.getHost(), anchor.getPort()))
@@ -417,7 +425,7 @@ public final class ConfigBlocks {
             : orderers(addresses(root, "OrdererAddresses"), organizations);
     return new OrderingService(
         orderer
-            .value("ConsensusType", ConsensusType.parser())
+            .value("ConsensusType", ConsensusType.getDefaultInstance())
             .map(ConsensusType::getType)
             .orElse(""),
         orderers.distinct().toList());
@@ -428,7 +436,8 @@ public final class ConfigBlocks {
         organizations.stream()
             .flatMap(org -> organization(org, ORDERER_ORG_VALUES).stream())
             .flatMap(org -> org.tlsCertificates().stream())
-            .toList();
+            // this kind of list is shared by the orderers instead of copied for each
+            .collect(Collectors.toUnmodifiableList());
     return addresses.stream()
         .map(Endpoint::new)
         .filter(Endpoint::isDialable)
@@ -436,7 +445,7 @@ public final class ConfigBlocks {
   }
 
   private static List<Consenter> consenters(Group orderer) {
-    return orderer.value("Orderers", Orderers.parser()).stream()
+    return orderer.value("Orderers", Orderers.getDefaultInstance()).stream()
         .flatMap(found -> found.getConsenterMappingList().stream())
         .map(ConfigBlocks::consenter)
         .toList();
@@ -456,14 +465,14 @@ public final class ConfigBlocks {
    *
    * @param path as in the names of policies, for example {@code /Channel/Orderer}
    */
-  private record Group(String path, ConfigGroup wire) {
+  private record Group(String path, ConfigGroup wire, BoundedParser parser) {
 
     Group requireGroup(String name) {
       ConfigGroup group = wire.getGroupsMap().get(name);
       if (group == null) {
         throw new UnusableConfigException(path + " has no group " + name);
       }
-      return new Group(path + "/" + name, group);
+      return new Group(path + "/" + name, group, parser);
     }
 
     /** The groups below this one, sorted by name. */
@@ -472,22 +481,22 @@ public final class ConfigBlocks {
     }
 
     /** The value called {@code name}; empty if there is none. */
-    <M extends Message> Optional<M> value(String name, Parser<M> parser) {
+    <M extends Message> Optional<M> value(String name, M type) {
       ConfigValue value = wire.getValuesMap().get(name);
       try {
-        return value == null ? Optional.empty() : Optional.of(parser.parseFrom(value.getValue()));
+        return value == null ? Optional.empty() : Optional.of(parser.parse(type, value.getValue()));
       } catch (InvalidProtocolBufferException malformed) {
-        throw new UnusableConfigException(path + " has a malformed value " + name, malformed);
+        throw UnusableConfigException.unparsed(path + " has a malformed value " + name, malformed);
       }
     }
 
-    <M extends Message> M requireValue(String name, Parser<M> parser) {
-      return value(name, parser)
+    <M extends Message> M requireValue(String name, M type) {
+      return value(name, type)
           .orElseThrow(() -> new UnusableConfigException(path + " has no value " + name));
     }
 
     Set<String> capabilities() {
-      return value("Capabilities", Capabilities.parser())
+      return value("Capabilities", Capabilities.getDefaultInstance())
           .map(found -> found.getCapabilitiesMap().keySet())
           .orElse(Set.of());
     }

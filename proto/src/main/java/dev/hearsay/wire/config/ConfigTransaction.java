@@ -6,26 +6,21 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
+import dev.hearsay.wire.BoundedParser;
+import dev.hearsay.wire.SerializedBlocks;
+import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
-import dev.hearsay.wire.common.Block;
-import dev.hearsay.wire.common.ChannelHeader;
 import dev.hearsay.wire.common.ConfigEnvelope;
-import dev.hearsay.wire.common.Envelope;
-import dev.hearsay.wire.common.Payload;
 import dev.hearsay.wire.common.SignatureHeader;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The transaction of a configuration block, with the signature of the orderer that created it.
  *
- * @param envelope the signed payload
- * @param payload the header, and the configuration
- * @param header the part of the header that names the channel
+ * @param transaction its data is the configuration
  */
-record ConfigTransaction(Envelope envelope, Payload payload, ChannelHeader header) {
-
-  /** The type of such transactions. */
-  static final int CONFIG = 1;
+record ConfigTransaction(Transaction transaction) {
 
   /** Reads the transaction of a block; empty if it contains other ones, or is malformed. */
   static Optional<ConfigTransaction> in(Bytes block) {
@@ -38,15 +33,15 @@ record ConfigTransaction(Envelope envelope, Payload payload, ChannelHeader heade
 
   /** Reads the transaction of a block; empty if the block contains other ones. */
   static Optional<ConfigTransaction> parse(Bytes block) throws InvalidProtocolBufferException {
-    Block wire = Block.parseFrom(ZeroCopy.toByteString(block));
-    if (wire.getData().getDataCount() != 1) {
+    List<Bytes> transactions = SerializedBlocks.transactions(block);
+    if (transactions.size() != 1) {
       return Optional.empty();
     }
-    Envelope envelope = Envelope.parseFrom(wire.getData().getData(0));
-    Payload payload = Payload.parseFrom(envelope.getPayload());
-    ChannelHeader header = ChannelHeader.parseFrom(payload.getHeader().getChannelHeader());
-    return header.getType() == CONFIG
-        ? Optional.of(new ConfigTransaction(envelope, payload, header))
+    Transaction only =
+        Transaction.read(transactions.getFirst())
+            .orElseThrow(() -> new InvalidProtocolBufferException("malformed transaction"));
+    return only.type() == Transaction.CONFIG
+        ? Optional.of(new ConfigTransaction(only))
         : Optional.empty();
   }
 
@@ -61,35 +56,49 @@ record ConfigTransaction(Envelope envelope, Payload payload, ChannelHeader heade
   }
 
   ChannelId channel() {
-    return new ChannelId(ZeroCopy.toBytes(header.getChannelIdBytes()));
+    return transaction.channel();
   }
 
   /** The signature of the orderer; empty if the header is invalid. */
   Optional<SignedData> signature() {
     try {
-      SignatureHeader signer = SignatureHeader.parseFrom(payload.getHeader().getSignatureHeader());
-      return header.getEpoch() != 0 || signer.getNonce().isEmpty() || signer.getCreator().isEmpty()
+      SignatureHeader signer =
+          BoundedParser.parseAlone(
+              SignatureHeader.getDefaultInstance(), transaction.signatureHeader());
+      return transaction.epoch() != 0
+              || signer.getNonce().isEmpty()
+              || signer.getCreator().isEmpty()
           ? Optional.empty()
           : Optional.of(
               new SignedData(
                   new PeerIdentity(ZeroCopy.toBytes(signer.getCreator())),
-                  ZeroCopy.toBytes(envelope.getPayload()),
-                  ZeroCopy.toBytes(envelope.getSignature())));
+                  transaction.payload(),
+                  transaction.signature()));
     } catch (InvalidProtocolBufferException malformed) {
       return Optional.empty();
     }
   }
 
   /**
-   * The configuration, and the update that led to it.
+   * Parses the configuration and the update that led to it.
    *
-   * @throws UnusableConfigException if it is malformed
+   * @throws UnusableConfigException if it is malformed or too complex
    */
   ConfigEnvelope content() {
+    return content(newParser());
+  }
+
+  /** Like {@link #content()}, for callers that go on to parse the nested values. */
+  ConfigEnvelope content(BoundedParser parser) {
     try {
-      return ConfigEnvelope.parseFrom(payload.getData());
-    } catch (InvalidProtocolBufferException malformed) {
-      throw new UnusableConfigException("malformed configuration block", malformed);
+      return parser.parse(ConfigEnvelope.getDefaultInstance(), transaction.data());
+    } catch (InvalidProtocolBufferException rejected) {
+      throw UnusableConfigException.unparsed("malformed configuration block", rejected);
     }
+  }
+
+  /** A parser for the content. Unknown fields count when Fabric compares two configurations. */
+  BoundedParser newParser() {
+    return BoundedParser.keepingUnknownFields(transaction.data());
   }
 }

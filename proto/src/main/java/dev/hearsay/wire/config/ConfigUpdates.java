@@ -33,7 +33,7 @@ public final class ConfigUpdates {
     ConfigGroup before = transaction.content().getConfig().getChannelGroup();
     Sides sides = new Sides(before, change.apply(before.toBuilder()).build());
     return ConfigUpdate.newBuilder()
-        .setChannelId(transaction.header().getChannelId())
+        .setChannelId(transaction.channel().toString())
         .setReadSet(sides.read)
         .setWriteSet(sides.write)
         .build();

@@ -8,6 +8,8 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.wire.BoundedParser;
+import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Config;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import dev.hearsay.wire.common.ConfigGroup;
@@ -87,11 +89,19 @@ public final class ConfigValidator {
     return ConfigTransaction.in(later)
         .map(transaction -> {
           ChannelConfig before = read(current);
-          boolean isNext = transaction.content().getConfig().getSequence() == before.sequence() + 1;
-          return isNext
+          return isNext(transaction, before)
               ? validate(current, later, transaction)
               : validateAlone(before, later, "configurations before it are missing");
         });
+  }
+
+  private static boolean isNext(ConfigTransaction transaction, ChannelConfig before) {
+    try {
+      return transaction.content().getConfig().getSequence() == before.sequence() + 1;
+    } catch (UnusableConfigException malformed) {
+      // either way it is refused or ignored, and this way as it would be without a gap
+      return true;
+    }
   }
 
   private static ConfigVerdict validateAlone(ChannelConfig before, Bytes next, String reason) {
@@ -186,8 +196,10 @@ public final class ConfigValidator {
 
   private static String mspId(ConfigGroup organization) {
     try {
-      MSPConfig msp = MSPConfig.parseFrom(organization.getValuesOrThrow("MSP").getValue());
-      return FabricMSPConfig.parseFrom(msp.getConfig()).getName();
+      Bytes value = ZeroCopy.toBytes(organization.getValuesOrThrow("MSP").getValue());
+      BoundedParser parser = BoundedParser.of(value);
+      MSPConfig msp = parser.parse(MSPConfig.getDefaultInstance(), value);
+      return parser.parse(FabricMSPConfig.getDefaultInstance(), msp.getConfig()).getName();
     } catch (InvalidProtocolBufferException | IllegalArgumentException malformed) {
       throw new UnusableConfigException("an organization has no valid MSP", malformed);
     }

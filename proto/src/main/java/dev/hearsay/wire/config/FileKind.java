@@ -3,9 +3,9 @@ package dev.hearsay.wire.config;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.ChannelHeader;
 import dev.hearsay.wire.common.Config;
@@ -71,27 +71,31 @@ public enum FileKind {
   }
 
   private static boolean isTransaction(Bytes content) {
-    return parse(Envelope.parser(), content)
-        .flatMap(envelope -> parse(Payload.parser(), ZeroCopy.toBytes(envelope.getPayload())))
+    return parse(Envelope.getDefaultInstance(), content)
+        .flatMap(envelope ->
+            parse(Payload.getDefaultInstance(), ZeroCopy.toBytes(envelope.getPayload())))
         .map(payload -> payload.getHeader().getChannelHeader())
-        .flatMap(header -> parse(ChannelHeader.parser(), ZeroCopy.toBytes(header)))
+        .flatMap(header -> parse(ChannelHeader.getDefaultInstance(), ZeroCopy.toBytes(header)))
         .filter(header -> ChannelId.of(header.getChannelId()).isWellFormed())
         .isPresent();
   }
 
   private static boolean isConfiguration(Bytes content) {
-    return parse(Config.parser(), content)
-            .or(() -> parse(ConfigEnvelope.parser(), content).map(ConfigEnvelope::getConfig))
+    return parse(Config.getDefaultInstance(), content)
+            .or(() ->
+                parse(ConfigEnvelope.getDefaultInstance(), content).map(ConfigEnvelope::getConfig))
             .filter(Config::hasChannelGroup)
             .isPresent()
-        || parse(ConfigUpdate.parser(), content).filter(ConfigUpdate::hasWriteSet).isPresent();
+        || parse(ConfigUpdate.getDefaultInstance(), content)
+            .filter(ConfigUpdate::hasWriteSet)
+            .isPresent();
   }
 
   /** The message with this encoding; empty if it has unknown fields, as those of other kinds do. */
-  private static <M extends Message> Optional<M> parse(Parser<M> parser, Bytes content) {
+  private static <M extends Message> Optional<M> parse(M type, Bytes content) {
     try {
-      return Optional.of(parser.parseFrom(ZeroCopy.toByteString(content)))
-          .filter(message -> message.getUnknownFields().asMap().isEmpty());
+      return Optional.of(BoundedParser.keepingUnknownFields(content).parse(type, content))
+          .filter(message -> message.getUnknownFields().isEmpty());
     } catch (InvalidProtocolBufferException other) {
       return Optional.empty();
     }

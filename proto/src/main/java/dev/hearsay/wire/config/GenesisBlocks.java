@@ -17,7 +17,9 @@ import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.config.ChannelRules;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.BlockData;
@@ -149,7 +151,7 @@ public final class GenesisBlocks {
   private static Header header(NewChannel channel, Instant made, ByteString nonce) {
     ChannelHeader channelHeader =
         ChannelHeader.newBuilder()
-            .setType(ConfigTransaction.CONFIG)
+            .setType(Transaction.CONFIG)
             .setVersion(HEADER_VERSION)
             .setTimestamp(Timestamp.newBuilder().setSeconds(made.getEpochSecond()))
             .setChannelIdBytes(ZeroCopy.toByteString(channel.name().name()))
@@ -276,7 +278,8 @@ public final class GenesisBlocks {
 
   private static MSPConfig msp(Organization organization) {
     try {
-      return MSPConfig.parseFrom(ZeroCopy.toByteString(organization.msp()));
+      return BoundedParser.keepingUnknownFields(organization.msp())
+          .parse(MSPConfig.getDefaultInstance(), organization.msp());
     } catch (InvalidProtocolBufferException malformed) {
       throw malformedMsp(organization, malformed);
     }
@@ -284,7 +287,10 @@ public final class GenesisBlocks {
 
   private static boolean enforcesRoles(Organization organization, MSPConfig msp) {
     try {
-      return FabricMSPConfig.parseFrom(msp.getConfig()).getFabricNodeOus().getEnable();
+      return BoundedParser.parseAlone(
+              FabricMSPConfig.getDefaultInstance(), ZeroCopy.toBytes(msp.getConfig()))
+          .getFabricNodeOus()
+          .getEnable();
     } catch (InvalidProtocolBufferException malformed) {
       throw malformedMsp(organization, malformed);
     }

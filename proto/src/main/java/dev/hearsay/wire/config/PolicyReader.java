@@ -9,6 +9,8 @@ import dev.hearsay.domain.policy.Policy;
 import dev.hearsay.domain.policy.PolicyGroup;
 import dev.hearsay.domain.policy.Principal;
 import dev.hearsay.domain.policy.Rule;
+import dev.hearsay.wire.BoundedParser;
+import dev.hearsay.wire.BoundedParser.TooManyFieldsException;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.CombinedPrincipal;
 import dev.hearsay.wire.common.ConfigGroup;
@@ -32,7 +34,12 @@ final class PolicyReader {
   /** How deep combined principals may be nested. Protobuf limits the depth of rules. */
   private static final int MAX_DEPTH = 20;
 
-  private PolicyReader() {}
+  private final BoundedParser parser;
+
+  /** Creates a reader for the policies in one input, which share the budget of its parser. */
+  PolicyReader(BoundedParser parser) {
+    this.parser = parser;
+  }
 
   /**
    * Reads the policies of a group and of all groups below it.
@@ -40,30 +47,44 @@ final class PolicyReader {
    * @param path of the group, for error messages
    * @throws UnusableConfigException if a policy is malformed; the message names it
    */
-  static PolicyGroup read(String path, ConfigGroup group) {
+  PolicyGroup read(String path, ConfigGroup group) {
     Map<String, Policy> policies = new TreeMap<>();
     new TreeMap<>(group.getPoliciesMap())
         .forEach((name, policy) -> policies.put(name, read(path, name, policy.getPolicy())));
     Map<String, PolicyGroup> groups = new TreeMap<>();
     new TreeMap<>(group.getGroupsMap())
-        .forEach((name, below) -> groups.put(name, read(path + "/" + name, below)));
+        .forEach((name, below) -> groups.put(name, read(path(path, name), below)));
     return new PolicyGroup(policies, groups);
   }
 
-  private static Policy read(String group, String name, dev.hearsay.wire.common.Policy policy) {
-    String path = group + "/" + name;
+  /** Charges for the path, because every member of a group repeats the group's name. */
+  private String path(String group, String member) {
+    try {
+      parser.spend(2L * (group.length() + member.length()));
+    } catch (TooManyFieldsException tooComplex) {
+      throw UnusableConfigException.tooComplex(tooComplex);
+    }
+    return group + "/" + member;
+  }
+
+  private Policy read(String group, String name, dev.hearsay.wire.common.Policy policy) {
+    String path = path(group, name);
     try {
       return switch (policy.getType()) {
         case PolicyType.SIGNATURE_VALUE ->
-            ofSigners(SignaturePolicyEnvelope.parseFrom(policy.getValue()));
+            ofSigners(
+                parser.parse(SignaturePolicyEnvelope.getDefaultInstance(), policy.getValue()));
         case PolicyType.IMPLICIT_META_VALUE ->
-            ofGroups(group, ImplicitMetaPolicy.parseFrom(policy.getValue()));
+            ofGroups(
+                group, parser.parse(ImplicitMetaPolicy.getDefaultInstance(), policy.getValue()));
         default ->
             throw new UnusableConfigException(
                 "policy " + path + " has the unknown type " + policy.getType());
       };
     } catch (UnusableConfigException unusable) {
       throw unusable;
+    } catch (TooManyFieldsException tooComplex) {
+      throw UnusableConfigException.tooComplex(tooComplex);
     } catch (InvalidProtocolBufferException | IllegalArgumentException wrong) {
       throw new UnusableConfigException("policy " + path + ": " + wrong.getMessage(), wrong);
     }
@@ -75,9 +96,11 @@ final class PolicyReader {
    * @param name of the policy, for error messages
    * @throws UnusableConfigException if it is malformed; the message names it
    */
-  static Policy.OfSigners readSignaturePolicy(String name, SignaturePolicyEnvelope policy) {
+  Policy.OfSigners readSignaturePolicy(String name, SignaturePolicyEnvelope policy) {
     try {
       return ofSigners(policy);
+    } catch (TooManyFieldsException tooComplex) {
+      throw UnusableConfigException.tooComplex(tooComplex);
     } catch (IllegalArgumentException wrong) {
       throw new UnusableConfigException("policy " + name + ": " + wrong.getMessage(), wrong);
     }
@@ -105,13 +128,20 @@ final class PolicyReader {
     return policy.startsWith(group + "/") ? policy.substring(group.length()) : "";
   }
 
-  private static Policy.OfSigners ofSigners(SignaturePolicyEnvelope wire) {
+  private Policy.OfSigners ofSigners(SignaturePolicyEnvelope wire) throws TooManyFieldsException {
     if (wire.getVersion() != 0) {
       throw new IllegalArgumentException("unknown version " + wire.getVersion());
     }
-    return new Policy.OfSigners(
-        rule(wire.getRule()),
-        wire.getIdentitiesList().stream().map(identity -> principal(identity, 0)).toList());
+    return new Policy.OfSigners(rule(wire.getRule()), principals(wire.getIdentitiesList(), 0));
+  }
+
+  private List<Principal> principals(List<MSPPrincipal> wire, int depth)
+      throws TooManyFieldsException {
+    List<Principal> principals = new ArrayList<>(wire.size());
+    for (MSPPrincipal principal : wire) {
+      principals.add(principal(principal, depth));
+    }
+    return principals;
   }
 
   private static Rule rule(SignaturePolicy wire) {
@@ -126,18 +156,22 @@ final class PolicyReader {
     };
   }
 
-  /** A principal that cannot be read matches no identity; the rest of the policy stays in force. */
-  private static Principal principal(MSPPrincipal wire, int depth) {
+  /** A principal that cannot be read matches no identity; the rest of the policy still applies. */
+  private Principal principal(MSPPrincipal wire, int depth) throws TooManyFieldsException {
     ByteString bytes = wire.getPrincipal();
     try {
       return switch (wire.getPrincipalClassification()) {
-        case ROLE -> inRole(MSPRole.parseFrom(bytes));
-        case ORGANIZATION_UNIT -> inUnit(OrganizationUnit.parseFrom(bytes));
-        case IDENTITY -> new Principal.Exactly(new PeerIdentity(ZeroCopy.toBytes(bytes)));
-        case ANONYMITY -> anonymity(MSPIdentityAnonymity.parseFrom(bytes));
-        case COMBINED -> combined(CombinedPrincipal.parseFrom(bytes), depth + 1);
+        case ROLE -> inRole(parser.parse(MSPRole.getDefaultInstance(), bytes));
+        case ORGANIZATION_UNIT ->
+            inUnit(parser.parse(OrganizationUnit.getDefaultInstance(), bytes));
+        case IDENTITY -> new Principal.Exactly(new PeerIdentity(ZeroCopy.toBytes(bytes).compact()));
+        case ANONYMITY -> anonymity(parser.parse(MSPIdentityAnonymity.getDefaultInstance(), bytes));
+        case COMBINED ->
+            combined(parser.parse(CombinedPrincipal.getDefaultInstance(), bytes), depth + 1);
         case UNRECOGNIZED -> new Principal.Nobody();
       };
+    } catch (TooManyFieldsException tooComplex) {
+      throw tooComplex;
     } catch (InvalidProtocolBufferException unreadable) {
       return new Principal.Nobody();
     }
@@ -159,7 +193,7 @@ final class PolicyReader {
     return new Principal.InUnit(
         new OrgId(wire.getMspIdentifier()),
         wire.getOrganizationalUnitIdentifier(),
-        ZeroCopy.toBytes(wire.getCertifiersIdentifier()));
+        ZeroCopy.toBytes(wire.getCertifiersIdentifier()).compact());
   }
 
   private static Principal anonymity(MSPIdentityAnonymity wire) {
@@ -168,10 +202,9 @@ final class PolicyReader {
         : new Principal.Nobody();
   }
 
-  private static Principal combined(CombinedPrincipal wire, int depth) {
+  private Principal combined(CombinedPrincipal wire, int depth) throws TooManyFieldsException {
     return depth > MAX_DEPTH
         ? new Principal.Nobody()
-        : new Principal.Combined(
-            wire.getPrincipalsList().stream().map(part -> principal(part, depth)).toList());
+        : new Principal.Combined(principals(wire.getPrincipalsList(), depth));
   }
 }

@@ -4,14 +4,15 @@ package dev.hearsay.wire.config;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
+import dev.hearsay.wire.BoundedParser;
+import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
-import dev.hearsay.wire.common.ChannelHeader;
 import dev.hearsay.wire.common.ConfigSignature;
 import dev.hearsay.wire.common.ConfigUpdate;
 import dev.hearsay.wire.common.ConfigUpdateEnvelope;
 import dev.hearsay.wire.common.Envelope;
-import dev.hearsay.wire.common.Payload;
 import dev.hearsay.wire.common.SignatureHeader;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +24,7 @@ import java.util.List;
  */
 record SignedUpdate(ConfigUpdate update, List<SignedData> signatures) {
 
-  private static final int CONFIG_UPDATE = 2;
+  private static final String MALFORMED = "last_update is malformed";
 
   /** Each may take milliseconds to verify; a majority of 500 organizations needs 251. */
   private static final int MAX_SIGNATURES = 1000;
@@ -34,30 +35,60 @@ record SignedUpdate(ConfigUpdate update, List<SignedData> signatures) {
    * @throws UnusableConfigException if it is malformed, or another transaction
    */
   static SignedUpdate of(Envelope envelope) {
+    Transaction transaction =
+        Transaction.read(
+                ZeroCopy.toBytes(envelope.getPayload()), ZeroCopy.toBytes(envelope.getSignature()))
+            .orElseThrow(() -> new UnusableConfigException(MALFORMED));
+    if (transaction.type() != Transaction.CONFIG_UPDATE) {
+      throw new UnusableConfigException(
+          "last_update has type " + transaction.type() + ", which is not that of an update");
+    }
+    BoundedParser parser = BoundedParser.keepingUnknownFields(transaction.data());
     try {
-      Payload payload = Payload.parseFrom(envelope.getPayload());
-      ChannelHeader header = ChannelHeader.parseFrom(payload.getHeader().getChannelHeader());
-      if (header.getType() != CONFIG_UPDATE) {
-        throw new UnusableConfigException(
-            "last_update has type " + header.getType() + ", which is not that of an update");
-      }
-      ConfigUpdateEnvelope signed = ConfigUpdateEnvelope.parseFrom(payload.getData());
+      var signed = parser.parse(ConfigUpdateEnvelope.getDefaultInstance(), transaction.data());
       if (signed.getSignaturesCount() > MAX_SIGNATURES) {
         throw new UnusableConfigException(
             "last_update has more than " + MAX_SIGNATURES + " signatures");
       }
-      List<SignedData> signatures = new ArrayList<>();
+      List<PeerIdentity> signers = new ArrayList<>();
       for (ConfigSignature signature : signed.getSignaturesList()) {
-        SignatureHeader signer = SignatureHeader.parseFrom(signature.getSignatureHeader());
-        signatures.add(
-            new SignedData(
-                new PeerIdentity(ZeroCopy.toBytes(signer.getCreator())),
-                ZeroCopy.toBytes(signature.getSignatureHeader().concat(signed.getConfigUpdate())),
-                ZeroCopy.toBytes(signature.getSignature())));
+        var header =
+            parser.parse(SignatureHeader.getDefaultInstance(), signature.getSignatureHeader());
+        signers.add(new PeerIdentity(ZeroCopy.toBytes(header.getCreator())));
       }
-      return new SignedUpdate(ConfigUpdate.parseFrom(signed.getConfigUpdate()), signatures);
-    } catch (InvalidProtocolBufferException malformed) {
-      throw new UnusableConfigException("last_update is malformed", malformed);
+      return new SignedUpdate(
+          parser.parse(ConfigUpdate.getDefaultInstance(), signed.getConfigUpdate()),
+          new Signatures(signed, signers));
+    } catch (InvalidProtocolBufferException rejected) {
+      throw UnusableConfigException.unparsed(MALFORMED, rejected);
+    }
+  }
+
+  /**
+   * Each signature covers its own header followed by the whole update. This list creates that copy
+   * when an element is read, so that only one copy at a time is in memory.
+   */
+  private static final class Signatures extends AbstractList<SignedData> {
+    private final ConfigUpdateEnvelope signed;
+    private final List<PeerIdentity> signers;
+
+    Signatures(ConfigUpdateEnvelope signed, List<PeerIdentity> signers) {
+      this.signed = signed;
+      this.signers = signers;
+    }
+
+    @Override
+    public SignedData get(int index) {
+      ConfigSignature signature = signed.getSignatures(index);
+      return new SignedData(
+          signers.get(index),
+          ZeroCopy.toBytes(signature.getSignatureHeader().concat(signed.getConfigUpdate())),
+          ZeroCopy.toBytes(signature.getSignature()));
+    }
+
+    @Override
+    public int size() {
+      return signers.size();
     }
   }
 }

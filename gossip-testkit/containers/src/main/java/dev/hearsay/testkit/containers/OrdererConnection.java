@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.containers;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.orderer.BroadcastResponse;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -75,8 +76,9 @@ final class OrdererConnection implements AutoCloseable {
     call.sendMessage(transaction);
     call.halfClose();
     try {
-      return BroadcastResponse.parseFrom(
-          response.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join().toArray());
+      return BoundedParser.parseAlone(
+          BroadcastResponse.getDefaultInstance(),
+          response.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join());
     } catch (CompletionException e) {
       throw new IOException("the orderer does not respond: " + e.getCause(), e);
     }

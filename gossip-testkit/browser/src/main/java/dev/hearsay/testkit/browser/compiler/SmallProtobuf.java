@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.browser.compiler;
 
+import dev.hearsay.wire.BoundedParser;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +20,8 @@ import org.teavm.vm.spi.TeaVMPlugin;
 /**
  * Keeps protobuf's descriptors, and with them its reflection, out of the compiled code: methods
  * that take or return one fail, and messages are neither compared nor printed. Encoding and
- * decoding do without, except for messages of more than 512 KiB.
+ * decoding need none, except to estimate the memory for a large message. That step is skipped,
+ * because the nodes of a page receive messages only from each other.
  */
 public final class SmallProtobuf implements TeaVMPlugin, ClassHolderTransformer {
 
@@ -45,6 +47,9 @@ public final class SmallProtobuf implements TeaVMPlugin, ClassHolderTransformer 
           .filter(method -> COMPARISON_AND_TEXT.contains(method.getName()))
           .forEach(target::removeMethod);
     }
+    if (target.getName().equals(BoundedParser.class.getName())) {
+      skip(target, "payFor", hierarchy);
+    }
     target.getMethods().stream()
         .filter(method -> !method.hasModifier(ElementModifier.ABSTRACT))
         .filter(SmallProtobuf::hasDescription)
@@ -56,6 +61,15 @@ public final class SmallProtobuf implements TeaVMPlugin, ClassHolderTransformer 
         .anyMatch(type ->
             type instanceof ValueType.Object object
                 && DESCRIPTIONS.stream().anyMatch(object.getClassName()::startsWith));
+  }
+
+  private static void skip(ClassHolder target, String name, ClassHierarchy hierarchy) {
+    MethodHolder method =
+        target.getMethods().stream()
+            .filter(candidate -> candidate.getName().equals(name))
+            .findFirst()
+            .orElseThrow(() -> new IllegalStateException(target.getName() + " has no " + name));
+    ProgramEmitter.create(method, hierarchy).exit();
   }
 
   private static void fail(MethodHolder method, ClassHierarchy hierarchy) {

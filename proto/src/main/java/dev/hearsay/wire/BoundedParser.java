@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.wire;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import dev.hearsay.domain.id.Bytes;
+
+/**
+ * Parses untrusted bytes into generated protobuf classes within a memory budget. Hearsay calls
+ * protobuf's parsers only through this class.
+ *
+ * <p>An empty element takes two bytes on the wire and a hundred times as many on the heap. This
+ * parser therefore walks the fields first, without creating them, and rejects input whose objects
+ * would need more than {@value #BUDGET_PER_BYTE} times its size plus 4 MiB. Fabric nests serialized
+ * messages in byte fields; to share one budget, parse all of them with the same instance.
+ *
+ * <p>Byte fields of a parsed message are views of the input, which must never change. Not
+ * thread-safe.
+ */
+public final class BoundedParser {
+  private static final int BUDGET_PER_BYTE = 4;
+
+  /** Admits dense but legitimate messages, such as a request for 10,000 private data entries. */
+  private static final long BASE_BUDGET = 4 << 20;
+
+  // Estimates in bytes. They include builders, lists, and the domain object made from a field.
+  private static final int MESSAGE_COST = 192;
+  private static final int VALUE_COST = 96;
+  private static final int UNKNOWN_FIELD_COST = 512;
+  private static final int EXCEPTION_COST = 8192;
+
+  /** Long text is copied several times: while it is decoded, and into messages about it. */
+  private static final int TEXT_COST_PER_BYTE = 8;
+
+  private static final int SHORT_TEXT_BYTES = 64;
+
+  /** Input up to this size cannot exceed the budget, because every field has two bytes. */
+  private static final long ALWAYS_AFFORDABLE_BYTES = 2 * BASE_BUDGET / MESSAGE_COST;
+
+  /** Protobuf's own limit. */
+  private static final int MAX_DEPTH = 100;
+
+  private final boolean keepsUnknownFields;
+  private long budget;
+  private int fieldsLeft = ProtobufCodec.MAX_PARTS;
+
+  private BoundedParser(Bytes input, boolean keepsUnknownFields) {
+    this.keepsUnknownFields = keepsUnknownFields;
+    this.budget = BASE_BUDGET + (long) BUDGET_PER_BYTE * input.length();
+  }
+
+  /** Creates a parser for {@code input} and the messages nested in it. It drops unknown fields. */
+  public static BoundedParser of(Bytes input) {
+    return new BoundedParser(input, false);
+  }
+
+  /** Like {@link #of}, for messages that are compared or serialized again after parsing. */
+  public static BoundedParser keepingUnknownFields(Bytes input) {
+    return new BoundedParser(input, true);
+  }
+
+  /**
+   * Parses one message with a budget of its own, and drops unknown fields.
+   *
+   * @param type the default instance of the message's class
+   * @throws InvalidProtocolBufferException as {@link #parse(Message, Bytes)} does
+   */
+  public static <M extends Message> M parseAlone(M type, Bytes input)
+      throws InvalidProtocolBufferException {
+    return input.length() <= ALWAYS_AFFORDABLE_BYTES
+        ? of(input).build(type, input)
+        : of(input).parse(type, input);
+  }
+
+  /**
+   * Parses the input or a part of it.
+   *
+   * @param type the default instance of the message's class
+   * @throws TooManyFieldsException if the budget is used up
+   * @throws InvalidProtocolBufferException if the bytes are not exactly one such message
+   */
+  public <M extends Message> M parse(M type, Bytes bytes) throws InvalidProtocolBufferException {
+    try {
+      payFor(type, bytes);
+      return build(type, bytes);
+    } catch (InvalidProtocolBufferException rejected) {
+      // some callers continue after a malformed part
+      budget -= EXCEPTION_COST;
+      throw rejected;
+    }
+  }
+
+  /** Parses a byte field of a message that this parser returned; see {@link #parse}. */
+  public <M extends Message> M parse(M type, ByteString bytes)
+      throws InvalidProtocolBufferException {
+    return parse(type, ZeroCopy.toBytes(bytes));
+  }
+
+  /**
+   * Charges the budget for memory that the caller allocates because of the input.
+   *
+   * @throws TooManyFieldsException if the budget is used up
+   */
+  public void spend(long bytes) throws TooManyFieldsException {
+    budget -= bytes;
+    if (budget < 0) {
+      throw new TooManyFieldsException("its fields would need too much memory for its size");
+    }
+  }
+
+  private void payFor(Message type, Bytes bytes) throws InvalidProtocolBufferException {
+    payForMessage(type.getDescriptorForType(), bytes, 0);
+  }
+
+  private void payForMessage(Descriptor type, Bytes bytes, int depth)
+      throws InvalidProtocolBufferException {
+    requireDepth(depth);
+    spend(MESSAGE_COST);
+    ProtobufFields fields = new ProtobufFields(bytes);
+    for (int count = 1; fields.next(); count++) {
+      requireDepth(depth + fields.openGroups());
+      if (--fieldsLeft < 0) {
+        throw new TooManyFieldsException("it has more than " + ProtobufCodec.MAX_PARTS + " fields");
+      }
+      // protobuf copies the value of a map entry each time the entry repeats it
+      if (count > 2 && type.getOptions().getMapEntry()) {
+        throw new InvalidProtocolBufferException("a map entry has more than a key and a value");
+      }
+      payForField(type, fields, depth);
+    }
+    if (fields.isMalformed()) {
+      throw new InvalidProtocolBufferException(
+          "invalid field at byte " + fields.begin() + " of " + type.getName());
+    }
+  }
+
+  private static void requireDepth(int depth) throws InvalidProtocolBufferException {
+    if (depth > MAX_DEPTH) {
+      throw new InvalidProtocolBufferException("messages are nested too deeply");
+    }
+  }
+
+  private void payForField(Descriptor type, ProtobufFields current, int depth)
+      throws InvalidProtocolBufferException {
+    FieldDescriptor field = type.findFieldByNumber(current.number());
+    if (field == null || field.getLiteType().getWireType() != current.wireType()) {
+      spend(keepsUnknownFields ? UNKNOWN_FIELD_COST : 0);
+      return;
+    }
+    switch (field.getJavaType()) {
+      case MESSAGE -> payForMessage(field.getMessageType(), current.value(), depth + 1);
+      case STRING ->
+          spend(
+              VALUE_COST + TEXT_COST_PER_BYTE * Math.max(0L, current.length() - SHORT_TEXT_BYTES));
+      case BYTE_STRING -> spend(VALUE_COST);
+      // stored in the message itself: the schema has no repeated numbers
+      case INT, LONG, FLOAT, DOUBLE, BOOLEAN, ENUM -> {}
+    }
+  }
+
+  private <M extends Message> M build(M type, Bytes bytes) throws InvalidProtocolBufferException {
+    @SuppressWarnings("unchecked") // a generated class has a parser for exactly that class
+    Parser<M> parser = (Parser<M>) type.getParserForType();
+    CodedInputStream input = ZeroCopy.toByteString(bytes).newCodedInput();
+    input.enableAliasing(true);
+    M message =
+        (keepsUnknownFields ? parser : DiscardUnknownFieldsParser.wrap(parser)).parseFrom(input);
+    input.checkLastTagWas(0);
+    return message;
+  }
+
+  /** The input may be valid protobuf, but parsing it would take too much memory. */
+  public static final class TooManyFieldsException extends InvalidProtocolBufferException {
+    private static final long serialVersionUID = 1L;
+
+    private TooManyFieldsException(String reason) {
+      super(reason);
+    }
+  }
+}

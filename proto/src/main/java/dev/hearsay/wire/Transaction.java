@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.wire;
+
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Timestamp;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.wire.common.ChannelHeader;
+import dev.hearsay.wire.common.Envelope;
+import dev.hearsay.wire.common.Header;
+import dev.hearsay.wire.common.Payload;
+import java.util.Optional;
+
+/**
+ * A view of a transaction: an {@code Envelope} with its {@code Payload} and headers.
+ *
+ * <p>Any client of a channel can put any number of fields into a transaction, and orderers sign the
+ * block regardless. Rejecting such a block would halt the ledger, so transactions do not go through
+ * the {@link BoundedParser}. This class reads the fields in place, in constant memory.
+ *
+ * @param payload the signed bytes: headers and data
+ * @param signature the creator's signature
+ * @param channelHeader a serialized {@code ChannelHeader}
+ * @param signatureHeader a serialized {@code SignatureHeader}
+ */
+public record Transaction(
+    Bytes payload, Bytes signature, Bytes channelHeader, Bytes signatureHeader) {
+
+  /** The type of a transaction that contains a channel configuration. */
+  public static final int CONFIG = 1;
+
+  /** The type of a transaction that requests a configuration update. */
+  public static final int CONFIG_UPDATE = 2;
+
+  /** The type of a transaction that contains the results of a chaincode. */
+  public static final int ENDORSER_TRANSACTION = 3;
+
+  /** Reads a serialized envelope; empty if it, its payload, or a header is malformed. */
+  public static Optional<Transaction> read(Bytes envelope) {
+    return ProtobufFields.isWellFormed(envelope)
+        ? read(
+            ProtobufFields.value(envelope, Envelope.PAYLOAD_FIELD_NUMBER),
+            ProtobufFields.value(envelope, Envelope.SIGNATURE_FIELD_NUMBER))
+        : Optional.empty();
+  }
+
+  /** Reads the two fields of an envelope; empty if the payload or a header is malformed. */
+  public static Optional<Transaction> read(Bytes payload, Bytes signature) {
+    Bytes channelHeader = header(payload, Header.CHANNEL_HEADER_FIELD_NUMBER);
+    Bytes signatureHeader = header(payload, Header.SIGNATURE_HEADER_FIELD_NUMBER);
+    return ProtobufFields.isWellFormed(payload) && ProtobufFields.isWellFormed(channelHeader)
+        ? Optional.of(new Transaction(payload, signature, channelHeader, signatureHeader))
+        : Optional.empty();
+  }
+
+  private static Bytes header(Bytes payload, int number) {
+    return ProtobufFields.nestedValue(payload, Payload.HEADER_FIELD_NUMBER, number);
+  }
+
+  /**
+   * Whether an envelope has a payload and a signature, and is encoded as Fabric encodes it. The
+   * data hash of a block covers the concatenated envelopes, so only this check fixes where one
+   * transaction ends and the next begins.
+   */
+  public static boolean isCanonical(Bytes envelope) {
+    ProtobufFields fields = new ProtobufFields(envelope);
+    if (!isNextCanonical(fields, Envelope.PAYLOAD_FIELD_NUMBER)
+        || !isNextCanonical(fields, Envelope.SIGNATURE_FIELD_NUMBER)) {
+      return false;
+    }
+    // Fabric keeps unknown fields and writes them last
+    while (fields.next()) {
+      if (fields.isLengthDelimited(Envelope.PAYLOAD_FIELD_NUMBER)
+          || fields.isLengthDelimited(Envelope.SIGNATURE_FIELD_NUMBER)) {
+        return false;
+      }
+    }
+    return !fields.isMalformed();
+  }
+
+  /** Whether the next field has this number, a value, and the shortest possible encoding. */
+  private static boolean isNextCanonical(ProtobufFields fields, int number) {
+    return fields.next()
+        && fields.isLengthDelimited(number)
+        && fields.length() > 0
+        && fields.end() - fields.begin()
+            == CodedOutputStream.computeUInt32Size(number, fields.length()) + fields.length();
+  }
+
+  /** The content, whose format depends on the {@link #type}. */
+  public Bytes data() {
+    return ProtobufFields.value(payload, Payload.DATA_FIELD_NUMBER);
+  }
+
+  /** The type, such as {@link #CONFIG}. */
+  public int type() {
+    return (int) ProtobufFields.varint(channelHeader, ChannelHeader.TYPE_FIELD_NUMBER);
+  }
+
+  /** The channel; not checked. */
+  public ChannelId channel() {
+    return new ChannelId(
+        ProtobufFields.value(channelHeader, ChannelHeader.CHANNEL_ID_FIELD_NUMBER));
+  }
+
+  /** The transaction ID in UTF-8; not checked. */
+  public Bytes id() {
+    return ProtobufFields.value(channelHeader, ChannelHeader.TX_ID_FIELD_NUMBER);
+  }
+
+  /** The epoch, which is 0 in a valid transaction. */
+  public long epoch() {
+    return ProtobufFields.varint(channelHeader, ChannelHeader.EPOCH_FIELD_NUMBER);
+  }
+
+  /** The creation time according to the creator, in Unix seconds; empty if there is none. */
+  public Optional<Long> creationSeconds() {
+    Bytes timestamp = ProtobufFields.value(channelHeader, ChannelHeader.TIMESTAMP_FIELD_NUMBER);
+    return timestamp.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ProtobufFields.varint(timestamp, Timestamp.SECONDS_FIELD_NUMBER));
+  }
+}
