@@ -52,32 +52,32 @@ public record SampleChannel(Path folder) {
     assertThat(result.exitCode()).as("%s", result.text()).isZero();
   }
 
-  Path genesis() {
+  public Path genesis() {
     return folder.resolve("mychannel.block");
   }
 
-  SigningIdentity administrator() {
+  public SigningIdentity administrator() {
     return NewConfigurations.administrator(
         "Org1MSP", folder.resolve(PEERS).resolve("users/Admin@org1/msp"));
   }
 
-  Path peer(int number) {
+  public Path peer(int number) {
     return folder.resolve(PEERS).resolve("peers/peer" + number + ".org1");
   }
 
   /** A node of the first peer, with any free port. */
-  NodeBuilder first() {
+  public NodeBuilder first() {
     return EmbeddedNode.member("Org1MSP", peer(0)).endpoint("localhost:0");
   }
 
   /** A node of the second peer, which knows the first one. */
-  NodeBuilder second(EmbeddedNode first) {
+  public NodeBuilder second(EmbeddedNode first) {
     return EmbeddedNode.member("Org1MSP", peer(1))
         .endpoint("localhost:0")
         .bootstrap(first.endpoint());
   }
 
-  BlockMaker orderer() {
+  public BlockMaker orderer() {
     return orderer(SignatureProvider.select(ProviderPreference.AUTO));
   }
 

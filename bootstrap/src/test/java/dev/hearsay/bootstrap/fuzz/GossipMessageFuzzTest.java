@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Fuzzes what any client can send before the handshake: envelopes, messages, and secrets. */
 class GossipMessageFuzzTest {
-  private static final AllocationLimit LIMIT = new AllocationLimit(4, 1 << 20);
+  private static final AllocationLimit LIMIT = ProtobufAllocationTest.MESSAGES;
   private static final ProtobufCodec CODEC = new ProtobufCodec();
 
   static Stream<byte[]> seeds() {

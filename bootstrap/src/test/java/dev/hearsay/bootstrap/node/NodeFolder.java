@@ -105,7 +105,7 @@ public final class NodeFolder {
   }
 
   /** The MSP folder of the orderer. */
-  Path orderer() {
+  public Path orderer() {
     return network.ordererOrganizations().getFirst().nodes().getFirst().mspFolder();
   }
 
