@@ -13,7 +13,7 @@
 
   <artifactId>adapter-pkcs11</artifactId>
   <name>Hearsay :: adapter-pkcs11</name>
-  <description>Private keys in hardware modules</description>
+  <description>Private keys in HSMs</description>
 
   <dependencies>
     <dependency>
@@ -27,6 +27,11 @@
     <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

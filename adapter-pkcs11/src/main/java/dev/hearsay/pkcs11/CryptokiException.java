@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.pkcs11;
 
+import static java.util.Map.entry;
+
 import java.util.Map;
 import java.util.Set;
 
@@ -11,27 +13,38 @@ final class CryptokiException extends Exception {
   static final long ALREADY_LOGGED_IN = 0x100;
   static final long ALREADY_INITIALIZED = 0x191;
 
-  /** The answers to a PIN that is wrong, invalid, too short or too long, expired, or locked. */
-  private static final Set<Long> PIN_REFUSED = Set.of(0xA0L, 0xA1L, 0xA2L, 0xA3L, 0xA4L);
+  /** The PIN is wrong, invalid, too short or too long, expired, locked, or has never been set. */
+  private static final Set<Long> PIN_REFUSED = Set.of(0xA0L, 0xA1L, 0xA2L, 0xA3L, 0xA4L, 0x102L);
+
+  /** The key has the wrong size or type, may not sign, or the token does not support ECDSA. */
+  private static final Set<Long> KEY_UNSUITABLE = Set.of(0x62L, 0x63L, 0x68L, 0x70L);
+
+  /** The session is closed or invalid, or the library has been finalized. */
+  private static final Set<Long> SESSION_GONE = Set.of(0xB0L, 0xB3L, 0x190L);
+
+  /** The device has failed or has been removed, or its token is not present. */
+  private static final Set<Long> DEVICE_GONE = Set.of(0x30L, 0x32L, 0xE0L);
 
   /** The names that operators see most often. */
   private static final Map<Long, String> NAMES =
-      Map.of(
-          0x05L, "CKR_GENERAL_ERROR",
-          0x06L, "CKR_FUNCTION_FAILED",
-          0x30L, "CKR_DEVICE_ERROR",
-          0x32L, "CKR_DEVICE_REMOVED",
-          0x68L, "CKR_KEY_FUNCTION_NOT_PERMITTED",
-          0xA0L, "CKR_PIN_INCORRECT",
-          0xA4L, "CKR_PIN_LOCKED",
-          0xB3L, "CKR_SESSION_HANDLE_INVALID",
-          0xE0L, "CKR_TOKEN_NOT_PRESENT",
-          0x101L, "CKR_USER_NOT_LOGGED_IN");
+      Map.ofEntries(
+          entry(0x05L, "CKR_GENERAL_ERROR"),
+          entry(0x06L, "CKR_FUNCTION_FAILED"),
+          entry(0x30L, "CKR_DEVICE_ERROR"),
+          entry(0x32L, "CKR_DEVICE_REMOVED"),
+          entry(0x68L, "CKR_KEY_FUNCTION_NOT_PERMITTED"),
+          entry(0xA0L, "CKR_PIN_INCORRECT"),
+          entry(0xA4L, "CKR_PIN_LOCKED"),
+          entry(0xB1L, "CKR_SESSION_COUNT"),
+          entry(0xB3L, "CKR_SESSION_HANDLE_INVALID"),
+          entry(0xE0L, "CKR_TOKEN_NOT_PRESENT"),
+          entry(0xE2L, "CKR_TOKEN_WRITE_PROTECTED"),
+          entry(0x101L, "CKR_USER_NOT_LOGGED_IN"));
 
   private final long code;
 
   CryptokiException(String function, long code) {
-    super(function + " answers " + NAMES.getOrDefault(code, "0x" + Long.toHexString(code)));
+    super(function + " returned " + NAMES.getOrDefault(code, "0x" + Long.toHexString(code)));
     this.code = code;
   }
 
@@ -42,5 +55,27 @@ final class CryptokiException extends Exception {
 
   boolean isPinRefused() {
     return PIN_REFUSED.contains(code);
+  }
+
+  boolean isSessionGone() {
+    return SESSION_GONE.contains(code);
+  }
+
+  boolean isConnectionLost() {
+    return isSessionGone() || DEVICE_GONE.contains(code);
+  }
+
+  /** Explains the failure to an operator. */
+  TokenException explain(TokenSettings token) {
+    if (isPinRefused()) {
+      return TokenException.permanent(
+          token + " refuses the PIN: " + getMessage(),
+          "correct the PIN and start again, before too many attempts lock the token",
+          this);
+    }
+    String reason = token + " cannot be used: " + getMessage();
+    return KEY_UNSUITABLE.contains(code)
+        ? TokenException.permanent(reason, "use an ECDSA key that is allowed to sign", this)
+        : TokenException.unavailable(reason, this);
   }
 }

@@ -2,77 +2,127 @@
 package dev.hearsay.pkcs11;
 
 import dev.hearsay.domain.id.Bytes;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.hearsay.pkcs11.Hsm.KeyName;
+import dev.hearsay.wire.HashFunction;
 import java.security.PrivateKey;
 import java.security.Provider;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ECDSA key in a hardware module, which signs with it and never reveals it. No certificate needs
- * to be there. Thread-safe; one signature is made at a time.
+ * An ECDSA key in an HSM, which signs with it and never reveals it. The token needs no certificate.
+ * Thread-safe; each library creates one signature at a time.
  *
- * <p>If the module does not answer, a signature fails. The next one connects again, and if need be
- * starts the PKCS #11 library again, which ends all sessions that this process has with it.
+ * <p>A signature fails with a {@link TokenException} if the HSM reports an error or does not
+ * respond within 5 seconds. Later signatures reconnect automatically.
+ *
+ * <p>A key does not need to be closed: all keys in a token share one session, which stays open
+ * until the process exits.
  */
 public final class TokenKey implements PrivateKey {
 
-  private final TokenSettings settings;
-  private final Bytes id;
+  /** Fabric makes the same number of attempts to open a session, with the same delay. */
+  static final int OPEN_ATTEMPTS = 10;
 
-  /** Also the lock: nothing may run in a library that is started again. */
-  private final Cryptoki library;
+  private static final Timing TIMING =
+      new Timing(Duration.ofSeconds(20), Duration.ofSeconds(5), Duration.ofMillis(100));
 
-  private @Nullable Session session;
-  private @Nullable TokenException refusedPin;
+  private static final Bytes TEST_HASH = HashFunction.SHA256.hash(Bytes.utf8("test"));
 
-  /** A session in which this process is logged in, and the key there. */
-  private record Session(long handle, long key) {}
+  /** Libraries stay loaded, because they may have threads of their own. */
+  private static final Map<String, Driver> DRIVERS = new ConcurrentHashMap<>();
 
-  private TokenKey(TokenSettings settings, Bytes id, Cryptoki library) {
-    this.settings = settings;
-    this.id = id;
-    this.library = library;
+  private final KeyName name;
+  private final Hsm hsm;
+  private final Watchdog watchdog;
+  private final Timing timing;
+  private final boolean exclusive;
+
+  /** What all keys of one library share. */
+  record Driver(Hsm hsm, Watchdog watchdog, Timing timing) {}
+
+  /** The timeouts, and the delay between attempts to open a key. */
+  record Timing(Duration connectTimeout, Duration signTimeout, Duration retryDelay) {}
+
+  private TokenKey(Driver driver, KeyName name, boolean exclusive) {
+    this.name = name;
+    this.hsm = driver.hsm();
+    this.watchdog = driver.watchdog();
+    this.timing = driver.timing();
+    this.exclusive = exclusive;
   }
 
   /**
-   * Finds a key.
+   * Finds a key and checks that it can sign. If the HSM is unavailable, this method makes ten
+   * attempts, 100 ms apart, and waits up to 20 seconds for a response. A refused PIN is never sent
+   * again.
+   *
+   * <p>Your application may use the same library, for example through SunPKCS11. The key never
+   * finalizes the library, logs out, or closes sessions that it did not open.
    *
    * @param settings the token
    * @param id the ID of the key; Fabric uses the SHA-256 hash of the public key
-   * @throws TokenException if it cannot be used
+   * @throws TokenException if the key cannot be used
    */
   public static TokenKey open(TokenSettings settings, Bytes id) {
-    TokenKey key = new TokenKey(settings, id, load(settings.library()));
-    synchronized (key.library) {
-      key.session = key.connect();
-    }
+    return open(driver(settings), new KeyName(settings, id), /* exclusive= */ false);
+  }
+
+  /**
+   * Like {@link #open(TokenSettings, Bytes)}, for a process in which only {@code TokenKey}s use the
+   * library. If reconnecting fails, the key also finalizes and reinitializes the library, which
+   * some libraries need after an outage. That ends every session of the process.
+   */
+  public static TokenKey openExclusive(TokenSettings settings, Bytes id) {
+    return open(driver(settings), new KeyName(settings, id), /* exclusive= */ true);
+  }
+
+  static TokenKey open(Driver driver, KeyName name, boolean exclusive) {
+    TokenKey key = new TokenKey(driver, name, exclusive);
+    key.connectWithRetries();
     return key;
   }
 
-  private static Cryptoki load(String name) {
-    if (name.contains("/") && !Files.exists(Path.of(name))) {
-      throw new TokenException(
-          "there is no file " + name,
-          "install the PKCS #11 library of the module, or correct the path");
+  private static Driver driver(TokenSettings settings) {
+    return DRIVERS.computeIfAbsent(
+        settings.library(),
+        library ->
+            new Driver(
+                new Hsm(new NativeCryptoki(library)),
+                new Watchdog(library, System::nanoTime),
+                TIMING));
+  }
+
+  private void connectWithRetries() {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        connect(/* isRetry= */ attempt > 1);
+        return;
+      } catch (TokenException e) {
+        if (!e.isTemporary()
+            || e.getCause() instanceof TimeoutException
+            || attempt == OPEN_ATTEMPTS) {
+          throw e;
+        }
+        LockSupport.parkNanos(timing.retryDelay().toNanos());
+      }
     }
-    try {
-      return Cryptoki.load(name);
-    } catch (LinkageError e) {
-      // the reason is in the second line, or in the only one
-      String reason =
-          String.valueOf(e.getMessage())
-              .lines()
-              .limit(2)
-              .reduce((first, second) -> second)
-              .orElse("");
-      throw new TokenException(
-          "the library " + name + " cannot be loaded: " + reason,
-          "name the PKCS #11 library of the module, and install what it needs",
-          e);
-    }
+  }
+
+  private void connect(boolean isRetry) {
+    watchdog.call(
+        timing.connectTimeout(),
+        () -> {
+          if (isRetry && exclusive) {
+            hsm.restart();
+          }
+          return hsm.connect(name);
+        });
+    watchdog.call(timing.signTimeout(), () -> hsm.sign(name, TEST_HASH.toArray()));
   }
 
   /** Signs with such keys. It need not be registered. */
@@ -82,127 +132,18 @@ public final class TokenKey implements PrivateKey {
 
   /** Signs a hash. The signature consists of R and S, which have the same length. */
   byte[] sign(byte[] hash) {
-    synchronized (library) {
-      Session earlier = session;
-      if (earlier != null) {
-        try {
-          return library.sign(earlier.handle(), earlier.key(), hash);
-        } catch (CryptokiException lost) {
-          session = null;
-          library.closeSession(earlier.handle());
-        }
-      }
-      try {
-        return signAnew(hash);
-      } catch (TokenException gone) {
-        if (refusedPin != null) {
-          throw gone;
-        }
-        // some libraries find a module that was away only when they start again
-        library.finish();
-        return signAnew(hash);
-      }
-    }
+    return watchdog.call(timing.signTimeout(), () -> signOrRestart(hash));
   }
 
-  private byte[] signAnew(byte[] hash) {
-    Session opened = connect();
+  private byte[] signOrRestart(byte[] hash) {
     try {
-      byte[] signature = library.sign(opened.handle(), opened.key(), hash);
-      session = opened;
-      return signature;
-    } catch (CryptokiException e) {
-      library.closeSession(opened.handle());
-      throw failed(e);
-    }
-  }
-
-  private Session connect() {
-    if (refusedPin != null) {
-      throw refusedPin; // a few more attempts would lock the token
-    }
-    try {
-      library.initialize();
-      long handle = library.openSession(slot());
-      try {
-        login(handle);
-        return new Session(handle, find(handle));
-      } catch (CryptokiException | TokenException e) {
-        library.closeSession(handle);
-        throw e;
+      return hsm.sign(name, hash);
+    } catch (TokenException e) {
+      if (exclusive && hsm.restart()) {
+        return hsm.sign(name, hash);
       }
-    } catch (CryptokiException e) {
-      throw failed(e);
+      throw e;
     }
-  }
-
-  private long slot() throws CryptokiException {
-    List<Long> found = new ArrayList<>();
-    List<String> others = new ArrayList<>();
-    for (long slot : library.getSlotList()) {
-      String label = label(slot);
-      if (label.equals(settings.label())) {
-        found.add(slot);
-      } else if (!label.isEmpty()) {
-        others.add("'" + label + "'");
-      }
-    }
-    return switch (found.size()) {
-      case 1 -> found.getFirst();
-      case 0 ->
-          throw new TokenException(
-              settings.library() + " has no token with the label '" + settings.label() + "'",
-              others.isEmpty()
-                  ? "connect the module, or create the token"
-                  : "correct the label to one of " + String.join(", ", others));
-      default ->
-          throw new TokenException(
-              settings.library()
-                  + " has "
-                  + found.size()
-                  + " tokens with the label '"
-                  + settings.label()
-                  + "'",
-              "give the right one another label");
-    };
-  }
-
-  private String label(long slot) {
-    try {
-      return library.getTokenLabel(slot);
-    } catch (CryptokiException unusable) {
-      return "";
-    }
-  }
-
-  private void login(long handle) throws CryptokiException {
-    try {
-      library.login(handle, settings.pin());
-    } catch (CryptokiException e) {
-      if (!e.isPinRefused()) {
-        throw e;
-      }
-      refusedPin =
-          new TokenException(
-              settings + " refuses the PIN: " + e.getMessage(),
-              "correct the PIN and start again, before too many attempts lock the token",
-              e);
-      throw refusedPin;
-    }
-  }
-
-  private long find(long handle) throws CryptokiException {
-    return library
-        .findPrivateKey(handle, id.toArray())
-        .orElseThrow(() ->
-            new TokenException(
-                settings + " has no private key with the ID " + id.toHex(),
-                "use the token in which the key of this certificate was created"));
-  }
-
-  private TokenException failed(CryptokiException reason) {
-    return new TokenException(
-        settings + " cannot be used: " + reason.getMessage(), "check the module", reason);
   }
 
   @Override
@@ -210,13 +151,13 @@ public final class TokenKey implements PrivateKey {
     return "EC";
   }
 
-  /** Null, since the key has no encoding. */
+  /** Null, because the key has no encoding. */
   @Override
   public @Nullable String getFormat() {
     return null;
   }
 
-  /** Null, since the key cannot be read. */
+  /** Null, because the key cannot be read. */
   @Override
   public byte @Nullable [] getEncoded() {
     return null;
@@ -224,6 +165,6 @@ public final class TokenKey implements PrivateKey {
 
   @Override
   public String toString() {
-    return "key " + id.toHex() + " in " + settings;
+    return "key " + name.id().toHex() + " in " + name.token();
   }
 }

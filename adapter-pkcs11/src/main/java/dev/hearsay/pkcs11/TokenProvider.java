@@ -13,7 +13,7 @@ final class TokenProvider extends Provider {
   static final Provider INSTANCE = new TokenProvider();
 
   private TokenProvider() {
-    super("HearsayPkcs11", "1", "signs with keys in hardware modules");
+    super("HearsayPkcs11", "1", "signs with keys in HSMs");
     for (String hash : List.of("SHA256", "SHA3-256")) {
       putService(new TokenSignatures(this, hash));
     }

@@ -2,10 +2,10 @@
 package dev.hearsay.pkcs11;
 
 /**
- * Where a hardware module is found. The text of this record does not contain the PIN.
+ * Where a token of an HSM is found. {@link #toString} leaves out the PIN.
  *
- * @param library the PKCS #11 library of the module: a file, or a name that the system searches
- * @param label the label of the token, which is a part of the module
+ * @param library the PKCS #11 library of the HSM: a file, or a name that the system looks up
+ * @param label the label of the token, which is a partition of the HSM
  * @param pin the PIN of the user
  */
 public record TokenSettings(String library, String label, String pin) {

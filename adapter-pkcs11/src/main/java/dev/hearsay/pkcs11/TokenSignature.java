@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Hashes a message, and has a hardware module sign the hash. The signature is encoded in DER. */
+/** Hashes a message, and has an HSM sign the hash. The signature is encoded in DER. */
 final class TokenSignature extends SignatureSpi {
 
   private final MessageDigest hash;
@@ -26,7 +26,7 @@ final class TokenSignature extends SignatureSpi {
   @Override
   protected void engineInitSign(PrivateKey privateKey) throws InvalidKeyException {
     if (!(privateKey instanceof TokenKey token)) {
-      throw new InvalidKeyException("not a key in a hardware module");
+      throw new InvalidKeyException("not a key in an HSM");
     }
     key = token;
     hash.reset();

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A hardware module that is a program, for tests marked with {@link WithSoftHsm}. All tests of a
- * JVM share its tokens, which are in a temporary folder: the library reads them once.
+ * An HSM in software, for tests marked with {@link WithSoftHsm}. All tests of a JVM share its
+ * tokens, which are in a temporary folder: the library reads them once.
  */
 public final class SoftHsm {
 
@@ -33,7 +33,7 @@ public final class SoftHsm {
   /** The PIN of all tokens. */
   public static final String PIN = "98765432";
 
-  /** The label of two tokens. */
+  /** The label of two tokens without keys. */
   static final String TWICE = "twice";
 
   /** The label of a token into which no test logs in. */
@@ -130,7 +130,7 @@ public final class SoftHsm {
         List.of("--import", file, "--id", id, "--label", id, "--token", TOKEN, "--pin", PIN));
   }
 
-  /** Removes the module with all of its tokens, or connects it again. */
+  /** Disconnects the HSM with all of its tokens, or connects it again. */
   public static void setConnected(boolean connected) {
     Path here = CONFIGURATION.resolveSibling(TOKENS);
     Path away = CONFIGURATION.resolveSibling("away");

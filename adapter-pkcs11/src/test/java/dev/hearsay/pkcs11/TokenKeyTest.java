@@ -3,8 +3,11 @@ package dev.hearsay.pkcs11;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.pkcs11.Cryptoki.PinState;
+import dev.hearsay.pkcs11.Cryptoki.Token;
 import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +17,8 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,9 +62,9 @@ final class TokenKeyTest {
   }
 
   @Test
-  void moduleThatWasAwaySignsAgain() throws Exception {
+  void exclusiveKeySignsAgainAfterTheHsmWasDisconnected() throws Exception {
     KeyPair keys = stored("secp256r1", "04");
-    TokenKey key = TokenKey.open(settings(SoftHsm.TOKEN), Bytes.hex("04"));
+    TokenKey key = TokenKey.openExclusive(settings(SoftHsm.TOKEN), Bytes.hex("04"));
 
     SoftHsm.setConnected(false);
     try {
@@ -87,8 +92,26 @@ final class TokenKeyTest {
   }
 
   @Test
-  void tokensWithTheSameLabelAreReported() {
-    assertReported(settings(SoftHsm.TWICE), "has 2 tokens with the label 'twice'; give");
+  void allTokensWithTheLabelAreSearched() {
+    assertReported(settings(SoftHsm.TWICE), "token 'twice' of", "has no private key with the ID");
+  }
+
+  @Test
+  void tokenInfoHasSerialNumberAndPinState() throws CryptokiException {
+    Cryptoki library = new NativeCryptoki(SoftHsm.library());
+    assertReported(new TokenSettings(SoftHsm.library(), SoftHsm.LOCKED, "87654321"), "refuses");
+    List<Token> tokens = new ArrayList<>();
+    for (long slot : library.getSlotList()) {
+      tokens.add(library.getTokenInfo(slot));
+    }
+
+    assertThat(tokens)
+        .filteredOn(token -> !token.label().isEmpty())
+        .allSatisfy(token -> assertThat(token.serialNumber()).matches("[0-9a-f]{16}"))
+        .extracting(Token::label, Token::pinState)
+        .contains(
+            tuple(SoftHsm.LOCKED, PinState.SOME_FAILURES),
+            tuple(SoftHsm.TOKEN, PinState.NO_FAILURES));
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads where a private key is in a hardware module: {@code peer.BCCSP.PKCS11}. */
+/** Reads where a private key is in an HSM: {@code peer.BCCSP.PKCS11}. */
 final class HardwareSection {
   private final ConfigValues values;
 

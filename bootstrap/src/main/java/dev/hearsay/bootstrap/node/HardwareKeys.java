@@ -9,19 +9,24 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.pkcs11.TokenException;
 import dev.hearsay.pkcs11.TokenKey;
 
-/** The private keys of nodes in a hardware module. */
+/** The private keys of nodes in an HSM. Nothing else in the process uses its library. */
 record HardwareKeys(HardwareModule module) implements PrivateKeySource {
 
   /**
    * {@inheritDoc}
    *
-   * @throws ConfigurationException if there is none, or the module cannot be used
+   * @throws ConfigurationException if the library, label, PIN or key is wrong
+   * @throws TokenException if the HSM is unavailable, which is not a configuration error
    */
   @Override
   public Found find(Bytes ski) {
     try {
-      return new Found(TokenKey.open(module.token(), module.ids().apply(ski)), TokenKey.provider());
+      return new Found(
+          TokenKey.openExclusive(module.token(), module.ids().apply(ski)), TokenKey.provider());
     } catch (TokenException e) {
+      if (e.isTemporary()) {
+        throw e;
+      }
       throw new ConfigurationException("peer.BCCSP.PKCS11: " + e.getMessage(), e);
     }
   }
