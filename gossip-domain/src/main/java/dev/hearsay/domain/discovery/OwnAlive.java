@@ -13,6 +13,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,12 +30,16 @@ import org.jspecify.annotations.Nullable;
  * this one; {@link OtherIncarnation} decides when this node continues above it.
  *
  * <p>At most one message is being signed at a time. Whoever needs one meanwhile gets the same. If
- * signing fails, those who waited get none, and the next heartbeat tries again.
+ * signing fails, those who waited get none, and the next heartbeat tries again. A signature that is
+ * overdue is reported at every heartbeat, because a key that blocks reports nothing itself.
  */
 final class OwnAlive {
 
   /** The extra heartbeats after the first member was found come after this part of the interval. */
   private static final int EARLY_HEARTBEAT_FRACTION = 25;
+
+  /** A signature that takes longer counts as a failure. The result is still used if it arrives. */
+  private static final Duration SIGNING_DEADLINE = Duration.ofSeconds(15);
 
   private final DiscoveryNode node;
   private final SelfDescription self;
@@ -99,6 +104,9 @@ final class OwnAlive {
 
   void heartbeatDue(Now now) {
     scheduleHeartbeat();
+    if (signing && now.hasPassed(SIGNING_DEADLINE, draftedNanos)) {
+      reportFailure("no signature within " + SIGNING_DEADLINE.toSeconds() + " seconds");
+    }
     sendHeartbeat(now);
   }
 
@@ -211,8 +219,12 @@ final class OwnAlive {
   }
 
   private void onSigningFailed(String detail, Now now) {
-    node.services().metrics().on(new GossipEvent.SigningFailed(detail));
+    reportFailure(detail);
     takeWaiting();
+  }
+
+  private void reportFailure(String detail) {
+    node.services().metrics().on(new GossipEvent.SigningFailed(detail));
   }
 
   private List<BiConsumer<SignedMessage, Now>> takeWaiting() {
