@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.pkcs11.TokenException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,8 +13,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Tools write the files of a node one after the other, and not always at once. So changed files
  * are read at the second look, and taken only if they can be used together. Until then the node
- * keeps what it has; if that lasts for {@value #PATIENCE} further looks, there is one warning. One
- * thread at a time may use it.
+ * keeps what it has; if that lasts for {@value #PATIENCE} further looks, there is one warning.
+ * Files that were unusable only because the HSM was unavailable are read again at that interval.
+ * One thread at a time may use it.
  */
 final class CredentialRenewal {
   /** How often files may be unusable before there is a warning. */
@@ -34,6 +36,9 @@ final class CredentialRenewal {
   private Bytes unusable = Bytes.EMPTY;
 
   private String reason = "";
+
+  /** Whether the same files may become usable. */
+  private boolean hsmUnavailable;
 
   /** How often the unusable files were found unchanged. */
   private int looks;
@@ -71,6 +76,9 @@ final class CredentialRenewal {
       looks++;
       if (looks == PATIENCE) {
         warn();
+      }
+      if (hsmUnavailable && looks % PATIENCE == 0) {
+        take(current);
       }
     } else if (changed) {
       take(current);
@@ -113,8 +121,9 @@ final class CredentialRenewal {
       replacement = loader.load();
     } catch (RuntimeException failure) {
       changed = false;
+      looks = current.equals(unusable) ? looks : 0;
       unusable = current;
-      looks = 0;
+      hsmUnavailable = failure instanceof TokenException hsm && hsm.isTemporary();
       reason = String.valueOf(failure.getMessage());
       return;
     }

@@ -53,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeAdapters {
   private final PeerSettings settings;
+  private final CompletableFuture<?> stop;
   private final GrpcTransports transports;
   private final IntFunction<TransportAdapter> transport;
   private final Chosen<Module> crypto;
@@ -63,12 +64,14 @@ final class NodeAdapters {
   /**
    * Finds the adapters, and creates those for metrics.
    *
+   * @param stop ends the wait for keys, which is long if an HSM does not respond
    * @param closer closes what the nodes share
    * @throws ConfigurationException if there is no adapter with a configured name, or it cannot be
    *     loaded
    */
-  NodeAdapters(PeerSettings settings, Closer closer) {
+  NodeAdapters(PeerSettings settings, CompletableFuture<?> stop, Closer closer) {
     this.settings = settings;
+    this.stop = stop;
     this.transports = closer.register(new GrpcTransports());
     AdapterNames names = settings.adapters();
     this.transport = findTransport(names.transport()).create();
@@ -206,6 +209,8 @@ final class NodeAdapters {
         CompletableFuture.supplyAsync(() -> open(own, SignatureProvider.select(preference)));
     return () -> {
       try {
+        CompletableFuture.anyOf(opened, stop).join();
+        opened.cancel(/* mayInterruptIfRunning= */ false); // no effect if the keys are open
         return opened.join();
       } catch (CompletionException e) {
         throw e.getCause() instanceof RuntimeException thrown ? thrown : e;

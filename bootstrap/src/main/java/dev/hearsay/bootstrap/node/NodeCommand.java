@@ -129,11 +129,11 @@ public final class NodeCommand implements Callable<Integer> {
   /**
    * Starts the node.
    *
-   * @throws CancellationException if a signal came while the configuration was read
+   * @throws CancellationException if a signal came while the configuration or the key was read
    */
   private NodeProcess start(CompletableFuture<Void> end) {
     PeerSettings settings = configuration.settings(this::printError);
-    NodeOptions options = options();
+    NodeOptions options = options(end);
     if (end.isDone()) {
       throw new CancellationException("stopped before the start");
     }
@@ -142,12 +142,13 @@ public final class NodeCommand implements Callable<Integer> {
     return starter.start(settings, options);
   }
 
-  private NodeOptions options() {
+  private NodeOptions options(CompletableFuture<Void> end) {
     return new NodeOptions(
         configuration.channels(),
         blockLog,
         recording,
-        tail ? List.of(new BlockTail(this::printBlock)) : List.of());
+        tail ? List.of(new BlockTail(this::printBlock)) : List.of(),
+        end);
   }
 
   private static String reason(ExecutionException failure) {

@@ -34,6 +34,7 @@ import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,7 @@ final class NodeFactory implements AutoCloseable {
   private final PublishedBlocks published = new PublishedBlocks();
   private final EventFeed events = new EventFeed(MAX_EVENTS);
   private final NodeObserver observer = new NodeObserver(events, Clock.systemUTC());
+  private final SigningHealth signing = closer.register(new SigningHealth(Duration.ofSeconds(1)));
   private @Nullable TransientStore privateData;
   private boolean hasStarted;
 
@@ -89,10 +91,10 @@ final class NodeFactory implements AutoCloseable {
     shared.add(log);
     shared.add(new ListenerModule(options.tails()));
     PushedBlocks pushed = new PushedBlocks();
-    shared.add(new ListenerModule(List.of(observer, pushed)));
+    shared.add(new ListenerModule(List.of(observer, pushed, signing)));
     shared.addAll(more);
     try {
-      this.adapters = new NodeAdapters(settings, closer);
+      this.adapters = new NodeAdapters(settings, options.stop(), closer);
     } catch (RuntimeException | Error e) {
       closer.close();
       throw e;
@@ -126,6 +128,11 @@ final class NodeFactory implements AutoCloseable {
   /** What the current node has reported. */
   NodeObserver observer() {
     return observer;
+  }
+
+  /** Whether the current node can sign. */
+  SigningHealth signing() {
+    return signing;
   }
 
   /** The channels of all nodes. */
@@ -180,6 +187,7 @@ final class NodeFactory implements AutoCloseable {
         NodeMaker maker = options.nodeMaker(adapters.strategies(), own, isFirst);
         observer.starts(assembled.self(), assembled.crypto()::nameOf);
         own.register(observer::stopped);
+        signing.watch(assembled.crypto()::sign);
         NodeStartup.Started node =
             startup.start(
                 () -> assembled.start(maker),

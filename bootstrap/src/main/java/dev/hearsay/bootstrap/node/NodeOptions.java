@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,12 +30,14 @@ import org.slf4j.LoggerFactory;
  *     chooses the file, unless {@code hearsay.ledger} is off
  * @param recording the new file to which the node's inputs are recorded; null for none
  * @param tails print the blocks of the channels
+ * @param stop completes when the process is told to stop, so that it no longer waits for an HSM
  */
 record NodeOptions(
     List<ChannelFile> channels,
     @Nullable Path blockLog,
     @Nullable Path recording,
-    List<BlockTail> tails) {
+    List<BlockTail> tails,
+    CompletableFuture<?> stop) {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   /**
@@ -58,6 +61,15 @@ record NodeOptions(
           "--block-log %s holds the blocks of one channel, but --channel names %s; name one"
               .formatted(blockLog, names.isEmpty() ? "none" : names));
     }
+  }
+
+  /** Options for a process that is never told to stop. */
+  NodeOptions(
+      List<ChannelFile> channels,
+      @Nullable Path blockLog,
+      @Nullable Path recording,
+      List<BlockTail> tails) {
+    this(channels, blockLog, recording, tails, new CompletableFuture<>());
   }
 
   /** Options to join channels, without block log, recording and output. */

@@ -82,7 +82,10 @@ public final class NodeProcess implements AutoCloseable {
       NodeFactory.Prepared first = factory.prepare(settings.listen().port());
       CertificateMetrics.register(metrics, Clock.systemUTC(), credentials::ends);
       OperationsEndpoint.start(
-              settings.operations(), metrics, () -> running().map(NodeInstance::service))
+              settings.operations(),
+              metrics,
+              () -> running().map(NodeInstance::service),
+              factory.signing()::problem)
           .ifPresent(closer::register);
       this.node = first.start(List.of());
       closer.register(() -> node.close());

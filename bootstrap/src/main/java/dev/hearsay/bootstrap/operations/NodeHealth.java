@@ -15,12 +15,13 @@ import java.util.function.Supplier;
 
 /**
  * Checks whether the node serves: its loop has to execute a command without effect, after all
- * inputs that wait already. Thread-safe.
+ * inputs that wait already, and it must be able to sign. Thread-safe.
  */
 final class NodeHealth {
   private static final GossipMessage NOTHING = GossipMessage.of(new Content.Empty());
 
   private final Supplier<Optional<GossipService>> node;
+  private final Supplier<Optional<String>> signingProblem;
   private final Duration timeLimit;
 
   /** The last check; others join it while it waits, so that a hung node gets no more commands. */
@@ -30,10 +31,15 @@ final class NodeHealth {
    * A check.
    *
    * @param node the node that runs now; empty while there is none
+   * @param signingProblem why the node cannot sign; empty if it can
    * @param timeLimit the time that the loop has to respond
    */
-  NodeHealth(Supplier<Optional<GossipService>> node, Duration timeLimit) {
+  NodeHealth(
+      Supplier<Optional<GossipService>> node,
+      Supplier<Optional<String>> signingProblem,
+      Duration timeLimit) {
     this.node = node;
+    this.signingProblem = signingProblem;
     this.timeLimit = timeLimit;
   }
 
@@ -45,7 +51,7 @@ final class NodeHealth {
     }
     try {
       check(current.get()).get(timeLimit.toMillis(), TimeUnit.MILLISECONDS);
-      return Optional.empty();
+      return signingProblem.get();
     } catch (TimeoutException hung) {
       return Optional.of("the node has not responded within %s ms".formatted(timeLimit.toMillis()));
     } catch (ExecutionException stopped) {

@@ -45,12 +45,21 @@ public final class OperationsEndpoint implements AutoCloseable {
     this.server = server;
   }
 
+  /** Starts the endpoint for a node whose key is not monitored. */
+  static Optional<OperationsEndpoint> start(
+      Operations settings,
+      PrometheusGossipMetrics metrics,
+      Supplier<Optional<GossipService>> node) {
+    return start(settings, metrics, node, Optional::empty);
+  }
+
   /**
    * Starts the endpoint. If the address cannot be used but there are no metrics to serve, this is
    * only a warning: Fabric's sample configuration names an address that is the same for all nodes
    * of a machine.
    *
    * @param node the node that runs now; empty while there is none
+   * @param signingProblem why the node cannot sign; empty if it can
    * @return the endpoint; empty if none is configured, or its address cannot be used
    * @throws ConfigurationException if metrics cannot be served
    * @throws dev.hearsay.domain.port.CommException if the files for TLS cannot be used
@@ -58,7 +67,8 @@ public final class OperationsEndpoint implements AutoCloseable {
   public static Optional<OperationsEndpoint> start(
       Operations settings,
       PrometheusGossipMetrics metrics,
-      Supplier<Optional<GossipService>> node) {
+      Supplier<Optional<GossipService>> node,
+      Supplier<Optional<String>> signingProblem) {
     if (!(settings.address() instanceof HttpAddress.On(ListenAddress listen, String key))) {
       return Optional.empty();
     }
@@ -70,7 +80,10 @@ public final class OperationsEndpoint implements AutoCloseable {
                   new InetSocketAddress(listen.host(), listen.port()),
                   tls,
                   TIME_LIMIT,
-                  handlers(settings, metrics, new NodeHealth(node, HEALTH_TIME_LIMIT)))));
+                  handlers(
+                      settings,
+                      metrics,
+                      new NodeHealth(node, signingProblem, HEALTH_TIME_LIMIT)))));
     } catch (IOException e) {
       if (settings.metrics()) {
         throw new ConfigurationException(

@@ -7,9 +7,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.Await;
 import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.embed.NodeBuilder;
+import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
+import dev.hearsay.crypto.msp.PrivateKeySource.Found;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
@@ -17,15 +22,27 @@ import dev.hearsay.pkcs11.SoftHsm;
 import dev.hearsay.pkcs11.TokenKey;
 import dev.hearsay.pkcs11.TokenSettings;
 import dev.hearsay.pkcs11.WithSoftHsm;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes whose private key is in a hardware module. */
+/** Nodes whose private key is in an HSM. */
 @Timeout(300)
 @WithSoftHsm
 class HardwareKeysTest {
@@ -47,10 +64,12 @@ class HardwareKeysTest {
   }
 
   @Test
-  void nodeSaysThatItsModuleIsAwayAndGoesOnWhenItIsBack() {
+  void nodeReportsThatItsHsmIsDisconnectedAndRecovers() throws Exception {
     SoftHsm.moveKey(folder.peer(0).mspFolder());
     SoftHsm.moveKey(folder.peer(1).mspFolder());
     String channel = folder.channel("mychannel");
+    int port = TestPorts.next();
+    folder.with("metrics.address", "127.0.0.1:" + port);
     CopyOnWriteArrayList<String> failures = new CopyOnWriteArrayList<>();
     try (LogCapture log = new LogCapture("hearsay.node");
         NodeProcess first =
@@ -63,23 +82,40 @@ class HardwareKeysTest {
                   }
                 })) {
       String address = folder.value("peer.gossip.endpoint");
-      folder.configureSecondPeer().with("peer.gossip.bootstrap", address);
+      folder
+          .configureSecondPeer()
+          .with("peer.gossip.bootstrap", address)
+          .without("metrics.address");
       try (NodeProcess second = StartedNode.of(folder.write("second.yaml"), channel)) {
         await().atMost(TIMEOUT).until(() -> knows(second));
+
+        assertThat(health(port)).startsWith("200 ");
 
         SoftHsm.setConnected(false);
         try {
           await().atMost(TIMEOUT).until(() -> !failures.isEmpty() && !knows(second));
+          assertThat(health(port)).startsWith("503 ").contains("cannot sign");
+          assertThat(ScrapedMetrics.of(port).value("gossip_signing_failures_total")).isPositive();
         } finally {
           SoftHsm.setConnected(true);
         }
 
         await().atMost(TIMEOUT).until(() -> knows(second) && knows(first));
+        await().atMost(TIMEOUT).until(() -> health(port).startsWith("200 "));
         assertThat(failures.getFirst()).startsWith("signing failed: ").doesNotContain(SoftHsm.PIN);
         assertThat(log.contains("ERROR cannot sign with the own key: signing failed: ", 1))
             .isTrue();
         assertThat(log.contains(SoftHsm.PIN, 1)).isFalse();
       }
+    }
+  }
+
+  private static String health(int port) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/healthz")).build();
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
+      return response.statusCode() + " " + response.body();
     }
   }
 
@@ -101,6 +137,87 @@ class HardwareKeysTest {
 
       assertThat(node.service().selfMembershipInfo().pkiId()).isNotEqualTo(former);
     }
+  }
+
+  @Test
+  void renewalThatFailedBecauseTheHsmWasUnavailableIsRetried() {
+    Bytes id = Bytes.hex(SoftHsm.moveKey(folder.peer(0).mspFolder()));
+    TokenSettings token = new TokenSettings(SoftHsm.library(), SoftHsm.TOKEN, SoftHsm.PIN);
+    HardwareKeys keys = new HardwareKeys(new HardwareModule(token, ski -> ski));
+    List<Found> taken = new ArrayList<>();
+    CredentialRenewal renewal =
+        new CredentialRenewal(
+            Bytes.utf8("old"),
+            () -> Bytes.utf8("new"),
+            () -> {
+              Found key = keys.find(id);
+              return () -> taken.add(key);
+            });
+    SoftHsm.setConnected(false);
+    try {
+      renewal.look();
+      renewal.look();
+    } finally {
+      SoftHsm.setConnected(true);
+    }
+    assertThat(taken).isEmpty();
+
+    for (int look = 0; look < CredentialRenewal.PATIENCE; look++) {
+      renewal.look();
+    }
+
+    assertThat(taken).hasSize(1);
+  }
+
+  @Test
+  void unavailableHsmIsNotAnInvalidConfiguration() {
+    SoftHsm.moveKey(folder.peer(0).mspFolder());
+    String configuration = folder.write("core.yaml").toString();
+    SoftHsm.setConnected(false);
+    try {
+      CommandResult result = CommandResult.of("node", "--config", configuration);
+
+      assertThat(result.exitCode()).isEqualTo(1);
+      assertThat(result.err()).contains("check the HSM").doesNotContain(SoftHsm.PIN);
+    } finally {
+      SoftHsm.setConnected(true);
+    }
+  }
+
+  /** SoftHSM blocks in {@code C_Initialize} while its configuration file is an empty pipe. */
+  @Test
+  @SuppressWarnings("try") // the pipe only has to stay open
+  void nodeCanBeStoppedWhileItsHsmBlocksTheStart() throws Exception {
+    Path pipe = temporary.resolve("softhsm2.conf");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    ProcessBuilder command =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                PluginJar.programClassPath(),
+                Main.class.getName(),
+                "node",
+                "--config",
+                folder.write("core.yaml").toString())
+            .redirectErrorStream(true)
+            .redirectOutput(temporary.resolve("out").toFile());
+    command.environment().put("SOFTHSM2_CONF", pipe.toString());
+    Process node = command.start();
+    try (OutputStream ignored = openOnceItIsRead(pipe)) {
+      node.destroy();
+
+      assertThat(node.waitFor()).as(Files.readString(temporary.resolve("out"))).isZero();
+    } finally {
+      node.destroyForcibly();
+    }
+  }
+
+  private static OutputStream openOnceItIsRead(Path pipe) throws Exception {
+    FutureTask<OutputStream> opening = new FutureTask<>(() -> Files.newOutputStream(pipe));
+    Thread.ofPlatform().daemon().start(opening);
+    return opening.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test

@@ -16,12 +16,21 @@ class NodeHealthTest {
   void nodeThatDoesNotRespondInTimeHasAProblemUntilItDoes() {
     CompletableFuture<Void> response = new CompletableFuture<>();
     Optional<GossipService> node = Optional.of(StubbedNode.responding(response));
-    NodeHealth health = new NodeHealth(() -> node, Duration.ofMillis(10));
+    NodeHealth health = new NodeHealth(() -> node, Optional::empty, Duration.ofMillis(10));
 
     assertThat(health.problem()).contains("the node has not responded within 10 ms");
 
     response.complete(null);
 
     assertThat(health.problem()).isEmpty();
+  }
+
+  @Test
+  void nodeThatRespondsButCannotSignHasAProblem() {
+    Optional<GossipService> node =
+        Optional.of(StubbedNode.responding(CompletableFuture.completedStage(null)));
+    NodeHealth health = new NodeHealth(() -> node, () -> Optional.of("no key"), Duration.ZERO);
+
+    assertThat(health.problem()).contains("no key");
   }
 }

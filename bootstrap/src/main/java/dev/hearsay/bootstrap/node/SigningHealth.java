@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.node;
+
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.SigningException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks whether the node can sign, for {@code /healthz}. Thread-safe.
+ *
+ * <p>After the node reports a failure, this class signs a test message periodically until that
+ * works, because a node that has lost its peers may have nothing else to sign. A healthy key is
+ * never probed, and a health check never waits for the key.
+ */
+final class SigningHealth implements GossipMetrics, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final Bytes TEST_MESSAGE = Bytes.utf8("hearsay health check");
+
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("hearsay-signing-probe").factory());
+  private final Duration probeInterval;
+  private final AtomicBoolean failing = new AtomicBoolean();
+  private volatile UnaryOperator<Bytes> signer = UnaryOperator.identity();
+
+  SigningHealth(Duration probeInterval) {
+    this.probeInterval = probeInterval;
+  }
+
+  /** Sets the key to probe. Call this before a node starts. */
+  void watch(UnaryOperator<Bytes> nodeSigner) {
+    signer = nodeSigner;
+  }
+
+  /** Empty if the node can sign. Has no details, because anyone may read {@code /healthz}. */
+  Optional<String> problem() {
+    return failing.get()
+        ? Optional.of("the node cannot sign with its key; see its log")
+        : Optional.empty();
+  }
+
+  @Override
+  public void on(GossipEvent event) {
+    if (event instanceof GossipEvent.SigningFailed && failing.compareAndSet(false, true)) {
+      scheduleProbe();
+    }
+  }
+
+  private void scheduleProbe() {
+    try {
+      var ignored = thread.schedule(this::probe, probeInterval.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException closed) {
+      // The process is shutting down.
+    }
+  }
+
+  private void probe() {
+    try {
+      var ignored = signer.apply(TEST_MESSAGE);
+      LOG.info("the node can sign again");
+      failing.set(false);
+    } catch (SigningException stillFailing) {
+      scheduleProbe();
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}
