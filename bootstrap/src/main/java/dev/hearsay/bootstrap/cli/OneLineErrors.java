@@ -5,8 +5,10 @@ package dev.hearsay.bootstrap.cli;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.pkcs11.TokenException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IExecutionStrategy;
@@ -17,9 +19,10 @@ import picocli.CommandLine.RunLast;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Prints errors of the user in one line on standard error, with exit code 2. Any other exception is
- * a bug: it keeps its stack trace and leads to exit code 1. So does an {@link Error}, or else the
- * threads that the command has left would keep the process.
+ * Prints errors of the user in one line on standard error, with exit code 2. An unavailable HSM
+ * gets one line and exit code 1, because a later attempt may succeed. Any other exception is a bug:
+ * it keeps its stack trace and leads to exit code 1. So does an {@link Error}, or else the threads
+ * that the command has left would keep the process.
  */
 public final class OneLineErrors
     implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
@@ -72,8 +75,21 @@ public final class OneLineErrors
       case CryptoConfigurationException crypto -> print(command, String.valueOf(e.getMessage()));
       case CommException transport -> print(command, String.valueOf(e.getMessage()));
       case LostOutputException lost -> lost.report(command.getErr());
-      default -> throw e;
+      default -> {
+        TokenException hsm = hsmFailureIn(e).orElseThrow(() -> e);
+        command.getErr().println("hearsay: " + oneLine(String.valueOf(hsm.getMessage())));
+        yield ExitCodes.GOAL_MISSED;
+      }
     };
+  }
+
+  private static Optional<TokenException> hsmFailureIn(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof TokenException hsm) {
+        return Optional.of(hsm);
+      }
+    }
+    return Optional.empty();
   }
 
   private static int print(CommandLine command, String message) {

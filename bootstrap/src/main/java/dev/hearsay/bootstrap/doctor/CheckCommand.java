@@ -33,7 +33,8 @@ import picocli.CommandLine.Spec;
     name = "check",
     description =
         "Reads a configuration as 'hearsay node' does, without starting a node, and prints what the"
-            + " node would be. Exits with 0 if it would start, and with 2 and the reason if not.",
+            + " node would be. Exits with 0 if it would start, with 1 if its HSM is unavailable,"
+            + " and with 2 and the reason if the configuration is invalid.",
     mixinStandardHelpOptions = true)
 public final class CheckCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -36,10 +36,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "doctor",
     description =
-        "Looks for mistakes in the configuration of a node, and contacts the peers and"
-            + " orderers that it names."
-            + " The node may be running. Exits with 0 if nothing was found, with 1 if"
-            + " something was, and with 2 if the node would not start.",
+        "Looks for mistakes in the configuration of a node, and contacts the peers and orderers"
+            + " that it names. The node may be running. Exits with 0 if nothing was found, with 1"
+            + " if something was or the HSM is unavailable, and with 2 if the configuration is"
+            + " invalid.",
     mixinStandardHelpOptions = true)
 public final class DoctorCommand implements Callable<Integer> {
   private final InstantSource clock;

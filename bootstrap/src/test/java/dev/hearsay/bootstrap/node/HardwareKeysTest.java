@@ -41,6 +41,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes whose private key is in an HSM. */
 @Timeout(300)
@@ -123,6 +125,32 @@ class HardwareKeysTest {
     return node.service().peers().size() == 1;
   }
 
+  /** A leader without peers signs nothing but its requests to orderers. */
+  @Test
+  void requestToAnOrdererThatCannotBeSignedIsReported() throws Exception {
+    SoftHsm.moveKey(folder.peer(0).mspFolder());
+    int port = TestPorts.next();
+    folder
+        .with("metrics.address", "127.0.0.1:" + port)
+        .with("peer.gossip.orgLeader", "true")
+        .with(
+            "peer.deliveryclient.addressOverrides",
+            "[{from: 'orderer0.orderer:7050', to: '127.0.0.1:" + TestPorts.next() + "'}]");
+    try (LogCapture log = new LogCapture("dev.hearsay.application.delivery");
+        NodeProcess _ = StartedNode.of(folder.write("core.yaml"), folder.channel("mychannel"))) {
+      // Wait for the signatures of the start, so that the failure below is not one of theirs.
+      await().atMost(TIMEOUT).until(() -> log.contains("sends no blocks", 1));
+      SoftHsm.setConnected(false);
+      try {
+        await().atMost(TIMEOUT).until(() -> health(port).startsWith("503 "));
+      } finally {
+        SoftHsm.setConnected(true);
+      }
+
+      await().atMost(TIMEOUT).until(() -> health(port).startsWith("200 "));
+    }
+  }
+
   @Test
   void renewedCertificateHasItsKeyInTheModule() throws Exception {
     Path msp = folder.peer(0).mspFolder();
@@ -169,16 +197,22 @@ class HardwareKeysTest {
     assertThat(taken).hasSize(1);
   }
 
-  @Test
-  void unavailableHsmIsNotAnInvalidConfiguration() {
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "check", "doctor"})
+  void unavailableHsmIsNotAnInvalidConfiguration(String command) {
     SoftHsm.moveKey(folder.peer(0).mspFolder());
     String configuration = folder.write("core.yaml").toString();
     SoftHsm.setConnected(false);
     try {
-      CommandResult result = CommandResult.of("node", "--config", configuration);
+      CommandResult result = CommandResult.of(command, "--config", configuration);
 
       assertThat(result.exitCode()).isEqualTo(1);
-      assertThat(result.err()).contains("check the HSM").doesNotContain(SoftHsm.PIN);
+      assertThat(result.err().lines())
+          .singleElement()
+          .asString()
+          .startsWith("hearsay: ")
+          .contains("check the HSM")
+          .doesNotContain(SoftHsm.PIN);
     } finally {
       SoftHsm.setConnected(true);
     }

@@ -38,10 +38,10 @@ public interface MessageCryptoService {
   IdentityVerdict validate(PeerIdentity identity);
 
   /**
-   * Signs with this node's key.
+   * Signs with this node's key. The node cannot cancel this call, so an implementation that waits
+   * for a device or the network needs its own deadline of a few seconds.
    *
-   * @throws SigningException if the key cannot be used, for example because a hardware module does
-   *     not answer
+   * @throws SigningException if the key cannot be used, for example because an HSM does not respond
    */
   Bytes sign(Bytes message);
 

@@ -12,8 +12,12 @@ import dev.hearsay.bootstrap.settings.DeliveryClientSettings;
 import dev.hearsay.bootstrap.settings.DeliveryClientSettings.Leadership;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.grpc.GrpcOrdererClient;
 import dev.hearsay.grpc.GrpcTransports;
 import java.time.InstantSource;
@@ -57,7 +61,7 @@ public final class NodeDelivery {
             settings.transport(),
             transports.get(),
             crypto.self().identity(),
-            crypto::sign,
+            request -> sign(request, crypto, service.metrics()),
             InstantSource.system(),
             DeliveryClientSettings.sizes(),
             settings.proxy().isEmpty() ? System.getenv() : Map.of("HTTPS_PROXY", settings.proxy()));
@@ -76,6 +80,16 @@ public final class NodeDelivery {
       ElectedDelivery elected =
           closer.register(new ElectedDelivery(service, delivery, pushed, settings.election()));
       fetching = channel -> elected.start(channel.follower(), orderersOf(channel));
+    }
+  }
+
+  /** Reports failures, because a leader without peers signs nothing but its requests. */
+  private static Bytes sign(Bytes request, MessageCryptoService crypto, GossipMetrics metrics) {
+    try {
+      return crypto.sign(request);
+    } catch (SigningException failure) {
+      metrics.on(new GossipEvent.SigningFailed(String.valueOf(failure.getMessage())));
+      throw failure;
     }
   }
 
