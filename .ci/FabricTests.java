@@ -12,7 +12,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
- * Runs those tests beside Fabric whose tags match an expression, such as {@code !nightly}. Run by
+ * Runs the interoperability tests whose tags match an expression, such as {@code !nightly}. Run by
  * {@code .ci/fabric} from source, with the test class path of a finished build. Prints why tests
  * failed, and one line that begins with the first argument. The exit code is 1 if a test failed or
  * none succeeded.
