@@ -123,8 +123,12 @@
     <!-- check: a badly formatted file fails the build; fix: it is rewritten (profile "format"). -->
     <source.style>check</source.style>
 
-    <!-- Tests that take a quarter of an hour and more run with the profile "nightly" only. -->
-    <test.excluded>nightly</test.excluded>
+    <!-- The default build leaves these out to stay quick. The profile "full" adds all but the nightly tests. -->
+    <test.excluded>slow,nightly</test.excluded>
+    <!-- the formatter and the linters -->
+    <source.checks.skip>true</source.checks.skip>
+    <!-- the users' projects in dist -->
+    <invoker.skip>true</invoker.skip>
 
     <!-- Test classes run side by side: in one JVM, which compiles the code once, or each in one of several. -->
     <test.parallel>true</test.parallel>
@@ -136,7 +140,9 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- Java refuses a second collector, also in the JVMs that tests start. -->
     <test.without>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.without>
-    <test.jvm>-Xmx1g -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
+    <!-- What one module's tests need in addition. -->
+    <test.options/>
+    <test.jvm>${test.options} -Xmx1g -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -444,6 +450,7 @@
             <argLine>@{argLine} ${test.jvm}</argLine>
             <excludedEnvironmentVariables>${test.without}</excludedEnvironmentVariables>
             <trimStackTrace>false</trimStackTrace>
+            <excludedGroups>${test.excluded}</excludedGroups>
           </configuration>
           <executions>
             <execution>
@@ -571,7 +578,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${maven.test.skip}</skip>
+              <skip>${source.checks.skip}</skip>
               <executable>java</executable>
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>
@@ -634,6 +641,58 @@
       </build>
     </profile>
     <profile>
+      <!-- Everything that CI checks. -->
+      <id>full</id>
+      <activation>
+        <property>
+          <name>env.CI</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded>nightly</test.excluded>
+        <source.checks.skip>false</source.checks.skip>
+        <invoker.skip>false</invoker.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Builds the artifacts without checking the sources. The projects in dist can still use them. -->
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <source.checks.skip>true</source.checks.skip>
+        <invoker.skip>false</invoker.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A test that is selected by name runs even if it is slow. -->
+      <id>selected-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded>nightly</test.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <id>selected-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded>nightly</test.excluded>
+      </properties>
+    </profile>
+    <profile>
       <id>nightly</id>
       <properties>
         <test.excluded>none</test.excluded>
@@ -643,6 +702,7 @@
       <id>format</id>
       <properties>
         <source.style>fix</source.style>
+        <source.checks.skip>false</source.checks.skip>
       </properties>
     </profile>
   </profiles>

@@ -182,7 +182,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${maven.test.skip}</skip>
+              <skip>${source.checks.skip}</skip>
               <executable>java</executable>
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>

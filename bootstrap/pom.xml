@@ -19,6 +19,8 @@
     <!-- Nodes of one JVM share their loggers, which many tests read. -->
     <test.parallel>false</test.parallel>
     <test.jvms>1.5C</test.jvms>
+    <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class. -->
+    <test.options>-XX:+EnableDynamicAgentLoading -Djazzer.hooks=false</test.options>
   </properties>
 
   <dependencies>
