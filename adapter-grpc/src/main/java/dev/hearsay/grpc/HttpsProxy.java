@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The proxy through which a node reaches others, by the rules of Fabric's client (orderer delivery
@@ -25,9 +26,9 @@ final class HttpsProxy {
 
   /** Any scheme, user and password, host with or without a port, and a path. */
   private static final Pattern URL =
-      Pattern.compile(
-          "(?:[a-zA-Z][a-zA-Z0-9+.-]*://)?"
-              + "(?:((?:[^/?#%]|%[0-9a-fA-F]{2})*)@)?([^/?#@]+)(?:[/?#].*)?");
+      Pattern.compile("(?:[a-zA-Z][a-zA-Z0-9+.-]*://)?(?:([^/?#]*)@)?([^/?#@]+)(?:[/?#].*)?");
+
+  private static final Pattern MALFORMED_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2})");
 
   private static final String EXAMPLE = "write one such as http://proxy.example:3128";
   private static final String DEFAULT_PORT = ":443";
@@ -129,12 +130,16 @@ final class HttpsProxy {
 
   private Optional<Endpoint> address() {
     Matcher parts = URL.matcher(url);
-    if (!parts.matches()) {
+    if (!parts.matches() || hasMalformedEscape(parts.group(1))) {
       return Optional.empty();
     }
     Endpoint named = new Endpoint(parts.group(2));
     return Optional.of(named.isDialable() ? named : new Endpoint(named + DEFAULT_PORT))
         .filter(Endpoint::isDialable);
+  }
+
+  private static boolean hasMalformedEscape(@Nullable String credentials) {
+    return credentials != null && MALFORMED_ESCAPE.matcher(credentials).find();
   }
 
   /**

@@ -16,7 +16,9 @@ import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.contracts.OrdererRecorder;
 import dev.hearsay.testkit.contracts.OrdererRecorder.Ended;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +49,27 @@ class HttpsProxyTest {
           .singleElement()
           .asString()
           .startsWith("CONNECT peer.example:" + port);
+    }
+  }
+
+  @Test
+  void longPasswordReachesTheProxyIntact() throws IOException {
+    try (ConnectProxy proxy = new ConnectProxy("200 OK");
+        TestNodes nodes = new TestNodes()) {
+      GrpcSettings settings = TestNodes.settings(new TransportSecurity.Plaintext());
+      int port = nodes.started(settings).endpoint().port();
+      String url = "http://me:" + "a+%2F".repeat(3_000) + "@" + proxy.endpoint();
+      CommStation client = nodes.node(settings, url).start();
+
+      client.comm().ping(1, Endpoint.of("peer.example", port));
+
+      assertThat(client.recorder().await(CommReport.Pinged.class, report -> true).answered())
+          .isTrue();
+      byte[] credentials = ("me:" + "a+/".repeat(3_000)).getBytes(StandardCharsets.US_ASCII);
+      assertThat(proxy.requests())
+          .singleElement()
+          .asString()
+          .contains("Basic " + Base64.getEncoder().encodeToString(credentials) + "\r\n");
     }
   }
 
