@@ -25,7 +25,13 @@ import java.util.stream.Stream;
  * the lines of several of Fabric's loggers gets the most detailed of their levels.
  */
 final class FabricLogSpec {
-  private static final Pattern NAME = Pattern.compile("[\\w#-]+(\\.[\\w#-]+)*\\.?");
+  private static final Pattern NAME = Pattern.compile("[\\w#-]++(?:\\.[\\w#-]++)*+\\.?");
+
+  /** No logger has a longer name, so a longer one is accepted but has no effect. */
+  private static final int MAX_NAME_LENGTH = 255;
+
+  /** Logback creates a logger for each part of a name, and never discards one. */
+  private static final int MAX_LOGGERS = 5_000;
 
   /** It says little of use below this level, unless it is asked for by name. */
   private static final String TRANSPORT = "io.grpc";
@@ -102,12 +108,32 @@ final class FabricLogSpec {
         logging
             .getLogger(own)
             .setLevel(mostDetailed(fabrics.stream().map(this::levelOf).toList())));
-    levels.forEach((name, level) -> {
-      if (!name.endsWith(".")) {
-        logging.getLogger(name).setLevel(level);
-      }
-    });
+    applyNamedLevels(logging);
     logging.putObject(APPLIED, this);
+  }
+
+  private void applyNamedLevels(LoggerContext logging) {
+    int room = MAX_LOGGERS - logging.getLoggerList().size();
+    int skipped = 0;
+    for (Map.Entry<String, Level> entry : levels.entrySet()) {
+      String name = entry.getKey();
+      if (name.endsWith(".") || name.length() > MAX_NAME_LENGTH) {
+        continue;
+      }
+      int created = logging.exists(name) == null ? name.split("\\.", -1).length : 0;
+      if (created == 0 || created <= room) {
+        room -= created;
+        logging.getLogger(name).setLevel(entry.getValue());
+      } else {
+        skipped++;
+      }
+    }
+    if (skipped > 0) {
+      logging
+          .getLogger(FabricLogSpec.class)
+          .warn(
+              "{} unknown logger names are ignored: the limit is {} loggers", skipped, MAX_LOGGERS);
+    }
   }
 
   /** The specification that was applied last; if there was none, the level of the root logger. */

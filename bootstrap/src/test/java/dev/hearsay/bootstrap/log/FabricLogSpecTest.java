@@ -77,4 +77,28 @@ final class FabricLogSpecTest {
         .isThrownBy(() -> new FabricLogSpec("a=b=debug"))
         .withMessageContaining("'a=b=debug'");
   }
+
+  @Test
+  void veryLongNameIsAcceptedAndCreatesNoLoggers() {
+    new FabricLogSpec("info").apply(logging);
+    int before = logging.getLoggerList().size();
+
+    new FabricLogSpec("a.".repeat(30_000) + "a,gossip.=error:hearsay.node=debug").apply(logging);
+
+    assertThat(logging.getLoggerList()).hasSize(before);
+    assertThat(level("hearsay.node")).isEqualTo("DEBUG");
+  }
+
+  @Test
+  void specificationsCannotCreateLoggersWithoutBound() {
+    for (int i = 0; i < 100; i++) {
+      new FabricLogSpec("n" + i + ".a".repeat(100) + "=debug").apply(logging);
+    }
+    assertThat(logging.getLoggerList()).hasSizeLessThan(5_010);
+
+    new FabricLogSpec("gossip,io.grpc=debug").apply(logging);
+
+    assertThat(level("hearsay.node")).isEqualTo("DEBUG");
+    assertThat(level("io.grpc")).isEqualTo("DEBUG");
+  }
 }
