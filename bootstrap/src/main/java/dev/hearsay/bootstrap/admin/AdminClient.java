@@ -3,6 +3,8 @@
 package dev.hearsay.bootstrap.admin;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.bootstrap.operations.JsonInput;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -14,6 +16,7 @@ import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ProtocolException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -22,11 +25,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -131,13 +134,13 @@ public final class AdminClient implements AutoCloseable {
             response.get(queryTimeout.toMillis(), TimeUnit.MILLISECONDS).body(), STREAM_TIMEOUT)) {
       for (String line = next(events); line != null; line = next(events)) {
         if (line.startsWith(DATA)) {
-          onEvent.accept(JSON.std.mapFrom(line.substring(DATA.length())));
+          onEvent.accept(parse(line.substring(DATA.length())));
         }
       }
     } catch (TimeoutException e) {
       response.cancel(true);
       throw late(queryTimeout, e);
-    } catch (ExecutionException | IOException e) {
+    } catch (ExecutionException e) {
       throw noResponse(e);
     }
   }
@@ -160,19 +163,23 @@ public final class AdminClient implements AutoCloseable {
    */
   public LedgerInfo ledger(ChannelId channel) throws InterruptedException {
     Map<String, Object> json = get("/channels/" + channel);
-    return new LedgerInfo(
-        number(json, "height"),
-        Bytes.wrap(HexFormat.of().parseHex((String) field(json, "hash"))),
-        number(json, "lastConfig"),
-        number(json, "peersHeight"));
+    try {
+      return new LedgerInfo(
+          field(json, "height", Number.class).longValue(),
+          Bytes.wrap(HexFormat.of().parseHex(field(json, "hash", String.class))),
+          field(json, "lastConfig", Number.class).longValue(),
+          field(json, "peersHeight", Number.class).longValue());
+    } catch (IllegalArgumentException e) {
+      throw malformed(e);
+    }
   }
 
-  private static long number(Map<String, Object> json, String name) {
-    return ((Number) field(json, name)).longValue();
-  }
-
-  private static Object field(Map<String, Object> json, String name) {
-    return Objects.requireNonNull(json.get(name), name);
+  private static <T> T field(Map<String, Object> json, String name, Class<T> type) {
+    Object value = json.get(name);
+    if (!type.isInstance(value)) {
+      throw new IllegalArgumentException("'" + name + "' is missing or has the wrong type");
+    }
+    return type.cast(value);
   }
 
   /**
@@ -195,7 +202,12 @@ public final class AdminClient implements AutoCloseable {
   }
 
   private URI uri(String path) {
-    return URI.create(scheme + "://" + urlAddress() + path);
+    String url = scheme + "://" + urlAddress() + path;
+    try {
+      return new URI(url).parseServerAuthority();
+    } catch (URISyntaxException e) {
+      throw new AdminException(url + " is not a valid URL; check --admin and the channel name", e);
+    }
   }
 
   /** The JDK's client needs the IP address of a host whose name has an underscore. */
@@ -230,6 +242,21 @@ public final class AdminClient implements AutoCloseable {
         cause);
   }
 
+  private AdminException malformed(IllegalArgumentException cause) {
+    return new AdminException(
+        "%s sent a malformed response (%s); pass the hearsay.adminAddress of a running node to --admin"
+            .formatted(node, PrintableText.of(String.valueOf(cause.getMessage()))),
+        cause);
+  }
+
+  private Map<String, Object> parse(String json) {
+    try {
+      return JsonInput.object(json);
+    } catch (IllegalArgumentException e) {
+      throw malformed(e);
+    }
+  }
+
   private Map<String, Object> send(HttpRequest request) throws InterruptedException {
     Duration timeout = request.timeout().orElse(RESPONSE_TIMEOUT);
     try {
@@ -240,7 +267,8 @@ public final class AdminClient implements AutoCloseable {
             "%s shows nothing of its state: nodes that other machines reach need hearsay.adminTls for that"
                 .formatted(node));
       }
-      Map<String, Object> json = body.length == 0 ? Map.of() : JSON.std.mapFrom(body);
+      Map<String, Object> json =
+          body.length == 0 ? Map.of() : parse(new String(body, StandardCharsets.UTF_8));
       return switch (response.statusCode()) {
         case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_NO_CONTENT -> json;
         case HttpURLConnection.HTTP_PRECON_FAILED ->

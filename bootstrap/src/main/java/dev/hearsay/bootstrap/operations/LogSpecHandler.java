@@ -2,7 +2,6 @@
 
 package dev.hearsay.bootstrap.operations;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.bootstrap.log.LogLevels;
@@ -69,15 +68,8 @@ public final class LogSpecHandler implements HttpHandler {
 
   /** The field {@code spec} of a JSON object, in upper or lower case; empty if there is none. */
   private static String specIn(String json) {
-    Map<String, Object> fields;
-    try {
-      fields = JSON.std.mapFrom(json);
-    } catch (IOException malformed) {
-      String reason = String.valueOf(malformed.getMessage()).lines().findFirst().orElse("");
-      throw new IllegalArgumentException("not a JSON object: " + reason, malformed);
-    }
     Object spec =
-        fields.entrySet().stream()
+        JsonInput.object(json).entrySet().stream()
             .filter(field -> field.getKey().equalsIgnoreCase("spec"))
             .map(Map.Entry::getValue)
             .filter(Objects::nonNull)

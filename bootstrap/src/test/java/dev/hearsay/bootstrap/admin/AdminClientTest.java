@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client of a server that does not answer as a node does. */
@@ -147,6 +149,48 @@ class AdminClientTest {
       assertThatThrownBy(() -> client.follow(event -> {}))
           .isInstanceOf(AdminException.class)
           .hasMessageContaining("has not answered within");
+    }
+  }
+
+  static List<String> malformedLedgers() {
+    return List.of(
+        "null",
+        "<html>",
+        "{}",
+        "{\"height\":\"1\"}",
+        "{\"height\":1,\"hash\":\"xyz\"}",
+        "{\"a\":" + "[".repeat(100_000));
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("malformedLedgers")
+  void malformedResponseIsAnError(String body) {
+    answer(text("HTTP/1.1 200 OK\r\nContent-Length: " + body.length() + "\r\n\r\n" + body));
+
+    try (AdminClient client = client(LONG)) {
+      assertThatThrownBy(() -> client.ledger(ChannelId.of("mychannel")))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining("sent a malformed response");
+    }
+  }
+
+  @Test
+  void eventThatIsNotAnObjectIsAnError() {
+    answer(text("HTTP/1.1 200 OK\r\nConnection: close\r\n\r\ndata: null\n"));
+
+    try (AdminClient client = client(LONG)) {
+      assertThatThrownBy(() -> client.follow(event -> {}))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining("sent a malformed response");
+    }
+  }
+
+  @Test
+  void channelNameThatCannotBeInAUrlIsAnError() {
+    try (AdminClient client = client(LONG)) {
+      assertThatThrownBy(() -> client.ledger(ChannelId.of("my channel")))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining("is not a valid URL");
     }
   }
 }

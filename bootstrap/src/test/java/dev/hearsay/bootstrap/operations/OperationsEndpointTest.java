@@ -171,6 +171,7 @@ class OperationsEndpointTest {
         "{\"spec\":\"a=loud\"} | invalid logging specification 'a=loud': 'a=loud' has no level",
         "{\"spec\":7} | spec is 7, not a string",
         "goo | not a JSON object",
+        "null | not a JSON object",
         "[] | not a JSON object",
         "`` | not a JSON object"
       })
@@ -192,6 +193,17 @@ class OperationsEndpointTest {
       String huge = "{\"spec\":\"" + "a".repeat(70_000) + "\"}";
 
       assertThat(send(endpoint, "PUT", "/logspec", huge).body()).contains("larger than 65536");
+    }
+  }
+
+  @Test
+  void longLoggerNameIsAccepted() throws Exception {
+    try (OperationsEndpoint endpoint = start(false)) {
+      String before = get(endpoint, "/logspec").body();
+      String spec = "{\"spec\":\"" + "a.".repeat(30_000) + "a=debug:error\"}";
+
+      assertThat(send(endpoint, "PUT", "/logspec", spec).statusCode()).isEqualTo(204);
+      assertThat(send(endpoint, "PUT", "/logspec", before).statusCode()).isEqualTo(204);
     }
   }
 
