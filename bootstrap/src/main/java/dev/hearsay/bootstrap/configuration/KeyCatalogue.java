@@ -105,7 +105,7 @@ final class KeyCatalogue {
    * A name that no program reads.
    *
    * @param name the key or variable
-   * @param nearest the known one that is most similar
+   * @param nearest the most similar known name; empty unless the name is misspelled
    * @param misspelt whether it is probably meant to be that one
    */
   record Unknown(String name, String nearest, boolean misspelt) {}
@@ -131,12 +131,13 @@ final class KeyCatalogue {
       return new Unknown(
           name, Nearest.to(name, known.stream().filter(key -> isIn(own, key, "")).toList()), true);
     }
-    String nearest = Nearest.to(name, known);
-    return new Unknown(name, nearest, Nearest.distance(name, nearest) <= MISSPELT_LETTERS);
+    Optional<String> meant = Nearest.within(MISSPELT_LETTERS, name, known);
+    return new Unknown(name, meant.orElse(""), meant.isPresent());
   }
 
   /** Whether {@code name} is in a section or is that section, which ends with a separator. */
   private static boolean isIn(String section, String name, String separator) {
-    return Key.fold(name + separator).startsWith(Key.fold(section));
+    return name.regionMatches(true, 0, section, 0, section.length())
+        || (name.length() < section.length() && section.equalsIgnoreCase(name + separator));
   }
 }

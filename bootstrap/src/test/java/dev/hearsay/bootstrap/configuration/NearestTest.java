@@ -30,4 +30,12 @@ class NearestTest {
   void withoutCandidatesNothingIsNearest() {
     assertThatIllegalArgumentException().isThrownBy(() -> Nearest.to("x", List.of()));
   }
+
+  @Test
+  void withinFindsOnlyCloseCandidates() {
+    List<String> candidates = List.of("pulled", "pull", "push");
+
+    assertThat(Nearest.within(2, "pulls", candidates)).contains("pull");
+    assertThat(Nearest.within(2, "send", candidates)).isEmpty();
+  }
 }
