@@ -8,6 +8,7 @@ import dev.hearsay.bootstrap.cli.CommandGroup;
 import dev.hearsay.bootstrap.cli.CryptoCommand;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.OneLineErrors;
+import dev.hearsay.bootstrap.cli.PathConverter;
 import dev.hearsay.bootstrap.cli.ProgramVersion;
 import dev.hearsay.bootstrap.cli.ResultStream;
 import dev.hearsay.bootstrap.doctor.CheckCommand;
@@ -31,6 +32,7 @@ import dev.hearsay.bootstrap.node.NodeCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
@@ -132,7 +134,8 @@ public final class Main extends CommandGroup {
       named.forEach(line::addSubcommand);
     }
     OneLineErrors errors = new OneLineErrors();
-    return line.setCaseInsensitiveEnumValuesAllowed(true)
+    return line.registerConverter(Path.class, new PathConverter())
+        .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionStrategy(errors)
         .setParameterExceptionHandler(errors)
         .setExecutionExceptionHandler(errors);

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.channel;
 
 import dev.hearsay.bootstrap.base.WholeFile;
 import dev.hearsay.bootstrap.cli.Quantity;
+import dev.hearsay.bootstrap.configuration.HomeDirectory;
 import dev.hearsay.bootstrap.plugin.SignatureAlgorithms;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
@@ -53,7 +54,7 @@ public record OrganizationFiles(String mspId, Path folder) {
    */
   public static OrganizationFiles named(String option, String text) {
     int equals = text.indexOf('=');
-    Path folder = Path.of(equals > 0 ? text.substring(equals + 1) : text);
+    Path folder = HomeDirectory.expand(equals > 0 ? text.substring(equals + 1) : text);
     if (!Files.isDirectory(folder)) {
       throw new ConfigurationException(
           "%s %s: there is no folder '%s'; name the folder of an organization"

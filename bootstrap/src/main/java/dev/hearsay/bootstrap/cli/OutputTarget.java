@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.cli;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hearsay.bootstrap.configuration.HomeDirectory;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -104,7 +105,7 @@ public sealed interface OutputTarget {
       return new StandardOutput();
     }
     try {
-      return new File(option, Path.of(argument));
+      return new File(option, HomeDirectory.expand(argument));
     } catch (InvalidPathException e) {
       throw new ConfigurationException(
           "%s %s: %s; name another file".formatted(option, argument, e.getReason()), e);

@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.bootstrap.configuration.HomeDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.ledger.ChannelFile;
@@ -40,7 +41,13 @@ public final class ConfigurationOptions {
 
   /** Reads the blocks of the channels. */
   public List<ChannelFile> channels() {
-    return channels.stream().map(text -> ChannelFile.named("--channel", text)).toList();
+    return channels.stream().map(ConfigurationOptions::channel).toList();
+  }
+
+  private static ChannelFile channel(String argument) {
+    int file = argument.indexOf('=') + 1;
+    return ChannelFile.named(
+        "--channel", argument.substring(0, file) + HomeDirectory.expand(argument.substring(file)));
   }
 
   /** Whether a channel is named. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.plugin;
 
+import dev.hearsay.bootstrap.configuration.HomeDirectory;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import java.io.File;
 import java.io.IOException;
@@ -48,9 +49,10 @@ record PluginPath(Path folder, String classPath) {
     List<Path> files = new ArrayList<>(jarsIn(folder));
     for (String entry : classPath.split(File.pathSeparator, -1)) {
       if (entry.endsWith(ALL_JARS)) {
-        files.addAll(jarsIn(Path.of(entry.substring(0, entry.length() - ALL_JARS.length()))));
+        files.addAll(
+            jarsIn(HomeDirectory.expand(entry.substring(0, entry.length() - ALL_JARS.length()))));
       } else if (!entry.isBlank()) {
-        files.add(Path.of(entry));
+        files.add(HomeDirectory.expand(entry));
       }
     }
     return files.stream().map(PluginPath::url).toArray(URL[]::new);

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.cli;
+
+import dev.hearsay.bootstrap.configuration.HomeDirectory;
+import dev.hearsay.bootstrap.settings.ConfigurationException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Converts every option of type {@link Path}, expanding the {@link HomeDirectory}. */
+public final class PathConverter implements ITypeConverter<Path> {
+
+  @Override
+  public Path convert(String text) {
+    try {
+      return HomeDirectory.expand(text);
+    } catch (ConfigurationException | InvalidPathException e) {
+      throw new TypeConversionException(e.getMessage());
+    }
+  }
+}
