@@ -9,8 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -26,10 +24,7 @@ record AddressOverride(String from, String to, String caCertsFile) {
   /** Parses a list; a variable contains it as YAML. */
   static Result<List<AddressOverride>> parse(Object raw) {
     try {
-      Object value =
-          raw instanceof String text
-              ? new Load(LoadSettings.builder().build()).loadFromString(text)
-              : raw;
+      Object value = raw instanceof String text ? BoundedYaml.load(text) : raw;
       List<AddressOverride> overrides = new ArrayList<>();
       for (Object element : value instanceof List<?> list ? list : List.of(String.valueOf(value))) {
         if (!(element instanceof Map<?, ?> fields)) {

@@ -14,7 +14,11 @@ import java.util.stream.Stream;
 
 /** The values of a configuration file, overridden by environment variables, by {@link Key}. */
 final class ConfigValues {
+  /** Limits what a value parser allocates, for example for a list of endpoints. */
+  private static final int MAX_VALUE_LENGTH = 64 << 10;
+
   private final Path file;
+  private final HomeDirectory home;
   private final KeyCatalogue catalogue;
   private final Map<String, ConfigEntry> entries;
 
@@ -22,8 +26,13 @@ final class ConfigValues {
   private final List<String> ignored;
 
   private ConfigValues(
-      Path file, KeyCatalogue catalogue, Map<String, ConfigEntry> entries, List<String> ignored) {
+      Path file,
+      HomeDirectory home,
+      KeyCatalogue catalogue,
+      Map<String, ConfigEntry> entries,
+      List<String> ignored) {
     this.file = file;
+    this.home = home;
     this.catalogue = catalogue;
     this.entries = entries;
     this.ignored = ignored;
@@ -36,9 +45,15 @@ final class ConfigValues {
    *     names all of them, each with the most similar known one
    */
   static ConfigValues load(Path file, Map<String, String> environment) {
+    return of(file, YamlFile.read(file), environment);
+  }
+
+  /** Like {@link #load}, for a file whose entries have been read. */
+  static ConfigValues of(
+      Path file, Map<String, ConfigEntry> inFile, Map<String, String> environment) {
     KeyCatalogue catalogue = KeyCatalogue.ofFabric();
     EnvironmentVariables variables = new EnvironmentVariables(environment, catalogue);
-    Map<String, ConfigEntry> entries = new LinkedHashMap<>(YamlFile.read(file));
+    Map<String, ConfigEntry> entries = new LinkedHashMap<>(inFile);
     entries.putAll(variables.entries());
     List<KeyCatalogue.Unknown> unknownKeys =
         entries.values().stream()
@@ -56,7 +71,7 @@ final class ConfigValues {
         Stream.concat(unknownKeys.stream(), unknownVariables.stream())
             .map(KeyCatalogue.Unknown::name)
             .toList();
-    return new ConfigValues(file, catalogue, entries, ignored);
+    return new ConfigValues(file, new HomeDirectory(environment), catalogue, entries, ignored);
   }
 
   private static List<String> misspelt(String what, List<KeyCatalogue.Unknown> unknown) {
@@ -91,6 +106,11 @@ final class ConfigValues {
   }
 
   private static <T> T parse(Key<T> key, ConfigEntry entry) {
+    if (entry.raw().toString().length() > MAX_VALUE_LENGTH) {
+      throw new ConfigurationException(
+          "%s: %s has more than %s characters; shorten it"
+              .formatted(entry.source(), entry.name(), MAX_VALUE_LENGTH));
+    }
     return switch (key.parser().parse(entry.raw())) {
       case ValueParser.Result.Valid<T>(T value) -> value;
       case ValueParser.Result.Invalid<T>(String reason, String remedy) ->
@@ -107,10 +127,10 @@ final class ConfigValues {
     return Optional.of(get(key)).filter(text -> !text.isEmpty()).map(this::resolve);
   }
 
-  /** Resolves a path against the folder of the file. */
+  /** Resolves a path against the directory of the file, or the {@link HomeDirectory}. */
   Path resolve(String text) {
     Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("/"));
-    return folder.resolve(text).normalize();
+    return home.resolve(folder, text).normalize();
   }
 
   /**

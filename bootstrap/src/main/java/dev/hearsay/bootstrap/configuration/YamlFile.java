@@ -10,7 +10,6 @@ import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,14 +17,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.resolver.ScalarResolver;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
  * Reads those sections of a YAML file that this version uses into entries by {@link Key#folded}
@@ -37,9 +31,6 @@ final class YamlFile {
 
   /** No key is half as long. */
   private static final int MAX_PATH = 200;
-
-  /** No value that Fabric knows has more than two levels of lists and sections. */
-  private static final int MAX_LEVELS = 10;
 
   /**
    * A space or quotation mark, where indentation or a value begins, that YAML takes for a letter.
@@ -62,11 +53,17 @@ final class YamlFile {
   /**
    * The entries of {@code file}, in its order.
    *
-   * @throws ConfigurationException if it cannot be read, exceeds 1 MiB or is not YAML with sections
+   * @throws ConfigurationException if it cannot be read, exceeds 1 MiB or the limits of {@link
+   *     BoundedYaml}, or is not YAML with sections
    */
   static Map<String, ConfigEntry> read(Path file) {
+    return read(file, bytes(file));
+  }
+
+  /** Like {@link #read(Path)}, for a file whose content has been read. */
+  static Map<String, ConfigEntry> read(Path file, byte[] content) {
     YamlFile yaml = new YamlFile(file.toString());
-    switch (yaml.parse(bytes(file))) {
+    switch (yaml.parse(content)) {
       case null -> throw yaml.error("the file is empty; begin with a section 'peer:'", null);
       case Map<?, ?> top -> yaml.addTop(top);
       case Object other -> throw yaml.error("there are no sections; begin with 'peer:'", null);
@@ -92,23 +89,14 @@ final class YamlFile {
   private @Nullable Object parse(byte[] file) {
     String text = decode(file);
     rejectTypographic(text);
-    LoadSettings settings =
-        LoadSettings.builder()
-            .setLabel(source)
-            .setAllowDuplicateKeys(false)
-            .setSchema(new TextSchema())
-            .build();
     try {
-      return new Load(settings).loadFromString(text);
+      return BoundedYaml.load(text);
     } catch (MarkedYamlEngineException e) {
       String where =
           e.getProblemMark().map(mark -> "line " + (mark.getLine() + 1) + ": ").orElse("");
       throw error(where + e.getProblem() + "; correct the YAML", e);
     } catch (YamlEngineException e) {
       throw error(e.getMessage() + "; correct the YAML", e);
-    } catch (StackOverflowError e) {
-      // the library calls itself for each level, and has no limit
-      throw error("has too many levels; correct the YAML", e);
     }
   }
 
@@ -134,21 +122,6 @@ final class YamlFile {
     }
   }
 
-  /**
-   * Values remain as they are written, since {@link ValueParser} parses them. Only {@code null},
-   * {@code ~} and the merge key {@code <<} have a meaning.
-   */
-  private static final class TextSchema extends CoreSchema {
-    @Override
-    public ScalarResolver getScalarResolver() {
-      ScalarResolver core = super.getScalarResolver();
-      return (text, implicit) -> {
-        Tag tag = core.resolve(text, implicit);
-        return tag.equals(Tag.NULL) || tag.equals(Tag.MERGE) ? tag : Tag.STR;
-      };
-    }
-  }
-
   private void addTop(Map<?, ?> top) {
     top.forEach((name, value) -> {
       String section = Key.fold(String.valueOf(name));
@@ -162,23 +135,12 @@ final class YamlFile {
     switch (value) {
       case null -> {}
       case Map<?, ?> deep when path.length() > MAX_PATH ->
-          throw error(path.substring(0, MAX_PATH) + "… contains itself; correct the YAML", null);
-      case List<?> list when hasMoreLevels(list, MAX_LEVELS) ->
-          throw error(path + " contains itself; correct the YAML", null);
+          throw error(path.substring(0, MAX_PATH) + "… is too long for a key; remove it", null);
       case Map<?, ?> section -> section.forEach((name, below) -> add(path + "." + name, below));
       case List<?> list when list.contains(null) ->
           throw error(path + " has an empty element; remove it", null);
       case Object raw -> entries.put(Key.fold(path), new ConfigEntry(source, path, raw));
     }
-  }
-
-  private static boolean hasMoreLevels(@Nullable Object value, int levels) {
-    return switch (value) {
-      case Map<?, ?> section -> hasMoreLevels(section.values(), levels);
-      case Collection<?> elements ->
-          levels == 0 || elements.stream().anyMatch(element -> hasMoreLevels(element, levels - 1));
-      case null, default -> false;
-    };
   }
 
   private ConfigurationException error(String text, @Nullable Throwable cause) {

@@ -277,4 +277,19 @@ class ConfigurationErrorsTest {
     assertThat(config.errorOf("peer: {gossip: {pullInterval: " + "9".repeat(500) + "}}"))
         .hasSizeLessThan(400);
   }
+
+  @Test
+  void yamlInAnEnvironmentVariableHasTheSameLimitsAsTheFile() {
+    config.variable("CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES", "[".repeat(60_000));
+    assertThat(config.errorOf("peer: {}")).contains("ADDRESSOVERRIDES", "not YAML");
+
+    config.variable("CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES", "&a [{from: {x: *a}, to: b}]");
+    assertThat(config.errorOf("peer: {}")).contains("ADDRESSOVERRIDES", "not YAML");
+  }
+
+  @Test
+  void hugeValueIsRejectedWithoutBeingPrinted() {
+    assertThat(config.errorOf("peer: {gossip: {bootstrap: '" + "a:1 ".repeat(20_000) + "'}}"))
+        .endsWith("peer.gossip.bootstrap has more than 65536 characters; shorten it");
+  }
 }

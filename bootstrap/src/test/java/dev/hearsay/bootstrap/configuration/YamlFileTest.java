@@ -113,4 +113,62 @@ class YamlFileTest {
         .isThrownBy(() -> value("peer: {address: %s}".formatted(list), "peer.address"))
         .withMessageEndingWith("peer.address contains itself; correct the YAML");
   }
+
+  @Test
+  void nestedAliasesCannotExpandExponentially() {
+    StringBuilder yaml = new StringBuilder("a0: &a0 {x: 1}\n");
+    for (int i = 1; i <= 20; i++) {
+      yaml.append("a%s: &a%1$s {x: *a%s, y: *a%2$s}\n".formatted(i, i - 1));
+    }
+
+    assertRejected(yaml + "peer: *a20", "has more than 10000 keys and values");
+  }
+
+  @Test
+  void aliasesOfALongValueCountItsLength() {
+    assertRejected(
+        "a: &a %s\npeer: {x: [%s]}".formatted("x".repeat(100_000), "*a,".repeat(100)),
+        "has more than 2097152 characters");
+  }
+
+  @Test
+  void aliasesCannotAddUnlimitedLevels() {
+    String deep = "[".repeat(30) + "%s" + "]".repeat(30);
+
+    assertRejected(
+        "a: &a " + deep.formatted("x") + "\npeer: " + deep.formatted("*a"), "has too many levels");
+  }
+
+  @Test
+  void sectionCannotBeMergedIntoItself() {
+    assertRejected("peer: &p {<<: *p}", "peer contains itself");
+  }
+
+  @Test
+  void hugeTaggedNumberIsRejected() {
+    assertRejected("peer: {x: !!int " + "9".repeat(101) + "}", "has a number with more than");
+  }
+
+  @Test
+  void escapeSequenceOutOfRangeIsRejected() {
+    assertRejected("peer: {x: \"\\UFFFFFFFF\"}", "has an escape sequence that is out of range");
+  }
+
+  @Test
+  void anchorCanBeUsedManyTimes() throws IOException {
+    String yaml = "x: &x {a: b}\ny: [%s]\npeer: *x".formatted("{<<: *x},".repeat(200));
+
+    assertThat(value(yaml, "peer.a")).isEqualTo("b");
+  }
+
+  @Test
+  void anchorCanBeRedefinedInsideItsOwnNode() throws IOException {
+    assertThat(value("peer: &a {x: &a b, y: *a}", "peer.y")).isEqualTo("b");
+  }
+
+  private void assertRejected(String yaml, String problem) {
+    assertThatExceptionOfType(ConfigurationException.class)
+        .isThrownBy(() -> value(yaml, "peer.x"))
+        .withMessageContaining("core.yaml: " + problem);
+  }
 }

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.configuration;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.composer.Composer;
+import org.snakeyaml.engine.v2.constructor.StandardConstructor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.parser.Parser;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.resolver.ScalarResolver;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+
+/**
+ * Loads a YAML document of limited size and depth. An alias counts as a copy of its anchor, so
+ * callers can traverse or print the result without further checks.
+ *
+ * <p>The limits apply to the parser's events, before the library builds anything from them. The
+ * library itself limits only the number of aliases, and a few nested aliases are enough to expand a
+ * small file exponentially.
+ */
+final class BoundedYaml implements Parser {
+  /** Counts keys, values, lists, and sections. Fabric's {@code core.yaml} has about 500. */
+  private static final int MAX_NODES = 10_000;
+
+  private static final int MAX_CHARACTERS = 2 << 20;
+  private static final int MAX_DEPTH = 50;
+
+  /** The library converts a value tagged {@code !!int} in quadratic time. */
+  private static final int MAX_DIGITS = 100;
+
+  /** The expanded size of a node; a scalar has depth 0. */
+  private record Size(int nodes, int characters, int depth) {}
+
+  /** A list or section whose end has not been read yet, with the totals at its start. */
+  private final class OpenCollection {
+    final CollectionStartEvent start;
+    final String key;
+    final int nodesBefore = nodes;
+    final int charactersBefore = characters;
+    int depth = 1;
+
+    OpenCollection(CollectionStartEvent start, String key) {
+      this.start = start;
+      this.key = key;
+    }
+  }
+
+  private final Parser parser;
+  private final Deque<OpenCollection> open = new ArrayDeque<>();
+
+  /** Contains only anchors whose nodes are complete. */
+  private final Map<Anchor, Size> anchors = new HashMap<>();
+
+  private String lastScalar = "";
+  private int nodes;
+  private int characters;
+
+  private BoundedYaml(Parser parser) {
+    this.parser = parser;
+  }
+
+  /**
+   * Loads maps, lists, and strings. Values remain as they are written, because {@link ValueParser}
+   * parses them. Only {@code null}, {@code ~}, and the merge key {@code <<} have a meaning.
+   *
+   * @return null if the document is empty
+   * @throws YamlEngineException if the text is malformed or exceeds a limit
+   */
+  static @Nullable Object load(String text) {
+    LoadSettings settings =
+        LoadSettings.builder()
+            .setAllowDuplicateKeys(false)
+            .setMaxAliasesForCollections(MAX_NODES)
+            // with a smaller buffer, the library copies a long value once for each refill
+            .setBufferSize(text.length() + 1)
+            .setSchema(new TextSchema())
+            .build();
+    Parser events = new BoundedYaml(new ParserImpl(settings, new StreamReader(settings, text)));
+    try {
+      return new StandardConstructor(settings)
+          .constructSingleDocument(new Composer(settings, events).getSingleNode());
+    } catch (NumberFormatException e) {
+      // the library lets this escape for a code point above 7FFFFFFF
+      throw new YamlEngineException("has an escape sequence that is out of range", e);
+    }
+  }
+
+  @Override
+  public boolean hasNext() {
+    return parser.hasNext();
+  }
+
+  @Override
+  public boolean checkEvent(Event.ID id) {
+    return parser.checkEvent(id);
+  }
+
+  @Override
+  public Event peekEvent() {
+    return parser.peekEvent();
+  }
+
+  @Override
+  public Event next() {
+    Event event = parser.next();
+    switch (event) {
+      case ScalarEvent scalar -> onScalar(scalar);
+      case AliasEvent alias -> onAlias(alias.getAlias());
+      case CollectionStartEvent start -> onStart(start);
+      case CollectionEndEvent ignored -> onEnd();
+      default -> {}
+    }
+    return event;
+  }
+
+  private void onScalar(ScalarEvent scalar) {
+    lastScalar = scalar.getValue();
+    String tag = scalar.getTag().orElse("");
+    if (tag.equals(Tag.INT.getValue()) && lastScalar.length() > MAX_DIGITS) {
+      throw new YamlEngineException("has a number with more than " + MAX_DIGITS + " digits");
+    }
+    Size size = new Size(1, tag.length() + lastScalar.length(), 0);
+    count(size);
+    scalar.getAnchor().ifPresent(anchor -> anchors.put(anchor, size));
+  }
+
+  private void onAlias(Anchor anchor) {
+    Size size = anchors.get(anchor);
+    if (size != null) {
+      count(size);
+    } else {
+      // the library reports an anchor that is not defined at all
+      pathOfOpen(anchor)
+          .ifPresent(path -> {
+            throw new YamlEngineException(path + " contains itself");
+          });
+    }
+  }
+
+  private Optional<String> pathOfOpen(Anchor anchor) {
+    StringBuilder path = new StringBuilder();
+    for (OpenCollection collection : open.reversed()) {
+      path.append(path.isEmpty() || collection.key.isEmpty() ? "" : ".").append(collection.key);
+      if (collection.start.getAnchor().equals(Optional.of(anchor))) {
+        return Optional.of(path.isEmpty() ? "the document" : path.toString());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void onStart(CollectionStartEvent start) {
+    boolean hasKey = !open.isEmpty() && open.getFirst().start instanceof MappingStartEvent;
+    OpenCollection collection = new OpenCollection(start, hasKey ? lastScalar : "");
+    count(new Size(1, start.getTag().orElse("").length(), 1));
+    open.push(collection);
+    start.getAnchor().ifPresent(anchors::remove);
+  }
+
+  private void onEnd() {
+    OpenCollection ended = open.pop();
+    Size size =
+        new Size(nodes - ended.nodesBefore, characters - ended.charactersBefore, ended.depth);
+    count(new Size(0, 0, ended.depth));
+    // an anchor of the same name inside the collection takes precedence
+    ended.start.getAnchor().ifPresent(anchor -> anchors.putIfAbsent(anchor, size));
+  }
+
+  /** Adds a node to the innermost open collection. */
+  private void count(Size size) {
+    nodes += size.nodes();
+    characters += size.characters();
+    if (open.size() + size.depth() > MAX_DEPTH) {
+      throw new YamlEngineException("has too many levels");
+    }
+    if (nodes > MAX_NODES) {
+      throw tooLarge(MAX_NODES + " keys and values");
+    }
+    if (characters > MAX_CHARACTERS) {
+      throw tooLarge(MAX_CHARACTERS + " characters");
+    }
+    OpenCollection parent = open.peek();
+    if (parent != null) {
+      parent.depth = Math.max(parent.depth, 1 + size.depth());
+    }
+  }
+
+  private static YamlEngineException tooLarge(String limit) {
+    return new YamlEngineException("has more than " + limit + ", counting each alias as a copy");
+  }
+
+  private static final class TextSchema extends CoreSchema {
+    @Override
+    public ScalarResolver getScalarResolver() {
+      ScalarResolver core = super.getScalarResolver();
+      return (text, implicit) -> {
+        Tag tag = text.length() > "null".length() ? Tag.STR : core.resolve(text, implicit);
+        return tag.equals(Tag.NULL) || tag.equals(Tag.MERGE) ? tag : Tag.STR;
+      };
+    }
+  }
+}
