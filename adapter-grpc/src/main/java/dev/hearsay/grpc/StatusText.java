@@ -33,14 +33,14 @@ final class StatusText {
 
   /** The alert of a side that has failed itself, as both libraries print it. */
   private static final Pattern INTERNAL_ERROR =
-      Pattern.compile("alert.*internal_error", Pattern.CASE_INSENSITIVE);
+      Pattern.compile("alert.{0,80}internal_error", Pattern.CASE_INSENSITIVE);
 
   /** How gRPC describes all failures of a connection; the cause says what has happened. */
   private static final String IO_EXCEPTION = "io exception";
 
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\u2028\\u2029]+");
   private static final Pattern CHANNEL_PIPELINE =
-      Pattern.compile("\\s*Channel Pipeline: \\[[^]]*]");
+      Pattern.compile("(?:(?<!\\s)\\s++)?Channel Pipeline: \\[[^]]*+]?");
 
   private StatusText() {}
 

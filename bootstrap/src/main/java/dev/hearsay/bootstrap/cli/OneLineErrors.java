@@ -99,6 +99,7 @@ public final class OneLineErrors
 
   /** Replaces line breaks by spaces. */
   public static String oneLine(String text) {
-    return text.strip().replaceAll("\\s*\\R\\s*", " ");
+    // the lookbehind scans each run of spaces only once
+    return text.strip().replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", " ");
   }
 }

@@ -229,7 +229,7 @@ record TlsCertificate(List<X509Certificate> chain) {
 
   /** Such text needs no look-up, and nobody finds it among the DNS names of a certificate. */
   private static boolean looksLikeAddress(String host) {
-    return host.matches("[0-9.]+|.*:.*");
+    return host.contains(":") || host.matches("[0-9.]+");
   }
 
   private Collection<List<?>> alternativeNames() {

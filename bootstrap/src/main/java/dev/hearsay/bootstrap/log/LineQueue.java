@@ -14,6 +14,7 @@ import ch.qos.logback.core.encoder.Encoder;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -27,6 +28,8 @@ public final class LineQueue extends AsyncAppender {
   private static final String NAME = "async";
   private static final String CONTROL = "[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+";
   private static final String CONTROL_BUT_LINES = "[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\r\\n\\t]]+";
+  private static final Pattern CONTROL_PATTERN = Pattern.compile(CONTROL);
+  private static final Pattern CONTROL_BUT_LINES_PATTERN = Pattern.compile(CONTROL_BUT_LINES);
   private static final String LINE =
       "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{40} -"
           + (" %replace(%msg){'" + CONTROL + "', ' '}%n")
@@ -45,12 +48,12 @@ public final class LineQueue extends AsyncAppender {
 
   /** A text of others without what could forge a line or control a terminal. */
   static String printable(String text) {
-    return text.replaceAll(CONTROL, " ");
+    return CONTROL_PATTERN.matcher(text).replaceAll(" ");
   }
 
   /** The same for a text of several lines. */
   static String printableLines(String text) {
-    return text.replaceAll(CONTROL_BUT_LINES, " ");
+    return CONTROL_BUT_LINES_PATTERN.matcher(text).replaceAll(" ");
   }
 
   /** Creates an appender and starts its thread. */

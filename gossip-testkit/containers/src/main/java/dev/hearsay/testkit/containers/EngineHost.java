@@ -25,7 +25,7 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 final class EngineHost {
   private static final Logger LOG = LoggerFactory.getLogger(EngineHost.class);
   private static final String VARIABLE = "TESTCONTAINERS_HOST_OVERRIDE";
-  private static final Pattern SUBNET = Pattern.compile("(\\d+\\.\\d+\\.\\d+\\.)(\\d+)/\\d+");
+  private static final Pattern SUBNET = Pattern.compile("((?:\\d{1,3}\\.){3})(\\d{1,3})/\\d+");
 
   private EngineHost() {}
 

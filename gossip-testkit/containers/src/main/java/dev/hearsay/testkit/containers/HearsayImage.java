@@ -173,7 +173,14 @@ public final class HearsayImage {
 
   /** The image that the Dockerfile names, as Testcontainers substitutes it. */
   private static String imageOfTheJdk() throws IOException {
-    String named = resource(DOCKERFILE).replaceFirst("(?s).*?\nARG JDK=(\\S+).*", "$1");
+    String argument = "ARG JDK=";
+    String named =
+        resource(DOCKERFILE)
+            .lines()
+            .filter(line -> line.startsWith(argument))
+            .map(line -> line.substring(argument.length()).strip())
+            .findFirst()
+            .orElseThrow();
     return ImageNameSubstitutor.instance()
         .apply(DockerImageName.parse(named))
         .asCanonicalNameString();

@@ -213,7 +213,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   }
 
   private int loggedStarts() {
-    return getLogs().split(serving, -1).length;
+    return (int) getLogs().lines().filter(line -> line.contains(serving)).count();
   }
 
   /** A log is followed from its beginning, and only until its process ends. */

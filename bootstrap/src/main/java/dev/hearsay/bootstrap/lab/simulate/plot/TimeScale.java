@@ -55,7 +55,7 @@ sealed interface TimeScale {
     }
 
     private static String format(double value, String unit) {
-      String number = String.format(Locale.ROOT, "%.3f", value).replaceAll("\\.?0+$", "");
+      String number = String.format(Locale.ROOT, "%.3f", value).replaceAll("\\.?0{1,3}$", "");
       return number + " " + unit;
     }
   }

@@ -4,6 +4,7 @@ package dev.hearsay.testkit.examples.pem;
 import dev.hearsay.domain.id.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,11 +119,12 @@ public final class PemReader {
 
   /** Reads a file of at most 1 MiB. */
   public static Bytes read(Path file) {
-    try {
-      if (Files.size(file) > MAX_FILE_BYTES) {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
+      if (content.length > MAX_FILE_BYTES) {
         throw new UnusableMaterialException(file + " is larger than 1 MiB: put a PEM file there");
       }
-      return Bytes.wrap(Files.readAllBytes(file));
+      return Bytes.wrap(content);
     } catch (IOException e) {
       throw new UnusableMaterialException(
           file + " cannot be read (" + e.getClass().getSimpleName() + "): correct the path", e);
