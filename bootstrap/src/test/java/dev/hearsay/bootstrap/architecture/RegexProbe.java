@@ -56,7 +56,10 @@ final class RegexProbe {
 
     @Override
     public String toString() {
-      return "'%s' + '%s' * n + '%s'".formatted(prefix, part, suffix).replace("\n", "\\n");
+      return "'%s' + '%s' * n + '%s'"
+          .formatted(prefix, part, suffix)
+          .replace("\n", "\\n")
+          .replace("\0", "\\0");
     }
   }
 

@@ -75,7 +75,8 @@ final class RegexRules {
     String where = call.getOriginOwner().getSimpleName() + ":" + call.getLineNumber();
     String source = sourceFrom(call);
     String method = "." + call.getName() + "(";
-    String arguments = source.substring(source.indexOf(method) + method.length());
+    int start = source.indexOf(method);
+    String arguments = start < 0 ? "" : source.substring(start + method.length());
     Matcher literal = LITERAL_ARGUMENT.matcher(arguments);
     if (literal.lookingAt()) {
       Pattern pattern = Pattern.compile(literal.group(1).translateEscapes());
