@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,10 +66,12 @@ public final class DataFolder {
    * for peers of the same organization.
    */
   private static Optional<Path> ofEarlierName(String mspId, Path named, List<Path> folders) {
-    Pattern samePort = Pattern.compile(Pattern.quote(named.getFileName().toString()) + "(-\\d+)?");
+    String prefix = named.getFileName().toString();
     List<Path> left =
         folders.stream()
-            .filter(folder -> samePort.matcher(folder.getFileName().toString()).matches())
+            .filter(folder -> folder.getFileName().toString().startsWith(prefix))
+            .filter(folder ->
+                folder.getFileName().toString().substring(prefix.length()).matches("(-\\d+)?"))
             .filter(folder -> ownerOf(folder).filter(owner -> isOf(mspId, owner)).isPresent())
             .filter(folder -> !blockLogs(folder).isEmpty() && !isInUse(folder))
             .toList();

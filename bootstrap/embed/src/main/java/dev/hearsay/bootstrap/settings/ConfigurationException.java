@@ -20,6 +20,7 @@ public final class ConfigurationException extends RuntimeException {
   }
 
   private static String onOneLine(String text) {
-    return text.strip().replaceAll("\\s*\\R\\s*", " ");
+    // the lookbehind scans each run of spaces only once
+    return text.strip().replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", " ");
   }
 }
