@@ -30,6 +30,7 @@ import dev.hearsay.wire.config.FileKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -111,12 +112,13 @@ class BlockFuzzTest {
       return;
     }
     // Protobuf for Java truncates oversized tags and lengths; Fabric and Hearsay reject them.
-    boolean isShortest =
-        envelope.getSerializedSize() == serialized.length()
-            && payload.getSerializedSize() == envelope.getPayload().size()
-            && header.getSerializedSize() == payload.getHeader().getChannelHeader().size();
-    if (isShortest) {
-      Transaction transaction = Transaction.read(serialized).orElseThrow();
+    boolean survivesEncoding =
+        Protobufs.bytes(envelope).equals(serialized)
+            && payload.toByteString().equals(envelope.getPayload())
+            && header.toByteString().equals(payload.getHeader().getChannelHeader());
+    Optional<Transaction> read = Transaction.read(serialized);
+    if (survivesEncoding || read.isPresent()) {
+      Transaction transaction = read.orElseThrow();
       assertThat(transaction.data()).isEqualTo(ZeroCopy.toBytes(payload.getData()));
       assertThat(transaction.signature()).isEqualTo(ZeroCopy.toBytes(envelope.getSignature()));
       assertThat(transaction.type()).isEqualTo(header.getType());
