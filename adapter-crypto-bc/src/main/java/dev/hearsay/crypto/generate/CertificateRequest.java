@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -60,11 +61,7 @@ public record CertificateRequest(
             critical(Extension.basicConstraints, new BasicConstraints(true)),
             critical(
                 Extension.keyUsage,
-                new KeyUsage(
-                    KeyUsage.digitalSignature
-                        | KeyUsage.keyEncipherment
-                        | KeyUsage.keyCertSign
-                        | KeyUsage.cRLSign)),
+                new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyCertSign | KeyUsage.cRLSign)),
             nonCritical(Extension.extendedKeyUsage, new ExtendedKeyUsage(SERVER_AND_CLIENT)),
             nonCritical(Extension.subjectKeyIdentifier, new SubjectKeyIdentifier(keyId(key))));
     return new CertificateRequest(commonName, List.of(), key, notBefore, notAfter, extensions);
@@ -96,12 +93,19 @@ public record CertificateRequest(
     List<Extension> extensions =
         List.of(
             critical(Extension.basicConstraints, new BasicConstraints(false)),
-            critical(
-                Extension.keyUsage,
-                new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment)),
+            critical(Extension.keyUsage, tlsUsage(key)),
             nonCritical(Extension.extendedKeyUsage, new ExtendedKeyUsage(SERVER_AND_CLIENT)),
             nonCritical(Extension.subjectAlternativeName, names(hosts)));
     return new CertificateRequest(commonName, List.of(), key, notBefore, notAfter, extensions);
+  }
+
+  /**
+   * Only RSA keys can encipher keys. That usage is forbidden for elliptic curves (RFC 8813),
+   * Ed25519 (RFC 8410), and ML-DSA (RFC 9881).
+   */
+  private static KeyUsage tlsUsage(SubjectPublicKeyInfo key) {
+    boolean isRsa = key.getAlgorithm().getAlgorithm().equals(PKCSObjectIdentifiers.rsaEncryption);
+    return new KeyUsage(KeyUsage.digitalSignature | (isRsa ? KeyUsage.keyEncipherment : 0));
   }
 
   private static GeneralNames names(List<String> hosts) {
