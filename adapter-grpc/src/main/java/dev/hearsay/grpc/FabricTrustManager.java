@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.Der;
+import dev.hearsay.wire.der.DerLimit;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -77,6 +80,9 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
 
   private void verify(X509Certificate[] chain, String purpose, Check check)
       throws CertificateException {
+    for (X509Certificate certificate : chain) {
+      requireWithinLimit(certificate);
+    }
     try {
       check.by(jdk, chain);
     } catch (CertificateException refusal) {
@@ -89,6 +95,14 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
       }
       // of a certificate that is a root itself, the JDK checks the host name only
       check.by(trusting(List.of(chain[0])), new X509Certificate[] {chain[0]});
+    }
+  }
+
+  /** With BoringSSL, the other side's certificates are not parsed until they are first used. */
+  private static void requireWithinLimit(X509Certificate certificate) throws CertificateException {
+    Bytes der = Bytes.wrap(certificate.getEncoded());
+    if (der.isEmpty() || der.at(0) != Der.SEQUENCE || !DerLimit.SINGLE.allows(der)) {
+      throw new CertificateException("a certificate is malformed or has too many ASN.1 values");
     }
   }
 

@@ -7,6 +7,7 @@ import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
 import dev.hearsay.wire.der.Pkcs8;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ final class TlsFileReader {
       signature.initVerify(certified);
       signature.update(message);
       return signature.verify(signed);
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException | RuntimeException unusable) {
       return false;
     }
   }
@@ -150,10 +151,8 @@ final class TlsFileReader {
           "decrypt it with 'openssl pkey -in FILE -out NEWFILE', and name the new file",
           null);
     }
-    PKCS8EncodedKeySpec encoded =
-        new PKCS8EncodedKeySpec(Pkcs8.of(block.content(), certified.getEncoded()));
     return KEY_ALGORITHMS.stream()
-        .flatMap(algorithm -> decode(algorithm, encoded).stream())
+        .flatMap(algorithm -> decode(algorithm, block.content(), certified).stream())
         .findFirst()
         .orElseThrow(() ->
             unusable(
@@ -163,20 +162,24 @@ final class TlsFileReader {
                 null));
   }
 
-  private static Optional<PrivateKey> decode(String algorithm, PKCS8EncodedKeySpec encoded) {
+  private static Optional<PrivateKey> decode(String algorithm, Bytes key, PublicKey certified) {
     try {
+      PKCS8EncodedKeySpec encoded = new PKCS8EncodedKeySpec(Pkcs8.of(key, certified.getEncoded()));
       return Optional.of(KeyFactory.getInstance(algorithm).generatePrivate(encoded));
-    } catch (GeneralSecurityException other) {
+    } catch (GeneralSecurityException | RuntimeException other) {
+      // The JDK throws unchecked exceptions for some malformed keys.
       return Optional.empty();
     }
   }
 
   static Bytes content(Path file, String kind) {
-    try {
-      if (Files.size(file) > MAX_FILE_BYTES) {
+    try (InputStream in = Files.newInputStream(file)) {
+      // devices and pipes report no size
+      byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
+      if (content.length > MAX_FILE_BYTES) {
         throw unusable(file, "is larger than 4 MiB", "put a PEM file there", null);
       }
-      return Bytes.wrap(Files.readAllBytes(file));
+      return Bytes.wrap(content);
     } catch (NoSuchFileException e) {
       throw unusable(file, "does not exist", "create the " + kind + " or correct the path", e);
     } catch (IOException e) {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
+import io.grpc.netty.shaded.io.netty.handler.ssl.util.LazyX509Certificate;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -159,5 +161,16 @@ class FabricTrustManagerTest {
             .toArray(X509Certificate[]::new);
     manager.checkServerTrusted(chain, "ECDHE_ECDSA");
     manager.checkClientTrusted(chain, "EC");
+  }
+
+  @Test
+  void deeplyNestedCertificateIsRejectedBeforeItIsParsed() {
+    X509Certificate[] chain = {new LazyX509Certificate(Bytes.hex("3080".repeat(50_000)).toArray())};
+    var manager =
+        new FabricTrustManager(TlsFileReader.authorities(List.of(Bytes.utf8(authority.rootPem()))));
+
+    assertThatThrownBy(() -> manager.checkClientTrusted(chain, "EC"))
+        .isInstanceOf(CertificateException.class)
+        .hasMessageContaining("too many ASN.1 values");
   }
 }

@@ -8,10 +8,11 @@ import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.wire.der.Pkcs8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -106,10 +107,11 @@ public final class CertificateAuthority {
       Owner owner, Path certificateFile, Path keyFile, SignatureAlgorithm algorithm) {
     try {
       Certificate certificate =
-          Certificate.parsePem(Bytes.wrap(Files.readAllBytes(certificateFile)))
+          Certificate.parsePem(PemFile.read(certificateFile))
               .orElseThrow(() -> new IOException("no certificate in " + certificateFile));
-      Bytes pem = Bytes.wrap(Files.readAllBytes(keyFile));
-      byte[] key = KeyFile.of(new MspPart(keyFile.toString(), pem)).key().toArray();
+      Bytes pem = PemFile.read(keyFile);
+      KeyFile file = KeyFile.of(new MspPart(keyFile.toString(), pem));
+      byte[] key = Pkcs8.of(file.key(), certificate.publicKey().getEncoded());
       KeyFactory factory = algorithm.newKeyFactory(owner.provider());
       KeyPair keys =
           new KeyPair(

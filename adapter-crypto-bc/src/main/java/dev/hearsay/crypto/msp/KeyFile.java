@@ -8,6 +8,7 @@ import dev.hearsay.wire.der.PemBlock;
 import dev.hearsay.wire.der.PemFile;
 import dev.hearsay.wire.der.Pkcs8;
 import java.io.IOException;
+import java.security.spec.InvalidKeySpecException;
 import java.util.List;
 import java.util.Optional;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -20,6 +21,8 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
  * @param key the key in DER, in PKCS #8 or an older format
  */
 public record KeyFile(String origin, Bytes key) {
+
+  private static final int MAX_PRINTED_TYPE = 64;
 
   /**
    * Finds the key in a file, which may contain other things, too.
@@ -49,7 +52,7 @@ public record KeyFile(String origin, Bytes key) {
   private static String withoutKey(List<PemBlock> blocks) {
     return blocks.stream()
         .map(PemBlock::type)
-        .filter(type -> !type.isEmpty())
+        .filter(type -> !type.isEmpty() && type.length() <= MAX_PRINTED_TYPE)
         .findFirst()
         .map(type -> "contains a " + type + ", not a private key")
         .orElse("contains no valid PEM block");
@@ -64,7 +67,7 @@ public record KeyFile(String origin, Bytes key) {
   public Optional<PrivateKeyInfo> decode(SubjectPublicKeyInfo certified) {
     try {
       return Optional.of(PrivateKeyInfo.getInstance(Pkcs8.of(key, certified.getEncoded())));
-    } catch (IOException | RuntimeException malformed) {
+    } catch (IOException | InvalidKeySpecException | RuntimeException malformed) {
       // Bouncy Castle throws various exceptions for malformed input
       return Optional.empty();
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.der;
 
+import dev.hearsay.domain.id.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -21,76 +22,118 @@ public final class Der {
   /** The tag of a BIT STRING. */
   public static final int BIT_STRING = 0x03;
 
-  private static final int INTEGER = 0x02;
-  private static final int OCTET_STRING = 0x04;
+  /** The tag of an INTEGER. */
+  public static final int INTEGER = 0x02;
+
+  static final int OCTET_STRING = 0x04;
+
+  /** The bits that are all set in the first byte of a longer tag. */
+  private static final int LONG_TAG = 0x1f;
+
+  private static final int MAX_FIELDS = 16;
 
   private Der() {}
 
   /**
-   * Splits a constructed value into its elements, each with its tag and length.
+   * Splits a constructed value with a few fields into its elements, each with its tag and length. A
+   * {@link Reader} reads lists of any length.
    *
    * @param tag the required tag of the value
-   * @return the elements; empty if there are none, or the encoding is invalid
+   * @return the elements; empty if there are none or more than 16, or the encoding is invalid
    */
   public static List<byte[]> children(byte[] encoded, int tag) {
-    Optional<byte[]> content = content(encoded, tag);
-    return content.map(Der::split).orElse(List.of());
+    return fields(Bytes.wrap(encoded), tag).stream().map(Bytes::toArray).toList();
   }
 
-  private static List<byte[]> split(byte[] content) {
-    List<byte[]> elements = new ArrayList<>();
-    int at = 0;
-    while (at < content.length) {
-      int end = endOfElement(content, at);
-      if (end < 0) {
-        return List.of();
-      }
-      elements.add(Arrays.copyOfRange(content, at, end));
-      at = end;
+  /** Like {@link #children}, but returns views of {@code encoded} instead of copies. */
+  public static List<Bytes> fields(Bytes encoded, int tag) {
+    List<Bytes> fields = new ArrayList<>();
+    Reader reader = new Reader(encoded, tag);
+    while (fields.size() < MAX_FIELDS && reader.hasNext()) {
+      fields.add(reader.next());
     }
-    return elements;
+    return reader.isComplete() ? fields : List.of();
+  }
+
+  /** Iterates over the elements of a constructed value without copying them. */
+  public static final class Reader {
+    private final Bytes encoded;
+    private int at;
+
+    /** Reads {@code encoded}, which must be exactly one value with this tag. */
+    public Reader(Bytes encoded, int tag) {
+      this.encoded = encoded;
+      this.at = isValue(encoded, tag) ? startOfContent(encoded, 0) : -1;
+    }
+
+    /** Whether a well-formed element follows. */
+    public boolean hasNext() {
+      return at >= 0 && endOfElement(encoded, at, encoded.length()) >= 0;
+    }
+
+    /** The next element with its tag and length. Call only if {@link #hasNext} is true. */
+    public Bytes next() {
+      int start = at;
+      at = endOfElement(encoded, start, encoded.length());
+      return encoded.slice(start, at - start);
+    }
+
+    /** Whether the value was well-formed and all its elements were read. */
+    public boolean isComplete() {
+      return at == encoded.length();
+    }
   }
 
   /** The content of a value; empty if {@code encoded} is not exactly one value with this tag. */
   public static Optional<byte[]> content(byte[] encoded, int tag) {
-    if (encoded.length < 2
-        || (encoded[0] & 0xff) != tag
-        || endOfElement(encoded, 0) != encoded.length) {
-      return Optional.empty();
-    }
-    return Optional.of(Arrays.copyOfRange(encoded, 1 + lengthOfLength(encoded, 1), encoded.length));
+    Bytes value = Bytes.wrap(encoded);
+    return isValue(value, tag)
+        ? Optional.of(Arrays.copyOfRange(encoded, startOfContent(value, 0), encoded.length))
+        : Optional.empty();
   }
 
-  /** The end of the element at {@code at}; -1 if it is malformed or incomplete. */
-  private static int endOfElement(byte[] bytes, int at) {
+  private static boolean isValue(Bytes encoded, int tag) {
+    return endOfElement(encoded, 0, encoded.length()) == encoded.length()
+        && (encoded.at(0) & 0xff) == tag;
+  }
+
+  /**
+   * The end of the element at {@code at}; -1 if it is malformed or extends beyond {@code limit}.
+   */
+  static int endOfElement(Bytes bytes, int at, int limit) {
     int lengthAt = at + 1;
-    if (lengthAt >= bytes.length) {
+    if (lengthAt >= limit || (bytes.at(at) & LONG_TAG) == LONG_TAG) {
       return -1;
     }
     int lengthOfLength = lengthOfLength(bytes, lengthAt);
-    if (lengthOfLength > 4 || lengthAt + lengthOfLength > bytes.length) {
+    if (lengthOfLength > 4 || lengthAt + lengthOfLength > limit) {
       return -1;
     }
     int length = length(bytes, lengthAt, lengthOfLength);
     long end = (long) lengthAt + lengthOfLength + length;
-    return length < 0 || end > bytes.length ? -1 : (int) end;
+    return length < 0 || end > limit ? -1 : (int) end;
   }
 
-  private static int lengthOfLength(byte[] bytes, int at) {
-    int first = bytes[at] & 0xff;
+  /** Where the content of the well-formed element at {@code at} starts. */
+  static int startOfContent(Bytes bytes, int at) {
+    return at + 1 + lengthOfLength(bytes, at + 1);
+  }
+
+  private static int lengthOfLength(Bytes bytes, int at) {
+    int first = bytes.at(at) & 0xff;
     return first < 0x80 ? 1 : 1 + (first & 0x7f);
   }
 
   /** The length that is encoded at {@code at}; -1 if the encoding is not minimal. */
-  private static int length(byte[] bytes, int at, int lengthOfLength) {
+  private static int length(Bytes bytes, int at, int lengthOfLength) {
     if (lengthOfLength == 1) {
-      return bytes[at] < 0 ? -1 : bytes[at];
+      return bytes.at(at) < 0 ? -1 : bytes.at(at);
     }
     int length = 0;
     for (int i = 1; i < lengthOfLength; i++) {
-      length = length << 8 | (bytes[at + i] & 0xff);
+      length = length << 8 | (bytes.at(at + i) & 0xff);
     }
-    boolean minimal = length >= 0x80 && bytes[at + 1] != 0;
+    boolean minimal = length >= 0x80 && bytes.at(at + 1) != 0;
     return minimal ? length : -1;
   }
 

@@ -2,10 +2,10 @@
 package dev.hearsay.wire.der;
 
 import dev.hearsay.domain.id.Bytes;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A PEM block: DER as text, with a label.
@@ -95,8 +95,9 @@ public record PemBlock(String type, boolean encrypted, Bytes content) {
     String type = first.substring(BEGIN.length(), first.length() - DASHES.length());
     String last = all.substring(end, restAt).stripTrailing();
     String body = all.substring(bodyAt, end);
-    return last.equals(END + type + DASHES) && digits(body).length() % 4 == 0
-        ? decode(body).map(content -> new PemBlock(type, body, content))
+    ByteBuffer digits = digits(body);
+    return last.equals(END + type + DASHES) && digits.remaining() % 4 == 0
+        ? decode(digits).map(content -> new PemBlock(type, body, content))
         : Optional.empty();
   }
 
@@ -107,19 +108,36 @@ public record PemBlock(String type, boolean encrypted, Bytes content) {
 
   /** Decodes what is between a BEGIN and an END line; empty if it is not base64. */
   static Optional<Bytes> decode(String body) {
+    return decode(digits(body));
+  }
+
+  private static Optional<Bytes> decode(ByteBuffer digits) {
     try {
-      return Optional.of(Bytes.wrap(Base64.getDecoder().decode(digits(body))));
+      ByteBuffer decoded = Base64.getDecoder().decode(digits);
+      return Optional.of(Bytes.wrap(decoded.array(), decoded.arrayOffset(), decoded.limit()));
     } catch (IllegalArgumentException notBase64) {
       return Optional.empty();
     }
   }
 
   /** The body without white space and header lines, such as {@code Proc-Type: 4,ENCRYPTED}. */
-  private static String digits(String body) {
-    return body.lines()
-        .filter(line -> line.indexOf(':') < 0)
-        .collect(Collectors.joining())
-        .replaceAll("\\s", "");
+  private static ByteBuffer digits(String body) {
+    ByteBuffer digits = ByteBuffer.allocate(body.length());
+    int lineStart = 0;
+    boolean isHeader = false;
+    for (int i = 0; i < body.length(); i++) {
+      char c = body.charAt(i);
+      if (c == '\n' || c == '\r') {
+        lineStart = digits.position();
+        isHeader = false;
+      } else if (c == ':') {
+        digits.position(lineStart);
+        isHeader = true;
+      } else if (!isHeader && c != ' ' && (c < '\t' || c > '\r')) {
+        digits.put(c < 0x80 ? (byte) c : (byte) '?');
+      }
+    }
+    return digits.flip();
   }
 
   /** Whether it is a private key in any format. */

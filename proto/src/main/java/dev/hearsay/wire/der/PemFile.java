@@ -14,7 +14,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * Reads keys and certificates from files, as tools write them and people save them: in PEM with any
@@ -24,6 +24,9 @@ public final class PemFile {
 
   /** More than a usable file has. */
   private static final int MAX_BYTES = 16 << 20;
+
+  private static final int MAX_BLOCKS = 10_000;
+  private static final int MAX_DAMAGED = 100;
 
   private PemFile() {}
 
@@ -37,29 +40,46 @@ public final class PemFile {
   }
 
   /**
-   * All blocks of a file, in order. A damaged one has no content. A file in DER is one block with
-   * an empty type.
+   * All blocks of a file, in order. A damaged block has no content. A file in DER is one block with
+   * an empty type. A file with more than {@value #MAX_BLOCKS} blocks or {@value #MAX_DAMAGED}
+   * damaged blocks has none.
    */
   public static List<PemBlock> blocks(Bytes file) {
-    List<PemBlock> blocks =
-        Stream.of(text(file).split(PemBlock.BEGIN, -1)).skip(1).flatMap(PemFile::block).toList();
-    return blocks.isEmpty() && isDer(file) ? List.of(new PemBlock("", false, file)) : blocks;
+    String text = text(file);
+    List<PemBlock> blocks = new ArrayList<>();
+    int damaged = 0;
+    int begin = text.indexOf(PemBlock.BEGIN);
+    while (begin >= 0) {
+      int typeAt = begin + PemBlock.BEGIN.length();
+      begin = text.indexOf(PemBlock.BEGIN, typeAt);
+      Optional<PemBlock> block = block(text.substring(typeAt, begin < 0 ? text.length() : begin));
+      block.ifPresent(blocks::add);
+      if (block.isEmpty() || block.get().content().isEmpty()) {
+        damaged++;
+      }
+      if (blocks.size() > MAX_BLOCKS || damaged > MAX_DAMAGED) {
+        return List.of();
+      }
+    }
+    return blocks.isEmpty() && isDer(file)
+        ? List.of(new PemBlock("", false, file))
+        : List.copyOf(blocks);
   }
 
-  /** The block whose BEGIN is before {@code text}; none if its END is missing. */
-  private static Stream<PemBlock> block(String text) {
+  /** The block whose BEGIN is before {@code text}; empty if its END is missing. */
+  private static Optional<PemBlock> block(String text) {
     int typeEnd = text.indexOf(PemBlock.DASHES);
     if (typeEnd < 0) {
-      return Stream.empty();
+      return Optional.empty();
     }
     String type = text.substring(0, typeEnd);
     int bodyAt = typeEnd + PemBlock.DASHES.length();
     int end = text.indexOf(PemBlock.END + type + PemBlock.DASHES, bodyAt);
     if (end < 0) {
-      return Stream.empty();
+      return Optional.empty();
     }
     String body = text.substring(bodyAt, end);
-    return Stream.of(new PemBlock(type, body, PemBlock.decode(body).orElse(Bytes.EMPTY)));
+    return Optional.of(new PemBlock(type, body, PemBlock.decode(body).orElse(Bytes.EMPTY)));
   }
 
   private static String text(Bytes file) {
@@ -81,7 +101,7 @@ public final class PemFile {
   /**
    * The certificates in a file, for TLS. Other blocks, such as keys, are skipped.
    *
-   * @throws CertificateException if a certificate is damaged
+   * @throws CertificateException if a certificate is damaged or exceeds its {@link DerLimit}
    */
   public static List<X509Certificate> certificates(Bytes file) throws CertificateException {
     List<X509Certificate> found = new ArrayList<>();
@@ -96,12 +116,28 @@ public final class PemFile {
   }
 
   private static List<X509Certificate> parse(Bytes der) throws CertificateException {
-    Collection<?> parsed =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(der.toArray()));
+    // The JDK would search other data for more PEM blocks, which the limit has not seen.
+    if (!isDer(der)) {
+      throw new CertificateException("empty, not base64, or not DER");
+    }
+    if (!(isPkcs7OrSeveral(der) ? DerLimit.BUNDLE : DerLimit.SINGLE).allows(der)) {
+      throw new CertificateException("malformed, or has too many ASN.1 values");
+    }
+    Collection<?> parsed;
+    try {
+      parsed =
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(der.toArray()));
+    } catch (RuntimeException malformed) {
+      throw new CertificateException("malformed", malformed);
+    }
     if (parsed.isEmpty()) {
-      throw new CertificateException("empty or not base64");
+      throw new CertificateException("contains no certificate");
     }
     return parsed.stream().map(X509Certificate.class::cast).toList();
+  }
+
+  private static boolean isPkcs7OrSeveral(Bytes der) {
+    return Der.fields(der, Der.SEQUENCE).size() != 3;
   }
 }

@@ -127,4 +127,11 @@ final class PemFileTest {
     assertThat(PemFile.read(folder)).isEqualTo(Bytes.EMPTY);
     assertThat(PemFile.read(folder.resolve("missing.pem"))).isEqualTo(Bytes.EMPTY);
   }
+
+  @Test
+  void fileWithTooManyBlocksHasNone() {
+    String block = PemBlock.encode("DATA", new byte[1]).toUtf8();
+    assertThat(PemFile.blocks(Bytes.utf8(block.repeat(10_000)))).hasSize(10_000);
+    assertThat(PemFile.blocks(Bytes.utf8(block.repeat(10_001)))).isEmpty();
+  }
 }

@@ -27,7 +27,7 @@ final class Pkcs8Test {
   }
 
   @Test
-  void malformedKeyStaysAsItIs() {
+  void malformedKeyStaysAsItIs() throws GeneralSecurityException {
     assertThat(Pkcs8.of(Bytes.hex("010203"), new byte[0])).containsExactly(1, 2, 3);
   }
 }
