@@ -56,9 +56,10 @@ public record GeneratorSettings(
       return text;
     }
     String name = ascii(text);
-    if (!NAME.matcher(name).matches()
-        || NUMERIC.matcher(name).matches()
-        || name.length() > MAX_NAME_LENGTH) {
+    // The length comes first, because the pattern recurses for each label.
+    if (name.length() > MAX_NAME_LENGTH
+        || !NAME.matcher(name).matches()
+        || NUMERIC.matcher(name).matches()) {
       throw new IllegalArgumentException(
           "'%s' is neither a host name nor an IP address: write it without port, brackets and blanks"
               .formatted(text));

@@ -16,10 +16,15 @@ import java.util.Optional;
  */
 public record EcdsaSignature(BigInteger r, BigInteger s) {
 
-  /** Parses a signature; empty if the encoding is not canonical. */
+  /** A signature on P-521 has at most 139 bytes. */
+  private static final int MAX_BYTES = 512;
+
+  /** Parses a signature; empty if the encoding is not canonical, or too long for any curve. */
   public static Optional<EcdsaSignature> parse(Bytes encoded) {
-    byte[] der = encoded.toArray();
-    List<byte[]> elements = Der.children(der, Der.SEQUENCE);
+    if (encoded.length() > MAX_BYTES) {
+      return Optional.empty();
+    }
+    List<byte[]> elements = Der.children(encoded.toArray(), Der.SEQUENCE);
     if (elements.size() != 2) {
       return Optional.empty();
     }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.x509;
 
+import dev.hearsay.crypto.base.LogText;
 import dev.hearsay.crypto.signature.Curve;
 import dev.hearsay.crypto.signature.EcdsaSignature;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.Der;
+import dev.hearsay.wire.der.DerLimit;
 import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -53,7 +55,7 @@ public final class Certificate {
       DateTimeFormatter.ofPattern("uuuuMMddHHmmss'GMT'XXX", Locale.ROOT)
           .withResolverStyle(ResolverStyle.STRICT);
 
-  private static final int MAX_PRINTED_NAME = 64;
+  private static final int MAX_PRINTED_SERIAL_BITS = 256;
 
   private final Bytes encoded;
   private final Bytes signedPart;
@@ -70,15 +72,16 @@ public final class Certificate {
   private final CertificateExtensions extensions;
 
   /** Parses the three elements of the DER sequence {@code encoded}. */
-  private Certificate(Bytes encoded, List<byte[]> elements) throws IOException {
-    TBSCertificate tbs = TBSCertificate.getInstance(elements.get(0));
+  private Certificate(Bytes encoded, List<Bytes> elements) throws IOException {
+    TBSCertificate tbs = TBSCertificate.getInstance(elements.get(0).toArray());
     this.encoded = encoded;
-    this.signedPart = Bytes.wrap(elements.get(0));
-    this.signatureAlgorithm = AlgorithmIdentifier.getInstance(elements.get(1));
+    this.signedPart = elements.get(0);
+    this.signatureAlgorithm = AlgorithmIdentifier.getInstance(elements.get(1).toArray());
+    requireSmall(signatureAlgorithm);
     if (!signatureAlgorithm.equals(tbs.getSignature())) {
       throw new IOException("two different signature algorithms");
     }
-    this.signature = Bytes.wrap(ASN1BitString.getInstance(elements.get(2)).getOctets());
+    this.signature = Bytes.wrap(ASN1BitString.getInstance(elements.get(2).toArray()).getOctets());
     this.serial = tbs.getSerialNumber().getValue();
     this.issuer = Bytes.wrap(tbs.getIssuer().getEncoded());
     this.subject = Bytes.wrap(tbs.getSubject().getEncoded());
@@ -87,7 +90,18 @@ public final class Certificate {
     this.notBefore = instant(tbs.getStartDate());
     this.notAfter = instant(tbs.getEndDate());
     this.publicKey = tbs.getSubjectPublicKeyInfo();
+    if (publicKey.getPublicKeyData().getPadBits() != 0) {
+      throw new IOException("the public key is not a whole number of bytes");
+    }
+    requireSmall(publicKey.getAlgorithm());
     this.extensions = CertificateExtensions.of(tbs.getExtensions());
+  }
+
+  /** Algorithm identifiers are kept as objects, which are much larger than their encoding. */
+  static void requireSmall(AlgorithmIdentifier algorithm) throws IOException {
+    if (!DerLimit.ALGORITHM.allows(Bytes.wrap(algorithm.getEncoded()))) {
+      throw new IOException("an algorithm has too many parameters");
+    }
   }
 
   private static Instant instant(Time date) {
@@ -102,12 +116,19 @@ public final class Certificate {
         .map(value -> ((ASN1String) value).getString());
   }
 
-  /** Parses a certificate in DER; empty if it is malformed or followed by other bytes. */
+  /**
+   * Parses a certificate in DER; empty if it is malformed, is followed by other bytes, or exceeds
+   * its {@link DerLimit}.
+   */
   public static Optional<Certificate> parse(Bytes der) {
+    if (!DerLimit.SINGLE.allows(der)) {
+      return Optional.empty();
+    }
     try {
-      List<byte[]> elements = Der.children(der.toArray(), Der.SEQUENCE);
+      Bytes encoded = der.compact();
+      List<Bytes> elements = Der.fields(encoded, Der.SEQUENCE);
       return elements.size() == 3
-          ? Optional.of(new Certificate(der.compact(), elements))
+          ? Optional.of(new Certificate(encoded, elements))
           : Optional.empty();
     } catch (IOException | RuntimeException malformed) {
       // Bouncy Castle throws various exceptions for malformed input
@@ -258,9 +279,8 @@ public final class Certificate {
   /** The common name and the serial number, for logs. */
   @Override
   public String toString() {
-    String name = commonName.replaceAll("\\p{Cntrl}", "?");
-    String printed =
-        name.length() <= MAX_PRINTED_NAME ? name : name.substring(0, MAX_PRINTED_NAME) + "…";
-    return "'" + printed + "' (serial " + serial.toString(16) + ")";
+    String name = LogText.of(commonName);
+    String number = serial.bitLength() <= MAX_PRINTED_SERIAL_BITS ? serial.toString(16) : "…";
+    return "'" + name + "' (serial " + number + ")";
   }
 }

@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.x509;
 
 import dev.hearsay.domain.id.Bytes;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -15,33 +16,36 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.NameConstraintValidatorException;
 import org.bouncycastle.asn1.x509.NameConstraints;
+import org.bouncycastle.asn1.x509.PKIXNameConstraintValidator;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The extensions of a certificate that the verification of chains depends on.
+ * The extensions of a certificate that the verification of chains depends on. Lists of names stay
+ * encoded, because they are rarely needed and much larger as objects.
  *
  * @param ca whether the basic constraints make it a CA certificate
  * @param maxPathLength how many intermediate authorities may follow; -1 for any number
  * @param permitsCertificateSigning whether the key usage permits it, or is absent
- * @param purposes the extended key usages; empty for any
+ * @param permitsServerAuthentication whether the extended key usage permits it, or is absent
  * @param subjectKeyIdentifier the identifier of the certified key
- * @param alternativeNames the subject alternative names
- * @param permittedNames the permitted subtrees of the name constraints
- * @param excludedNames the excluded subtrees of the name constraints
+ * @param encodedNames the subject alternative names in DER; empty if there are none
+ * @param encodedConstraints the name constraints in DER; empty if there are none
  * @param hasUnknownCritical whether it has a critical extension that is not supported here
  */
 record CertificateExtensions(
     boolean ca,
     int maxPathLength,
     boolean permitsCertificateSigning,
-    List<String> purposes,
+    boolean permitsServerAuthentication,
     @Nullable Bytes subjectKeyIdentifier,
-    List<GeneralName> alternativeNames,
-    List<GeneralSubtree> permittedNames,
-    List<GeneralSubtree> excludedNames,
+    Bytes encodedNames,
+    Bytes encodedConstraints,
     boolean hasUnknownCritical) {
+
+  private static final int MAX_COMPARISONS = 250_000;
 
   private static final Set<String> KNOWN =
       Set.of(
@@ -59,25 +63,29 @@ record CertificateExtensions(
       Set.of(KeyPurposeId.id_kp_serverAuth.getId(), KeyPurposeId.anyExtendedKeyUsage.getId());
 
   /** Parses all extensions at once, so that a malformed one is noticed. */
-  static CertificateExtensions of(@Nullable Extensions extensions) {
+  static CertificateExtensions of(@Nullable Extensions extensions) throws IOException {
     if (extensions == null) {
       return new CertificateExtensions(
-          false, -1, true, List.of(), null, List.of(), List.of(), List.of(), false);
+          false, -1, true, true, null, Bytes.EMPTY, Bytes.EMPTY, false);
     }
     BasicConstraints basic = BasicConstraints.fromExtensions(extensions);
     KeyUsage usage = KeyUsage.fromExtensions(extensions);
     SubjectKeyIdentifier subjectKey = SubjectKeyIdentifier.fromExtensions(extensions);
-    NameConstraints names =
+    GeneralNames names = GeneralNames.fromExtensions(extensions, Extension.subjectAlternativeName);
+    NameConstraints constraints =
         NameConstraints.getInstance(extensions.getExtensionParsedValue(Extension.nameConstraints));
     return new CertificateExtensions(
         basic != null && basic.isCA(),
         maxPathLength(basic),
         usage == null || usage.hasUsages(KeyUsage.keyCertSign),
-        purposes(ExtendedKeyUsage.fromExtensions(extensions)),
+        permitsServerAuthentication(ExtendedKeyUsage.fromExtensions(extensions)),
         subjectKey == null ? null : Bytes.copyOf(subjectKey.getKeyIdentifier()),
-        names(GeneralNames.fromExtensions(extensions, Extension.subjectAlternativeName)),
-        subtrees(names == null ? null : names.getPermittedSubtrees()),
-        subtrees(names == null ? null : names.getExcludedSubtrees()),
+        names == null || names.getNames().length == 0
+            ? Bytes.EMPTY
+            : Bytes.wrap(names.getEncoded()),
+        constraints == null || count(constraints) == 0
+            ? Bytes.EMPTY
+            : Bytes.wrap(constraints.getEncoded()),
         !KNOWN.containsAll(ids(extensions.getCriticalExtensionOIDs())));
   }
 
@@ -87,14 +95,17 @@ record CertificateExtensions(
         : basic.getPathLenConstraint().intValueExact();
   }
 
-  private static List<String> purposes(@Nullable ExtendedKeyUsage usage) {
+  private static boolean permitsServerAuthentication(@Nullable ExtendedKeyUsage usage) {
     return usage == null
-        ? List.of()
-        : Arrays.stream(usage.getUsages()).map(KeyPurposeId::getId).toList();
+        || usage.size() == 0
+        || Arrays.stream(usage.getUsages())
+            .map(KeyPurposeId::getId)
+            .anyMatch(SERVER_AUTHENTICATION::contains);
   }
 
-  private static List<GeneralName> names(@Nullable GeneralNames names) {
-    return names == null ? List.of() : List.of(names.getNames());
+  private static int count(NameConstraints constraints) {
+    return subtrees(constraints.getPermittedSubtrees()).size()
+        + subtrees(constraints.getExcludedSubtrees()).size();
   }
 
   private static List<GeneralSubtree> subtrees(GeneralSubtree @Nullable [] subtrees) {
@@ -105,12 +116,46 @@ record CertificateExtensions(
     return Arrays.stream(oids).map(ASN1ObjectIdentifier::getId).toList();
   }
 
-  /** Whether the extended key usage permits server authentication, or is absent. */
-  boolean permitsServerAuthentication() {
-    return purposes.isEmpty() || purposes.stream().anyMatch(SERVER_AUTHENTICATION::contains);
+  boolean hasNameConstraints() {
+    return !encodedConstraints.isEmpty();
   }
 
-  boolean hasNameConstraints() {
-    return !permittedNames.isEmpty() || !excludedNames.isEmpty();
+  /** The subject alternative names. */
+  List<GeneralName> alternativeNames() {
+    return encodedNames.isEmpty()
+        ? List.of()
+        : List.of(GeneralNames.getInstance(encodedNames.toArray()).getNames());
+  }
+
+  /**
+   * Whether the name constraints permit the alternative names of all certificates in {@code chain}.
+   * As in Fabric, they do not if that takes more than {@value #MAX_COMPARISONS} comparisons.
+   */
+  boolean permitsNamesOf(List<Certificate> chain) {
+    if (!hasNameConstraints()) {
+      return true;
+    }
+    try {
+      NameConstraints constraints = NameConstraints.getInstance(encodedConstraints.toArray());
+      List<GeneralName> names =
+          chain.stream()
+              .flatMap(certificate -> certificate.extensions().alternativeNames().stream())
+              .toList();
+      if ((long) count(constraints) * names.size() > MAX_COMPARISONS) {
+        return false;
+      }
+      PKIXNameConstraintValidator validator = new PKIXNameConstraintValidator();
+      if (!subtrees(constraints.getPermittedSubtrees()).isEmpty()) {
+        validator.intersectPermittedSubtree(constraints.getPermittedSubtrees());
+      }
+      subtrees(constraints.getExcludedSubtrees()).forEach(validator::addExcludedSubtree);
+      for (GeneralName name : names) {
+        validator.checkPermitted(name);
+        validator.checkExcluded(name);
+      }
+      return true;
+    } catch (NameConstraintValidatorException | RuntimeException forbidden) {
+      return false;
+    }
   }
 }

@@ -2,12 +2,21 @@
 package dev.hearsay.crypto.x509;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.crypto.signature.EcdsaSignature;
 import dev.hearsay.crypto.signature.HashFamily;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.security.AlgorithmParameters;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.Signature;
+import java.security.spec.PSSParameterSpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Map;
 import java.util.Set;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
@@ -24,16 +33,19 @@ import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
  */
 public final class CertificateSignatureVerifier {
 
-  private static final Set<String> ACCEPTED =
+  private static final Set<ASN1ObjectIdentifier> ECDSA =
       Set.of(
-          X9ObjectIdentifiers.ecdsa_with_SHA256.getId(),
-          X9ObjectIdentifiers.ecdsa_with_SHA384.getId(),
-          X9ObjectIdentifiers.ecdsa_with_SHA512.getId(),
-          PKCSObjectIdentifiers.sha256WithRSAEncryption.getId(),
-          PKCSObjectIdentifiers.sha384WithRSAEncryption.getId(),
-          PKCSObjectIdentifiers.sha512WithRSAEncryption.getId(),
-          PKCSObjectIdentifiers.id_RSASSA_PSS.getId(),
-          EdECObjectIdentifiers.id_Ed25519.getId());
+          X9ObjectIdentifiers.ecdsa_with_SHA256,
+          X9ObjectIdentifiers.ecdsa_with_SHA384,
+          X9ObjectIdentifiers.ecdsa_with_SHA512);
+
+  /** The names that the JDK has for RSA signatures. */
+  private static final Map<ASN1ObjectIdentifier, String> RSA =
+      Map.of(
+          PKCSObjectIdentifiers.sha256WithRSAEncryption, "SHA256withRSA",
+          PKCSObjectIdentifiers.sha384WithRSAEncryption, "SHA384withRSA",
+          PKCSObjectIdentifiers.sha512WithRSAEncryption, "SHA512withRSA",
+          PKCSObjectIdentifiers.id_RSASSA_PSS, "RSASSA-PSS");
 
   /** Nearly all authorities of Fabric's networks sign with it. */
   private static final AlgorithmIdentifier USUAL =
@@ -42,7 +54,8 @@ public final class CertificateSignatureVerifier {
   private final SignatureProvider libraries;
 
   /**
-   * Verifies with the library for identities what that supports, and all else with Bouncy Castle.
+   * Verifies with the library for identities what that supports, RSA with the JDK, and all else
+   * with Bouncy Castle.
    */
   public CertificateSignatureVerifier(SignatureProvider libraries) {
     this.libraries = libraries;
@@ -91,10 +104,48 @@ public final class CertificateSignatureVerifier {
     return libraries
         .authorityKey(key, algorithm)
         .map(added -> added.verifyWithAnyS(signature, message))
-        .orElseGet(() ->
-            ACCEPTED.contains(algorithm.getAlgorithm().getId())
-                && ((algorithm.equals(USUAL) && verifyUsual(key, message, signature))
-                    || verifyWithBouncyCastle(key, algorithm, message, signature)));
+        .orElseGet(() -> verifyStandard(key, algorithm, message, signature));
+  }
+
+  /** A library sees only supported keys: explicit curve parameters, for one, can cost any time. */
+  private boolean verifyStandard(
+      SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {
+    ASN1ObjectIdentifier id = algorithm.getAlgorithm();
+    if (RSA.containsKey(id)) {
+      return verifyRsa(key, algorithm, message, signature);
+    }
+    if (algorithm.equals(USUAL) && verifyUsual(key, message, signature)) {
+      return true;
+    }
+    boolean isWellFormed =
+        ECDSA.contains(id)
+            ? EcdsaSignature.parse(signature).isPresent()
+            : id.equals(EdECObjectIdentifiers.id_Ed25519);
+    return isWellFormed
+        && libraries.supports(key)
+        && verifyWithBouncyCastle(key, algorithm, message, signature);
+  }
+
+  /**
+   * The JDK limits the modulus, the exponent, and the salt. Bouncy Castle would test the modulus
+   * for primality, and allocate as much salt as the sender's PSS parameters ask for.
+   */
+  private static boolean verifyRsa(
+      SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {
+    try {
+      Signature verifier = Signature.getInstance(RSA.get(algorithm.getAlgorithm()));
+      if (algorithm.getAlgorithm().equals(PKCSObjectIdentifiers.id_RSASSA_PSS)) {
+        AlgorithmParameters parameters = AlgorithmParameters.getInstance(verifier.getAlgorithm());
+        parameters.init(algorithm.getParameters().toASN1Primitive().getEncoded());
+        verifier.setParameter(parameters.getParameterSpec(PSSParameterSpec.class));
+      }
+      verifier.initVerify(
+          KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(key.getEncoded())));
+      verifier.update(message.asByteBuffer());
+      return verifier.verify(signature.toArray());
+    } catch (GeneralSecurityException | IOException | RuntimeException invalid) {
+      return false;
+    }
   }
 
   private boolean verifyUsual(SubjectPublicKeyInfo key, Bytes message, Bytes signature) {

@@ -6,10 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralSubtree;
-import org.bouncycastle.asn1.x509.NameConstraintValidatorException;
-import org.bouncycastle.asn1.x509.PKIXNameConstraintValidator;
 
 /**
  * Builds and verifies the certificate chain from a certificate to a root, by the rules of a Fabric
@@ -25,8 +21,8 @@ public final class ChainVerifier {
 
   private static final int MAX_SIGNATURES = 100;
 
-  private static final Pattern HOST_NAME =
-      Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]*(\\.[A-Za-z0-9_][A-Za-z0-9_-]*)*\\.?");
+  /** The quantifiers are possessive, because a repeated group that can backtrack recurses. */
+  private static final Pattern HOST_NAME = Pattern.compile("\\w[\\w-]*+(?:\\.\\w[\\w-]*+)*+\\.?");
 
   private final List<Certificate> roots;
   private final List<Certificate> intermediates;
@@ -172,33 +168,10 @@ public final class ChainVerifier {
     if (extensions.maxPathLength() >= 0 && chain.size() - 1 > extensions.maxPathLength()) {
       return Optional.of(authority + " has too many authorities below it");
     }
-    if (!permitsNames(extensions, chain)) {
+    if (!extensions.permitsNamesOf(chain)) {
       return Optional.of(authority + " must not issue certificates with these names");
     }
     return problemOf(authority, time);
-  }
-
-  private static boolean permitsNames(CertificateExtensions extensions, List<Certificate> chain) {
-    if (!extensions.hasNameConstraints()) {
-      return true;
-    }
-    try {
-      PKIXNameConstraintValidator validator = new PKIXNameConstraintValidator();
-      if (!extensions.permittedNames().isEmpty()) {
-        validator.intersectPermittedSubtree(
-            extensions.permittedNames().toArray(new GeneralSubtree[0]));
-      }
-      extensions.excludedNames().forEach(validator::addExcludedSubtree);
-      for (Certificate certificate : chain) {
-        for (GeneralName name : certificate.extensions().alternativeNames()) {
-          validator.checkPermitted(name);
-          validator.checkExcluded(name);
-        }
-      }
-      return true;
-    } catch (NameConstraintValidatorException | RuntimeException forbidden) {
-      return false;
-    }
   }
 
   /** Fabric requires server authentication of all certificates, also those of clients. */
@@ -215,7 +188,7 @@ public final class ChainVerifier {
    */
   private static Optional<String> problemWithCommonName(List<Certificate> chain) {
     Certificate leaf = chain.getFirst();
-    return leaf.extensions().alternativeNames().isEmpty()
+    return leaf.extensions().encodedNames().isEmpty()
             && HOST_NAME.matcher(leaf.commonName()).matches()
             && chain.stream().skip(1).anyMatch(c -> c.extensions().hasNameConstraints())
         ? Optional.of("name constraints cannot be applied to the common name of " + leaf)
@@ -228,8 +201,6 @@ public final class ChainVerifier {
         .anyMatch(c ->
             c.subject().equals(authority.subject())
                 && c.publicKey().equals(authority.publicKey())
-                && c.extensions()
-                    .alternativeNames()
-                    .equals(authority.extensions().alternativeNames()));
+                && c.extensions().encodedNames().equals(authority.extensions().encodedNames()));
   }
 }

@@ -3,19 +3,20 @@ package dev.hearsay.crypto.x509;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.Der;
+import dev.hearsay.wire.der.DerLimit;
 import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bouncycastle.asn1.ASN1BitString;
+import org.bouncycastle.asn1.BERTags;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.CertificateList;
 import org.bouncycastle.asn1.x509.Extensions;
-import org.bouncycastle.asn1.x509.TBSCertList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * ignored. Immutable.
  */
 public final class RevocationList {
+
+  /** A tag, a length, and {@code YYMMDDhhmmZ}. */
+  private static final int MIN_TIME_BYTES = 13;
 
   private final @Nullable Bytes authorityKeyId;
   private final Set<BigInteger> serials;
@@ -43,29 +47,80 @@ public final class RevocationList {
     this.signature = signature;
   }
 
-  /** Parses a list in PEM or DER; empty if it is malformed. */
+  /**
+   * Parses a list in PEM or DER; empty if it is malformed. It can have any number of entries; the
+   * rest of it must be within its {@link DerLimit}.
+   */
   public static Optional<RevocationList> parse(Bytes encoded) {
-    byte[] der = PemBlock.first(encoded).map(PemBlock::content).orElse(encoded).toArray();
+    Bytes der = PemBlock.first(encoded).map(PemBlock::content).orElseGet(encoded::compact);
     try {
-      List<byte[]> parts = Der.children(der, Der.SEQUENCE);
-      return parts.size() == 3 ? Optional.of(parse(der, parts)) : Optional.empty();
+      List<Bytes> parts = Der.fields(der, Der.SEQUENCE);
+      return parts.size() == 3
+          ? Optional.of(parse(parts.get(0), parts.get(1), parts.get(2)))
+          : Optional.empty();
     } catch (IOException | RuntimeException malformed) {
       return Optional.empty();
     }
   }
 
-  private static RevocationList parse(byte[] der, List<byte[]> parts) throws IOException {
-    TBSCertList list = CertificateList.getInstance(der).getTBSCertList();
-    Set<BigInteger> serials = new HashSet<>();
-    for (TBSCertList.CRLEntry entry : list.getRevokedCertificates()) {
-      serials.add(entry.getUserCertificate().getValue());
+  /** Bouncy Castle parses everything but the entries, for which it needs too much memory. */
+  private static RevocationList parse(Bytes signed, Bytes algorithm, Bytes signature)
+      throws IOException {
+    Set<BigInteger> serials = Set.of();
+    List<byte[]> otherFields = new ArrayList<>();
+    boolean followsTime = false;
+    for (Bytes field : Der.fields(signed, Der.SEQUENCE)) {
+      if (followsTime && field.at(0) == Der.SEQUENCE) {
+        serials = serials(field);
+      } else {
+        otherFields.add(field.toArray());
+      }
+      followsTime = isTime(field);
     }
+    byte[] withoutEntries =
+        Der.constructed(
+            Der.SEQUENCE,
+            List.of(
+                Der.constructed(Der.SEQUENCE, otherFields),
+                algorithm.toArray(),
+                signature.toArray()));
+    if (!DerLimit.SINGLE.allows(Bytes.wrap(withoutEntries))) {
+      throw new IOException("too many ASN.1 values");
+    }
+    CertificateList list = CertificateList.getInstance(withoutEntries);
+    if (list.getRevokedCertificates().length > 0) {
+      throw new IOException("entries in an unexpected place, where they would revoke nothing");
+    }
+    Certificate.requireSmall(list.getSignatureAlgorithm());
     return new RevocationList(
-        authorityKeyId(list.getExtensions()),
+        authorityKeyId(list.getTBSCertList().getExtensions()),
         serials,
-        Bytes.wrap(parts.get(0)),
-        AlgorithmIdentifier.getInstance(parts.get(1)),
-        Bytes.wrap(ASN1BitString.getInstance(parts.get(2)).getOctets()));
+        signed,
+        list.getSignatureAlgorithm(),
+        Bytes.wrap(list.getSignature().getOctets()));
+  }
+
+  /** Each entry has a serial number, a revocation date, and optional extensions. */
+  private static Set<BigInteger> serials(Bytes entries) throws IOException {
+    Set<BigInteger> serials = new HashSet<>();
+    Der.Reader reader = new Der.Reader(entries, Der.SEQUENCE);
+    while (reader.hasNext()) {
+      List<Bytes> entry = Der.fields(reader.next(), Der.SEQUENCE);
+      if (entry.size() < 2 || entry.size() > 3 || !isTime(entry.get(1))) {
+        throw new IOException("malformed entry");
+      }
+      serials.add(
+          new BigInteger(Der.content(entry.getFirst().toArray(), Der.INTEGER).orElseThrow()));
+    }
+    if (!reader.isComplete()) {
+      throw new IOException("malformed entry");
+    }
+    return serials;
+  }
+
+  private static boolean isTime(Bytes value) {
+    return (value.at(0) == BERTags.UTC_TIME || value.at(0) == BERTags.GENERALIZED_TIME)
+        && value.length() >= MIN_TIME_BYTES;
   }
 
   private static @Nullable Bytes authorityKeyId(@Nullable Extensions extensions) {

@@ -96,7 +96,7 @@ final class CertificateTest {
   @Test
   void deeplyNestedCertificateIsRejected() {
     byte[] nested = Der.constructed(Der.SEQUENCE, List.of());
-    while (nested.length < ParsedIdentity.MAX_BYTES / 8) {
+    while (nested.length < 8 << 10) {
       nested = Der.constructed(Der.SEQUENCE, List.of(nested));
     }
     List<byte[]> parts = Der.children(peer.encoded().toArray(), Der.SEQUENCE);

@@ -8,15 +8,24 @@ import dev.hearsay.crypto.fixture.TestOrg;
 import dev.hearsay.crypto.generate.CertificateAuthority;
 import dev.hearsay.crypto.generate.CertificateRequest;
 import dev.hearsay.crypto.msp.Role;
+import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.security.KeyPair;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.DERUTF8String;
+import org.bouncycastle.asn1.sec.SECNamedCurves;
+import org.bouncycastle.asn1.x500.RDN;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -26,6 +35,11 @@ import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.NameConstraints;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 
 final class ChainVerifierTest {
@@ -191,6 +205,51 @@ final class ChainVerifierTest {
     assertThat(rejection(through(constrained, request)).reason()).contains("common name");
     assertThat(through(constrained, org.member("no host name", Role.PEER)))
         .isInstanceOf(ChainVerifier.Valid.class);
+  }
+
+  @Test
+  void commonNameMayHaveAnyNumberOfLabels() {
+    var name = new RDN(BCStyle.CN, new DERUTF8String("a.".repeat(30_000)));
+    var builder =
+        new X509v3CertificateBuilder(
+            X500Name.getInstance(root.certificate().subject().toArray()),
+            BigInteger.ONE,
+            Date.from(TestOrg.BEGIN),
+            Date.from(TestOrg.END),
+            new X500Name(new RDN[] {name}),
+            request.key());
+    Certificate leaf = signed(builder);
+
+    assertThat(chain(leaf)).hasSize(2);
+  }
+
+  private Certificate signed(X509v3CertificateBuilder builder) {
+    try {
+      var signer =
+          new JcaContentSignerBuilder("SHA256withECDSA")
+              .setProvider(Providers.AUTO.bouncyCastle())
+              .build(root.keys().getPrivate());
+      return Certificate.parse(Bytes.wrap(builder.build(signer).getEncoded())).orElseThrow();
+    } catch (IOException | OperatorCreationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @Test
+  void keyWithExplicitCurveParametersSignsNothing() {
+    var explicit =
+        new AlgorithmIdentifier(
+            X9ObjectIdentifiers.id_ecPublicKey, SECNamedCurves.getByName("secp256r1"));
+    var key =
+        new SubjectPublicKeyInfo(
+            explicit, root.certificate().publicKey().getPublicKeyData().getOctets());
+    Certificate sameCa =
+        root.issue(CertificateRequest.authority("ca", key, TestOrg.BEGIN, TestOrg.END));
+
+    assertThat(
+            new CertificateSignatureVerifier(Providers.AUTO)
+                .isSignedBy(root.issue(request), sameCa))
+        .isFalse();
   }
 
   private CertificateAuthority constrainedTo(String domain) {

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.crypto.base;
+
+/** Makes names from untrusted input safe to print. */
+public final class LogText {
+
+  private static final int MAX_LENGTH = 64;
+
+  private LogText() {}
+
+  /** The first 64 characters of {@code name}, with a question mark for each control character. */
+  public static String of(String name) {
+    String start = name.length() <= MAX_LENGTH ? name : name.substring(0, MAX_LENGTH) + "…";
+    return start.replaceAll("\\p{Cntrl}", "?");
+  }
+}
