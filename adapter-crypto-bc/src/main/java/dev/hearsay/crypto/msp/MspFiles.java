@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.msp;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.crypto.base.LogText;
 import dev.hearsay.crypto.x509.RevocationList;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.PemBlock;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -207,8 +209,8 @@ record MspFiles(Path folder) {
   }
 
   private static boolean startsWithByteOrderMark(Bytes content) {
-    byte[] bytes = content.toArray();
-    String start = new String(bytes, 0, Math.min(bytes.length, 3), StandardCharsets.ISO_8859_1);
+    byte[] bytes = content.slice(0, Math.min(content.length(), 3)).toArray();
+    String start = new String(bytes, StandardCharsets.ISO_8859_1);
     return BYTE_ORDER_MARKS.stream().anyMatch(start::startsWith);
   }
 
@@ -241,7 +243,7 @@ record MspFiles(Path folder) {
   /** The certificate at a path; {@link MspPart#NONE} with a warning if it cannot be read. */
   MspPart certificateOrNone(String path) {
     try {
-      return read(folder.resolve(path));
+      return requiredFile(path);
     } catch (CryptoConfigurationException unreadable) {
       LOG.warn(
           "{}: {}; any authority of the organization may certify the role that names it",
@@ -253,7 +255,12 @@ record MspFiles(Path folder) {
 
   /** The file at a path that must exist. */
   MspPart requiredFile(String path) {
-    return read(folder.resolve(path));
+    try {
+      return read(folder.resolve(path));
+    } catch (InvalidPathException e) {
+      throw new CryptoConfigurationException(
+          LogText.of(path), "is not a valid path", "correct it in config.yaml");
+    }
   }
 
   private static MspPart read(Path file) {

@@ -329,6 +329,14 @@ final class MspFolderTest {
   }
 
   @Test
+  void configYamlWithAnInvalidPathIsReported() {
+    String yaml =
+        "OrganizationalUnitIdentifiers: [{Certificate: \"a\\0\", OrganizationalUnitIdentifier: b}]";
+    TestNetworks.write(msp.resolve("config.yaml"), Bytes.utf8(yaml));
+    assertReported(() -> open(NOW), Path.of("a?"), "is not a valid path");
+  }
+
+  @Test
   void configYamlWithTooManyLevelsIsReported() {
     TestNetworks.write(msp.resolve("config.yaml"), Bytes.utf8("[".repeat(200_000)));
     assertReported(msp.resolve("config.yaml"), "has too many levels");

@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.crypto.msp;
+
+import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.crypto.msp.MspConfiguration.Unit;
+import dev.hearsay.crypto.msp.MspConfiguration.Units;
+import dev.hearsay.domain.id.Bytes;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.CharacterCodingException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+
+/**
+ * Parses an MSP's {@code config.yaml}: required organizational units, and NodeOUs. Unlike Fabric,
+ * it rejects unknown keys: a misspelled one would disable roles without notice.
+ */
+public final class MspConfigYaml {
+
+  static final String NAME = "config.yaml";
+
+  private static final int MAX_BYTES = 256 << 10;
+  private static final int MAX_LEVELS = 16;
+  private static final int MAX_VALUES = 2_048;
+
+  /** A longer text counts as several values. */
+  private static final int CHARACTERS_PER_VALUE = 32;
+
+  private static final String REQUIRED_UNITS = "OrganizationalUnitIdentifiers";
+  private static final String NODE_OUS = "NodeOUs";
+  private static final String ENABLE = "Enable";
+  private static final String CERTIFICATE = "Certificate";
+  private static final String UNIT_NAME = "OrganizationalUnitIdentifier";
+
+  /** The words of YAML 1.1, which Fabric reads. */
+  private static final Set<String> TRUE =
+      Set.of("true", "y", "Y", "yes", "Yes", "YES", "on", "On", "ON");
+
+  private static final Set<String> FALSE =
+      Set.of("false", "n", "N", "no", "No", "NO", "off", "Off", "OFF");
+
+  private final Function<String, MspPart> optionalFiles;
+  private final Function<String, MspPart> requiredFiles;
+  private final MspPart file;
+  private final Map<String, MspPart> roleCertificates = new HashMap<>();
+  private final Map<Bytes, Bytes> unitCertificates = new HashMap<>();
+
+  private MspConfigYaml(
+      MspPart file,
+      Function<String, MspPart> optionalFiles,
+      Function<String, MspPart> requiredFiles) {
+    this.file = file;
+    this.optionalFiles = optionalFiles;
+    this.requiredFiles = requiredFiles;
+  }
+
+  /**
+   * Parses the file and reads the certificates that it refers to.
+   *
+   * @param optionalFiles reads the certificate of a role, given its path in the file
+   * @param requiredFiles reads the certificate of a required unit
+   * @throws CryptoConfigurationException if the file is invalid or too large
+   */
+  public static Units parse(
+      MspPart file,
+      Function<String, MspPart> optionalFiles,
+      Function<String, MspPart> requiredFiles) {
+    return new MspConfigYaml(file, optionalFiles, requiredFiles).read();
+  }
+
+  private Units read() {
+    Map<String, Object> root = map(load(), "", Set.of(REQUIRED_UNITS, NODE_OUS));
+    Set<String> nodeOuKeys = new TreeSet<>(Set.of(ENABLE));
+    for (Role role : Role.values()) {
+      nodeOuKeys.add(key(role));
+    }
+    Map<String, Object> nodeOus = map(root.get(NODE_OUS), NODE_OUS, nodeOuKeys);
+    boolean enabled = isEnabled(nodeOus.get(ENABLE));
+    Function<String, MspPart> certificates =
+        enabled ? this::certificateOrNone : ignored -> MspPart.NONE;
+    Map<Role, Unit> roles = new EnumMap<>(Role.class);
+    for (Role role : Role.values()) {
+      unit(nodeOus.get(key(role)), NODE_OUS + "." + key(role), certificates)
+          .ifPresent(unit -> roles.put(role, unit));
+    }
+    return new Units(requiredUnits(root.get(REQUIRED_UNITS)), enabled, roles);
+  }
+
+  /** Most files name one certificate for all roles, so it is read once. */
+  private MspPart certificateOrNone(String path) {
+    return roleCertificates.computeIfAbsent(path, optionalFiles);
+  }
+
+  /** Units share one copy of a file, however many of them refer to it. */
+  private MspPart requiredCertificate(String path) {
+    MspPart part = requiredFiles.apply(path);
+    return new MspPart(
+        part.origin(), unitCertificates.computeIfAbsent(part.content(), content -> content));
+  }
+
+  private static String key(Role role) {
+    return switch (role) {
+      case CLIENT -> "ClientOUIdentifier";
+      case PEER -> "PeerOUIdentifier";
+      case ADMIN -> "AdminOUIdentifier";
+      case ORDERER -> "OrdererOUIdentifier";
+    };
+  }
+
+  private @Nullable Object load() {
+    if (file.content().length() > MAX_BYTES) {
+      throw invalid("is larger than " + MAX_BYTES + " bytes");
+    }
+    byte[] content = file.content().toArray();
+    LoadSettings settings =
+        LoadSettings.builder()
+            .setLabel(NAME)
+            .setSchema(new CoreSchema())
+            .setBufferSize(content.length + 1) // Each refill of a smaller buffer copies it.
+            .build();
+    try {
+      requireSmall(new Parse(settings).parseInputStream(new ByteArrayInputStream(content)));
+      return new Load(settings).loadFromInputStream(new ByteArrayInputStream(content));
+    } catch (MarkedYamlEngineException e) {
+      String line = e.getProblemMark().map(mark -> " in line " + (mark.getLine() + 1)).orElse("");
+      throw invalid("is not YAML: " + e.getProblem() + line);
+    } catch (YamlEngineException e) {
+      throw invalid(
+          e.getCause() instanceof CharacterCodingException
+              ? "is not UTF-8 text"
+              : "is not YAML: " + e.getMessage());
+    } catch (CryptoConfigurationException tooLarge) {
+      throw tooLarge;
+    } catch (RuntimeException e) {
+      // The library throws various exceptions for a value that does not fit its tag.
+      throw invalid("is not YAML: " + e.getMessage());
+    }
+  }
+
+  /**
+   * Limits the depth and the number of values, with aliases expanded, before the library builds
+   * them: it recurses for each level, and expands aliases when it hashes or prints a value.
+   */
+  private void requireSmall(Iterable<Event> events) {
+    record Open(CollectionStartEvent start, int valuesBefore) {}
+    Deque<Open> open = new ArrayDeque<>();
+    Map<Anchor, Integer> sizes = new HashMap<>();
+    int values = 0;
+    for (Event event : events) {
+      if (event instanceof AliasEvent alias) {
+        values += sizes.getOrDefault(alias.getAlias(), 1);
+      } else if (event instanceof CollectionStartEvent start) {
+        open.push(new Open(start, values++));
+        // An alias inside the collection that it refers to expands without end.
+        start.getAnchor().ifPresent(anchor -> sizes.put(anchor, MAX_VALUES));
+      } else if (event instanceof CollectionEndEvent) {
+        Open closed = open.pop();
+        int size = values - closed.valuesBefore();
+        closed.start().getAnchor().ifPresent(anchor -> sizes.put(anchor, size));
+      } else if (event instanceof ScalarEvent scalar) {
+        int size = 1 + scalar.getValue().length() / CHARACTERS_PER_VALUE;
+        scalar.getAnchor().ifPresent(anchor -> sizes.put(anchor, size));
+        values += size;
+      }
+      if (open.size() > MAX_LEVELS) {
+        throw invalid("has too many levels");
+      }
+      if (values > MAX_VALUES) {
+        throw invalid("has more than " + MAX_VALUES + " values, with aliases expanded");
+      }
+    }
+  }
+
+  private List<Unit> requiredUnits(@Nullable Object value) {
+    if (value == null) {
+      return List.of();
+    }
+    if (!(value instanceof List<?> list)) {
+      throw invalid(REQUIRED_UNITS + " is not a list");
+    }
+    List<Unit> required = new ArrayList<>();
+    for (Object element : list) {
+      String path = REQUIRED_UNITS + "[" + required.size() + "]";
+      Unit unit =
+          unit(element, path, this::requiredCertificate)
+              .orElseThrow(() -> invalid(path + " has no " + UNIT_NAME));
+      if (unit.certificate().isNone()) {
+        throw invalid(path + " has no " + CERTIFICATE);
+      }
+      required.add(unit);
+    }
+    return required;
+  }
+
+  /** As in Fabric, a unit without a name is ignored. */
+  private Optional<Unit> unit(
+      @Nullable Object value, String path, Function<String, MspPart> reader) {
+    Map<String, Object> fields = map(value, path, Set.of(CERTIFICATE, UNIT_NAME));
+    String name = text(fields.get(UNIT_NAME), path + "." + UNIT_NAME);
+    String certificate = text(fields.get(CERTIFICATE), path + "." + CERTIFICATE);
+    return name.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Unit(name, certificate.isEmpty() ? MspPart.NONE : reader.apply(certificate)));
+  }
+
+  private boolean isEnabled(@Nullable Object value) {
+    if (value == null) {
+      return false;
+    }
+    String word = value.toString();
+    if (TRUE.contains(word)) {
+      return true;
+    }
+    if (FALSE.contains(word)) {
+      return false;
+    }
+    throw invalid(NODE_OUS + "." + ENABLE + " is neither true nor false");
+  }
+
+  private String text(@Nullable Object value, String path) {
+    if (value == null) {
+      return "";
+    }
+    if (value instanceof String text) {
+      return text;
+    }
+    throw invalid(path + " is not text");
+  }
+
+  private Map<String, Object> map(@Nullable Object value, String path, Set<String> known) {
+    if (value == null) {
+      return Map.of();
+    }
+    if (!(value instanceof Map<?, ?> map)) {
+      throw invalid((path.isEmpty() ? "the file" : path) + " is not a map");
+    }
+    Map<String, Object> fields = new LinkedHashMap<>();
+    map.forEach((key, field) -> {
+      if (!(key instanceof String name) || !known.contains(name)) {
+        String prefix = path.isEmpty() ? "" : path + ".";
+        throw invalid("unknown key " + prefix + key + "; known are " + new TreeSet<>(known));
+      }
+      if (field != null) {
+        fields.put(name, field);
+      }
+    });
+    return fields;
+  }
+
+  private CryptoConfigurationException invalid(String reason) {
+    return new CryptoConfigurationException(
+        file.origin(), reason, "see Fabric's documentation of NodeOUs for the format");
+  }
+}
