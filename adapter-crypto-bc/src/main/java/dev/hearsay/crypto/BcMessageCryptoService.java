@@ -36,9 +36,13 @@ public final class BcMessageCryptoService implements MessageCryptoService {
   /** Whoever wants a name asks for it soon after the validation. */
   private static final int MAX_CACHED_NAMES = 1000;
 
+  private static final int MAX_CACHED_NAME_BYTES = 1 << 20;
+
   private final SigningIdentity self;
   private final TrustRegistry trust;
-  private final BoundedCache<PkiId, String> names = new BoundedCache<>(MAX_CACHED_NAMES);
+  private final BoundedCache<PkiId, String> names =
+      new BoundedCache<>(
+          MAX_CACHED_NAMES, MAX_CACHED_NAME_BYTES, name -> Character.BYTES * name.length());
 
   /** What verifies the older blocks of channels of which the ledger is behind. */
   private final Map<ChannelId, Past> past = new ConcurrentHashMap<>();

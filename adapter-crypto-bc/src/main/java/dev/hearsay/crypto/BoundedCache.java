@@ -4,25 +4,41 @@ package dev.hearsay.crypto;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.ToIntFunction;
 
 /**
- * A cache of limited size with two generations. New and used entries are in the young one. When it
- * contains half of the maximum, it replaces the old one, whose entries are dropped.
+ * A cache that is limited in entries and in bytes, with two generations. New and used entries are
+ * in the young generation. When it reaches half of either limit, it replaces the old generation,
+ * whose entries are dropped.
  *
- * <p>Thread-safe without locks. Concurrent threads can exceed the maximum by one entry each.
+ * <p>Thread-safe without locks. Each thread can exceed the limits by one entry per generation.
  */
 final class BoundedCache<K, V> {
 
   private final int halfSize;
+  private final long halfBytes;
+  private final ToIntFunction<V> bytesOf;
   private final AtomicReference<Generations<K, V>> generations =
-      new AtomicReference<>(new Generations<>(new ConcurrentHashMap<>(), Map.of()));
+      new AtomicReference<>(new Generations<K, V>(Map.of()));
 
-  private record Generations<K, V>(Map<K, V> young, Map<K, V> old) {}
+  private record Generations<K, V>(Map<K, V> young, AtomicLong youngBytes, Map<K, V> old) {
+    Generations(Map<K, V> old) {
+      this(new ConcurrentHashMap<>(), new AtomicLong(), old);
+    }
+  }
 
-  /** A cache of at most {@code maxEntries} entries; at least two. */
-  BoundedCache(int maxEntries) {
+  /**
+   * Creates an empty cache.
+   *
+   * @param maxEntries at least two
+   * @param bytesOf estimates the memory of an entry from its value
+   */
+  BoundedCache(int maxEntries, long maxBytes, ToIntFunction<V> bytesOf) {
     this.halfSize = Math.max(1, maxEntries / 2);
+    this.halfBytes = maxBytes / 2;
+    this.bytesOf = bytesOf;
   }
 
   /** The value of {@code key}; empty if it is not in the cache. */
@@ -40,12 +56,14 @@ final class BoundedCache<K, V> {
   /** Adds an entry. */
   void put(K key, V value) {
     Generations<K, V> current = generations.get();
-    if (current.young().size() >= halfSize) {
-      Generations<K, V> next = new Generations<>(new ConcurrentHashMap<>(), current.young());
+    if (current.young().size() >= halfSize || current.youngBytes().get() >= halfBytes) {
+      Generations<K, V> next = new Generations<>(current.young());
       generations.compareAndSet(current, next);
       current = generations.get();
     }
-    current.young().put(key, value);
+    if (current.young().put(key, value) == null) {
+      current.youngBytes().addAndGet(bytesOf.applyAsInt(value));
+    }
   }
 
   /** The number of entries; those in both generations count twice. */

@@ -11,7 +11,7 @@ import java.util.List;
  * @param mspId the MSP ID of its organization ({@code peer.localMspId})
  * @param trusted organizations that are trusted without a channel; none in a Fabric network
  * @param maxCachedMembers the number of valid identities to cache for each channel, of peers and as
- *     many of other signers; each takes a few kilobytes
+ *     many of other signers; each takes a few kilobytes, and fewer are cached if they are larger
  */
 public record CryptoSettings(
     Path mspFolder, String mspId, List<TrustedFolder> trusted, int maxCachedMembers) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto;
 
+import dev.hearsay.crypto.base.LogText;
 import dev.hearsay.crypto.msp.Member;
 import dev.hearsay.crypto.msp.Msp;
 import dev.hearsay.crypto.msp.MspValidation;
@@ -22,14 +23,28 @@ import java.util.function.BiFunction;
  */
 final class MspManager {
 
+  /** A larger member takes the place of several. */
+  private static final int BYTES_PER_MEMBER = 4 << 10;
+
   private final Map<OrgId, Msp> msps = new TreeMap<>();
   private final BoundedCache<Bytes, Member> members;
   private final BoundedCache<Bytes, Member> signers;
 
   MspManager(Collection<Msp> msps, int maxCachedMembers) {
     msps.forEach(msp -> this.msps.put(msp.org(), msp));
-    this.members = new BoundedCache<>(maxCachedMembers);
-    this.signers = new BoundedCache<>(maxCachedMembers);
+    this.members = cache(maxCachedMembers);
+    this.signers = cache(maxCachedMembers);
+  }
+
+  private static BoundedCache<Bytes, Member> cache(int maxMembers) {
+    return new BoundedCache<>(
+        maxMembers, (long) maxMembers * BYTES_PER_MEMBER, MspManager::bytesOf);
+  }
+
+  /** The identity, and its certificate both in DER and parsed. */
+  private static int bytesOf(Member member) {
+    return member.identity().identity().serialized().length()
+        + 3 * member.certificate().encoded().length();
   }
 
   /** Validates an identity with the MSP that it names. */
@@ -73,7 +88,7 @@ final class MspManager {
       return new MspValidation.Rejected(
           MspValidation.Step.DESERIALIZATION,
           Rejection.FOREIGN_IDENTITY,
-          identity.org() + " is not trusted");
+          LogText.of(identity.org().mspId()) + " is not trusted");
     }
     MspValidation validation = validator.apply(msp, identity);
     if (validation instanceof MspValidation.Valid(Member member)) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class BoundedCacheTest {
 
-  private final BoundedCache<Integer, String> cache = new BoundedCache<>(10);
+  private final BoundedCache<Integer, String> cache = new BoundedCache<>(10, 1000, String::length);
 
   @Test
   void addedEntryIsFound() {
@@ -45,5 +45,23 @@ final class BoundedCacheTest {
           assertThat(cache.get(i % 7).orElse("value")).isEqualTo("value");
         });
     assertThat(cache.size()).isLessThanOrEqualTo(10 + 50);
+  }
+
+  @Test
+  void largeEntriesAreLimitedByTheirBytes() {
+    for (int i = 0; i < 100; i++) {
+      cache.put(i, "x".repeat(250));
+      assertThat(cache.size()).isLessThanOrEqualTo(4);
+    }
+    assertThat(cache.get(99)).isPresent();
+  }
+
+  @Test
+  void entryThatIsAddedAgainCountsOnce() {
+    cache.put(0, "first");
+    for (int i = 0; i < 100; i++) {
+      cache.put(1, "x".repeat(250));
+    }
+    assertThat(cache.get(0)).isPresent();
   }
 }
