@@ -8,8 +8,11 @@ import dev.hearsay.domain.id.Bytes;
 import org.bouncycastle.jcajce.spec.SM2ParameterSpec;
 
 /**
- * SM2 with SM3, the Chinese national standard, as forks of Fabric use it. All members of a network
- * need the same user ID: the usual one, or that in the variable {@code SM2_USER_ID}.
+ * SM2 with SM3, the Chinese national standard. All members of a network need the same user ID: the
+ * default, or the value of the environment variable {@code SM2_USER_ID}.
+ *
+ * <p>SM2 works among Hearsay nodes only. The SM2 forks of Fabric differ from Hearsay and from each
+ * other in what they sign, how they hash PKI-IDs and blocks, and whether they use GM TLS.
  */
 public final class Sm2 implements SignatureAlgorithmProvider {
 

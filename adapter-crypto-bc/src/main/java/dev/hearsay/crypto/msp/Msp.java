@@ -91,7 +91,7 @@ public final class Msp {
     return hash;
   }
 
-  /** Forks of Fabric write the hash function of their own algorithm. */
+  /** An MSP configuration may specify the hash function of an added algorithm, such as SM3. */
   private boolean isOwnHash(String name) {
     return !provider.hash().equals(HashFunction.SHA256) && name.equals(provider.hash().name());
   }
