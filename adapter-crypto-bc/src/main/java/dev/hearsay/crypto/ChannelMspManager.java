@@ -145,7 +145,7 @@ final class ChannelMspManager {
     public MspValidation validate(PeerIdentity identity) {
       return ParsedIdentity.parse(identity)
           .map(msps::validateSigner)
-          .orElseGet(MspValidation.Rejected::malformed);
+          .orElseGet(() -> MspValidation.Rejected.unparsable(identity));
     }
 
     @Override

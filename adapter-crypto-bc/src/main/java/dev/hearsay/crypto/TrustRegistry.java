@@ -122,7 +122,7 @@ public final class TrustRegistry implements ChannelConfigurations {
   Result validate(PeerIdentity identity) {
     return ParsedIdentity.parse(identity)
         .map(parsed -> new Search(parsed).run())
-        .orElseGet(() -> new Result(Rejected.malformed(), false));
+        .orElseGet(() -> new Result(Rejected.unparsable(identity), false));
   }
 
   /** Asks the MSPs one after another, and keeps the best result. */

@@ -27,8 +27,6 @@ import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class TrustRegistryTest {
 
@@ -170,16 +168,31 @@ final class TrustRegistryTest {
     assertThat(trust.orgOf(padded)).contains(org2.org());
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {ParsedIdentity.MAX_PEM_BYTES, ParsedIdentity.MAX_BYTES})
-  void oversizedIdentityIsRejected(int bytes) {
+  @Test
+  void identityOfTheMaximumSizeIsAccepted() {
     join(CHANNEL);
-    Bytes pem = certificate(foreign).pem();
-    String comment = "x".repeat(bytes) + "\n";
-    PeerIdentity large =
-        ParsedIdentity.of(org2.org(), Bytes.utf8(comment + pem.toUtf8())).identity();
-    assertThat(rejection(large)).contains(Rejection.INVALID_IDENTITY);
+    assertThat(rejection(identityOfSize(PeerIdentity.MAX_BYTES))).isEmpty();
+  }
+
+  @Test
+  void oversizedIdentityIsRejectedWithItsSizeAndTheLimit() {
+    join(CHANNEL);
+    PeerIdentity large = identityOfSize(PeerIdentity.MAX_BYTES + 1);
+    assertThat(service.validate(large))
+        .isEqualTo(
+            new IdentityVerdict.Refused(
+                Rejection.INVALID_IDENTITY, "the identity has 98305 bytes; the limit is 98304"));
     assertThat(service.pkiIdOf(large)).isEmpty();
+  }
+
+  private PeerIdentity identityOfSize(int bytes) {
+    int overhead = identityAfterComment(bytes).serialized().length() - bytes;
+    return identityAfterComment(bytes - overhead);
+  }
+
+  private PeerIdentity identityAfterComment(int length) {
+    String text = "x".repeat(length) + "\n" + certificate(foreign).pem().toUtf8();
+    return ParsedIdentity.of(org2.org(), Bytes.utf8(text)).identity();
   }
 
   @Test

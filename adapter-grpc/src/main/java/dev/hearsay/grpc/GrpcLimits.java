@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.id.PeerIdentity;
+
 /**
  * Limits for the resources that remote nodes can use.
  *
@@ -30,9 +32,9 @@ public record GrpcLimits(Sizes sizes, Counts counts) {
    */
   public record Sizes(int receive, int send, int first, int window) {
 
-    /** 100 MiB for messages, as in Fabric; 64 KiB for first messages; 256 KiB windows. */
+    /** 100 MiB for messages, as in Fabric; 160 KiB for first messages; 256 KiB windows. */
     public static final Sizes DEFAULTS =
-        new Sizes(100 * 1024 * 1024, 100 * 1024 * 1024, 64 * 1024, 256 * 1024);
+        new Sizes(100 * 1024 * 1024, 100 * 1024 * 1024, PeerIdentity.MAX_MESSAGE_BYTES, 256 * 1024);
 
     /** Checks that all limits are positive. */
     public Sizes {

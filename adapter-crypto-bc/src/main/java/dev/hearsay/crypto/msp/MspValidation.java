@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.msp;
 
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.message.Rejection;
 
 /** The result of validating an identity with one {@link Msp}. */
@@ -21,6 +22,19 @@ public sealed interface MspValidation {
     /** The rejection of an identity that cannot be parsed. */
     public static Rejected malformed() {
       return new Rejected(Step.DESERIALIZATION, Rejection.INVALID_IDENTITY, "malformed identity");
+    }
+
+    /** The rejection of an identity that is malformed or too large. */
+    public static Rejected unparsable(PeerIdentity identity) {
+      if (!ParsedIdentity.isTooLarge(identity)) {
+        return malformed();
+      }
+      String detail =
+          "the identity has "
+              + identity.serialized().length()
+              + " bytes; the limit is "
+              + PeerIdentity.MAX_BYTES;
+      return new Rejected(Step.DESERIALIZATION, Rejection.INVALID_IDENTITY, detail);
     }
 
     static Rejected invalid(String detail) {

@@ -22,22 +22,13 @@ import java.util.Optional;
  */
 public record ParsedIdentity(PeerIdentity identity, OrgId org, Bytes idBytes) {
 
-  /** The maximum size of a serialized identity; usual ones have about 900 bytes. */
-  public static final int MAX_BYTES = 64 * 1024;
-
-  /** The maximum size of a certificate in PEM. */
-  public static final int MAX_PEM_BYTES = 16 * 1024;
-
   /** Parses an identity; empty if it is malformed, absent or too large. */
   public static Optional<ParsedIdentity> parse(PeerIdentity identity) {
-    if (identity.isNone() || identity.serialized().length() > MAX_BYTES) {
+    if (identity.isNone() || isTooLarge(identity)) {
       return Optional.empty();
     }
     try {
       SerializedIdentity wire = SerializedIdentity.parseFrom(identity.serialized().asByteBuffer());
-      if (wire.getIdBytes().size() > MAX_PEM_BYTES) {
-        return Optional.empty();
-      }
       return Optional.of(
           new ParsedIdentity(
               new PeerIdentity(identity.serialized().compact()),
@@ -46,6 +37,10 @@ public record ParsedIdentity(PeerIdentity identity, OrgId org, Bytes idBytes) {
     } catch (InvalidProtocolBufferException malformed) {
       return Optional.empty();
     }
+  }
+
+  static boolean isTooLarge(PeerIdentity identity) {
+    return identity.serialized().length() > PeerIdentity.MAX_BYTES;
   }
 
   /** The identity of a member of {@code org} with a certificate in PEM. */

@@ -107,6 +107,13 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
 
   private static Member validate(MspPart file, Certificate certificate, Msp msp) {
     ParsedIdentity identity = ParsedIdentity.of(msp.org(), msp.withLowS(certificate).pem());
+    if (ParsedIdentity.isTooLarge(identity.identity())) {
+      throw new CryptoConfigurationException(
+          file.origin(),
+          MspValidation.Rejected.unparsable(identity.identity()).detail(),
+          "use a certificate with fewer extensions, or an algorithm with smaller keys and"
+              + " signatures");
+    }
     return switch (msp.validate(identity)) {
       case MspValidation.Valid(Member member) -> member;
       case MspValidation.Rejected rejected ->

@@ -4,6 +4,7 @@ package dev.hearsay.crypto.signature;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.wire.HashFunction;
 import java.security.GeneralSecurityException;
@@ -41,6 +42,15 @@ record OwnAlgorithm(
     try {
       KeyPair pair = algorithm.newKeys(provider, new SecureRandom());
       Bytes signature = library.sign(algorithm, pair.getPrivate(), MESSAGE);
+      if (signature.length() > PeerIdentity.MAX_SIGNATURE_BYTES) {
+        throw new CryptoConfigurationException(
+            "signature algorithm '" + algorithm + "'",
+            "its signatures have "
+                + signature.length()
+                + " bytes; the limit is "
+                + PeerIdentity.MAX_SIGNATURE_BYTES,
+            "use an algorithm with smaller signatures");
+      }
       if (!library.verify(algorithm, pair.getPublic(), signature, MESSAGE)
           || library.verify(algorithm, pair.getPublic(), signature, OTHER_MESSAGE)) {
         throw new IllegalArgumentException(

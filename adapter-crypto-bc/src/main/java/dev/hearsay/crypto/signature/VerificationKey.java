@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.signature;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PeerIdentity;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 
@@ -32,8 +33,10 @@ public final class VerificationKey {
 
   private boolean isCorrect(Bytes signature, Bytes message) {
     try {
-      return library().verify(algorithm(), key, signature, message);
-    } catch (GeneralSecurityException unusable) {
+      return signature.length() <= PeerIdentity.MAX_SIGNATURE_BYTES
+          && library().verify(algorithm(), key, signature, message);
+    } catch (GeneralSecurityException | RuntimeException unusable) {
+      // Libraries throw unchecked exceptions for some malformed signatures.
       return false;
     }
   }

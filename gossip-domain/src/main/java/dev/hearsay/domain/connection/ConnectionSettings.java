@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -111,7 +112,7 @@ public record ConnectionSettings(
       public int total = 2_000;
       public int pendingHandshakes = 100;
       public int inboundPerPeer = 4;
-      public int handshakeBytes = 64 << 10;
+      public int handshakeBytes = PeerIdentity.MAX_MESSAGE_BYTES;
       public int window = 16;
       public int largeMessageBytes = 1 << 20;
       public int readAheadBytes = 64 << 20;

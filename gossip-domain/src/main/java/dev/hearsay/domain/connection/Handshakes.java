@@ -138,8 +138,10 @@ final class Handshakes {
   /** Has the first message of the peer verified. */
   void received(Link link, LinkInfo info, Decoded<SignedMessage> message, int bytes, Now now) {
     link.receiveWindow().received();
-    if (bytes > context.settings().links().handshakeBytes()) {
-      reject(link, info, Rejection.OVERSIZED_MESSAGE, bytes + " bytes as first message", now);
+    int limit = context.settings().links().handshakeBytes();
+    if (bytes > limit) {
+      String detail = "the handshake has " + bytes + " bytes; the limit is " + limit;
+      reject(link, info, Rejection.OVERSIZED_MESSAGE, detail, now);
       return;
     }
     switch (message) {

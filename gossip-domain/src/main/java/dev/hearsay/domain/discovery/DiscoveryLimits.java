@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.limit.Require;
 import java.util.function.Consumer;
 
@@ -85,7 +86,7 @@ public record DiscoveryLimits(
     public int maxQuestions = 4_096;
     public int maxWaiting = 1_024;
     public int maxProbes = 16;
-    public int maxAliveBytes = 16 * KIB;
+    public int maxAliveBytes = PeerIdentity.MAX_MESSAGE_BYTES + PeerIdentity.MAX_SIGNATURE_BYTES;
     public int maxMetadataBytes = 4 * KIB;
 
     private Builder() {}

@@ -43,7 +43,7 @@ final class MemberLifecycle {
     BECAME_ALIVE,
     UPDATED,
     UNCHANGED,
-    /** The organization has no room for another member. */
+    /** The organization has no room for another member, or for a larger alive message. */
     FULL
   }
 
@@ -95,6 +95,9 @@ final class MemberLifecycle {
     return switch (freshness(update.author(), update.time(), update.envelope())) {
       case KNOWN, STALE -> Outcome.UNCHANGED;
       case ADDS_SECRET -> {
+        if (!table.hasBytesFor(update)) {
+          yield Outcome.FULL;
+        }
         known.ifPresent(member -> table.complete(member, update));
         yield Outcome.UPDATED;
       }
@@ -103,6 +106,9 @@ final class MemberLifecycle {
   }
 
   private Outcome renew(MemberEntry known, MemberEntry.Update update, Now now) {
+    if (!table.hasBytesFor(update)) {
+      return Outcome.FULL;
+    }
     boolean wasAlive = table.isAlive(known.pkiId());
     MemberEntry renewed = table.update(known, update, now.elapsedNanos());
     if (wasAlive) {
@@ -113,8 +119,10 @@ final class MemberLifecycle {
   }
 
   private Outcome add(MemberEntry.Update update, Now now) {
-    if (isFull(update) && !displaceDeadMember(update, now)) {
-      return Outcome.FULL;
+    while (isFull(update)) {
+      if (!displaceDeadMember(update, now)) {
+        return Outcome.FULL;
+      }
     }
     announceAlive(table.addAlive(update, now.elapsedNanos()), AliveCause.LEARNED, now);
     return Outcome.BECAME_ALIVE;
@@ -137,7 +145,8 @@ final class MemberLifecycle {
   }
 
   private boolean isFull(MemberEntry.Update update) {
-    return table.size(update.org()) >= node.limits().maxMembersPerOrg();
+    return table.size(update.org()) >= node.limits().maxMembersPerOrg()
+        || !table.hasBytesFor(update);
   }
 
   /**

@@ -5,7 +5,6 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,9 +29,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Owned by {@link MemberLifecycle}, which decides about every change; the others only read.
  * Members are listed in the order of their PKI-IDs. Members per organization and forgotten members
- * are limited by {@link DiscoveryLimits}.
+ * are limited in number by {@link DiscoveryLimits}, and their alive messages by {@link #MAX_BYTES}.
  */
 final class MembershipTable {
+
+  /** The most bytes of alive messages of one organization, and of all forgotten members. */
+  static final long MAX_BYTES = 64 << 20;
 
   /** What is kept of a removed member. */
   private record Forgotten(PeerTime time, Envelope envelope, long heardNanos) {}
@@ -39,7 +42,13 @@ final class MembershipTable {
   private final Map<PkiId, MemberEntry> alive = new HashMap<>();
   private final TreeMap<PkiId, MemberEntry> dead = new TreeMap<>();
   private final Map<OrgId, Integer> sizes = new TreeMap<>();
-  private final Map<PkiId, Forgotten> forgotten;
+  private final Map<OrgId, Long> bytes = new TreeMap<>();
+  private final int maxForgotten;
+
+  /** The oldest first. */
+  private final Map<PkiId, Forgotten> forgotten = new LinkedHashMap<>();
+
+  private long forgottenBytes;
 
   /** Members at these endpoints are never forgotten, however long they are dead. */
   private final Set<Endpoint> seedEndpoints = new HashSet<>();
@@ -53,7 +62,7 @@ final class MembershipTable {
   private long rosterVersion;
 
   MembershipTable(int maxForgotten) {
-    this.forgotten = Recent.map(maxForgotten);
+    this.maxForgotten = maxForgotten;
   }
 
   // ---- queries ----
@@ -122,6 +131,13 @@ final class MembershipTable {
     return sizes.getOrDefault(org, 0);
   }
 
+  /** Whether the update's organization has room for it, in place of its author's last message. */
+  boolean hasBytesFor(MemberEntry.Update update) {
+    int replaced = find(update.author()).map(known -> known.envelope().weight()).orElse(0);
+    return bytes.getOrDefault(update.org(), 0L) - replaced + update.envelope().weight()
+        <= MAX_BYTES;
+  }
+
   /** The number of members of the largest organization. */
   int largestSize() {
     return sizes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
@@ -166,8 +182,9 @@ final class MembershipTable {
   }
 
   private MemberEntry add(Map<PkiId, MemberEntry> members, MemberEntry entry) {
-    forgotten.remove(entry.pkiId());
+    dropForgotten(entry.pkiId());
     members.put(entry.pkiId(), entry);
+    addBytes(entry.org(), entry.envelope().weight());
     sizes.merge(entry.org(), 1, Integer::sum);
     rosterChanged(entry);
     return entry;
@@ -191,11 +208,16 @@ final class MembershipTable {
 
   private void replace(Map<PkiId, MemberEntry> members, MemberEntry known, MemberEntry next) {
     members.put(next.pkiId(), next);
+    addBytes(known.org(), next.envelope().weight() - known.envelope().weight());
     if (isReachedDifferently(known, next)) {
       rosterChanged(next);
     } else {
       changed();
     }
+  }
+
+  private void addBytes(OrgId org, long change) {
+    bytes.merge(org, change, (sum, added) -> sum + added == 0 ? null : sum + added);
   }
 
   private static boolean isReachedDifferently(MemberEntry known, MemberEntry next) {
@@ -223,8 +245,13 @@ final class MembershipTable {
     alive.remove(entry.pkiId());
     dead.remove(entry.pkiId());
     sizes.compute(entry.org(), (org, size) -> size == null || size == 1 ? null : size - 1);
-    forgotten.remove(entry.pkiId());
+    addBytes(entry.org(), -entry.envelope().weight());
+    dropForgotten(entry.pkiId());
     forgotten.put(entry.pkiId(), new Forgotten(entry.time(), entry.envelope(), entry.heardNanos()));
+    forgottenBytes += entry.envelope().weight();
+    while (forgotten.size() > maxForgotten || forgottenBytes > MAX_BYTES) {
+      dropForgotten(forgotten.keySet().iterator().next());
+    }
     rosterChanged(entry);
   }
 
@@ -260,6 +287,14 @@ final class MembershipTable {
   /** Drops the messages of members that have been silent for longer than {@code age}. */
   void dropForgotten(Duration age, Now now) {
     forgotten.values().removeIf(last -> now.since(last.heardNanos()).compareTo(age) > 0);
+    forgottenBytes = forgotten.values().stream().mapToLong(last -> last.envelope().weight()).sum();
+  }
+
+  private void dropForgotten(PkiId member) {
+    Forgotten last = forgotten.remove(member);
+    if (last != null) {
+      forgottenBytes -= last.envelope().weight();
+    }
   }
 
   int forgottenSize() {

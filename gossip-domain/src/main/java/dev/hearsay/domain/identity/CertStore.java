@@ -244,7 +244,12 @@ public final class CertStore {
       }
       if (envelope.weight() > settings.maxItemBytes()) {
         rejections.add(
-            Rejection.OVERSIZED_MESSAGE, from.peer().pkiId(), envelope.weight() + " bytes");
+            Rejection.OVERSIZED_MESSAGE,
+            from.peer().pkiId(),
+            "the identity message has "
+                + envelope.weight()
+                + " bytes; the limit is "
+                + settings.maxItemBytes());
         return Optional.empty();
       }
       return switch (services.codec().decode(envelope)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.identity;
 
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.limit.Require;
 import dev.hearsay.domain.pull.PullSettings;
 import java.time.Duration;
@@ -29,14 +30,14 @@ public record CertStoreSettings(
     Require.atLeast("maxTotalBytes", maxTotalBytes, "maxItemBytes", maxItemBytes);
   }
 
-  /** Fabric's intervals; and at most 10,000 identity messages of 64 KiB, 64 MiB in total. */
+  /** Fabric's intervals; and at most 10,000 identity messages of 160 KiB, 64 MiB in total. */
   public static CertStoreSettings defaults() {
     return withPull(PullSettings.defaults());
   }
 
   /** The default limits with other pull settings. */
   public static CertStoreSettings withPull(PullSettings pull) {
-    return new CertStoreSettings(pull, 10_000, 64 * 1024, 64L * 1024 * 1024);
+    return new CertStoreSettings(pull, 10_000, PeerIdentity.MAX_MESSAGE_BYTES, 64L * 1024 * 1024);
   }
 
   /** The same limits with every duration divided by {@code factor}. */

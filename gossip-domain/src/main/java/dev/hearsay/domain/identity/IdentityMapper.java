@@ -85,8 +85,12 @@ public final class IdentityMapper implements IdentityStore {
     if (table.contains(identity.pkiId())) {
       return true;
     }
-    if (identity.identity().serialized().length() > settings.maxIdentityBytes()) {
-      return reject(identity, Rejection.OVERSIZED_MESSAGE, "identity larger than the limit");
+    int bytes = identity.identity().serialized().length();
+    if (bytes > settings.maxIdentityBytes()) {
+      return reject(
+          identity,
+          Rejection.OVERSIZED_MESSAGE,
+          "the identity has " + bytes + " bytes; the limit is " + settings.maxIdentityBytes());
     }
     table.put(identity.compact(), now.elapsedNanos());
     metrics.on(new GossipEvent.IdentityLearned(identity.pkiId(), identity.org()));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.identity;
 
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 
@@ -34,9 +35,10 @@ public record IdentitySettings(
     Require.atLeast("maxTotalBytes", maxTotalBytes, "maxIdentityBytes", maxIdentityBytes);
   }
 
-  /** Fabric's threshold of an hour; and at most 10,000 identities of 64 KiB, 64 MiB in total. */
+  /** Fabric's threshold of an hour; and at most 10,000 identities of 96 KiB, 64 MiB in total. */
   public static IdentitySettings defaults() {
-    return new IdentitySettings(Duration.ofHours(1), 10_000, 64 * 1024, 64L * 1024 * 1024);
+    return new IdentitySettings(
+        Duration.ofHours(1), 10_000, PeerIdentity.MAX_BYTES, 64L * 1024 * 1024);
   }
 
   /**

@@ -18,6 +18,7 @@ import dev.hearsay.domain.handshake.HandshakeResult;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.DecodeFailure;
@@ -209,7 +210,7 @@ class HandshakesTest {
   void oversizedFirstMessageIsRejectedWithoutVerification() {
     LinkId link = node.acceptLink(ANN);
 
-    node.receive(link, node.handshakeOf(ANN, false), (64 << 10) + 1);
+    node.receive(link, node.handshakeOf(ANN, false), PeerIdentity.MAX_MESSAGE_BYTES + 1);
 
     assertThat(node.rejections()).containsExactly(Rejection.OVERSIZED_MESSAGE);
     assertThat(node.connections.links()).isZero();

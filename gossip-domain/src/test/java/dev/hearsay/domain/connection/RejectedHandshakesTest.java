@@ -5,6 +5,7 @@ import static dev.hearsay.domain.connection.ConnectionsFixture.ANN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.DecodeFailure;
 import dev.hearsay.domain.message.Decoded;
@@ -74,7 +75,7 @@ class RejectedHandshakesTest {
   @Test
   void peerWithOversizedHandshakeGetsTheOwnHandshakeFirst() {
     LinkId link = node.acceptLink(ANN);
-    node.receive(link, node.handshakeOf(ANN, false), (64 << 10) + 1);
+    node.receive(link, node.handshakeOf(ANN, false), PeerIdentity.MAX_MESSAGE_BYTES + 1);
     assertThat(node.comm.aborted).isEmpty();
 
     resumeOffload();

@@ -63,7 +63,7 @@ class AliveHandlerTest {
             "large metadata",
             Rejection.OVERSIZED_MESSAGE,
             a -> a.metadata(zeros(4 * 1024 + 1)).message()),
-        row("large signature", Rejection.OVERSIZED_MESSAGE, a -> a.withSignature(zeros(20_000))),
+        row("large signature", Rejection.OVERSIZED_MESSAGE, a -> a.withSignature(zeros(220_000))),
         row("no signature", Rejection.MISSING_SIGNATURE, a -> a.withSignature(Bytes.EMPTY)));
   }
 

@@ -13,6 +13,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.PurgeCause;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.identity.CertStoreFixture.Node;
@@ -281,7 +282,10 @@ class CertStoreTest {
   void oversizedIdentityMessageIsRejectedBeforeDecoding() {
     Node malicious = node("malicious", ORG1);
     Node requester = victimAsking(malicious, pki("x"));
-    answer(requester, malicious, Envelope.unsigned(Bytes.wrap(new byte[64 * 1024 + 1])));
+    answer(
+        requester,
+        malicious,
+        Envelope.unsigned(Bytes.wrap(new byte[PeerIdentity.MAX_MESSAGE_BYTES + 1])));
 
     assertThat(requester.events.rejections()).containsExactly(Rejection.OVERSIZED_MESSAGE);
   }
