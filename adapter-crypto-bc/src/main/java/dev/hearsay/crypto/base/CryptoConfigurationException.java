@@ -26,7 +26,7 @@ public final class CryptoConfigurationException extends RuntimeException {
   }
 
   private static String oneLine(String text) {
-    return text.replaceAll("\\s*[\\r\\n]+\\s*", " ");
+    return text.replaceAll("(?:(?<!\\s)\\s+)?[\\r\\n]\\s*", " ");
   }
 
   /** The file, folder, setting or part of a configuration. */

@@ -42,7 +42,7 @@ public record CertificateRequest(
     Instant notAfter,
     List<Extension> extensions) {
 
-  private static final Pattern IP = Pattern.compile("[0-9]+(\\.[0-9]+){3}|.*:.*");
+  private static final Pattern IP = Pattern.compile("[0-9]+(\\.[0-9]+){3}|[^:]*:.*");
   private static final KeyPurposeId[] SERVER_AND_CLIENT = {
     KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
   };

@@ -30,7 +30,7 @@ public record GeneratorSettings(
 
   /** Labels as host names have them, with the underscores of container networks. */
   private static final Pattern NAME =
-      Pattern.compile("(\\*\\.)?(?!-)[\\w-]{1,63}(?<!-)(\\.(?!-)[\\w-]{1,63}(?<!-))*");
+      Pattern.compile("(\\*\\.)?(?!-)[\\w-]{1,63}(?<!-)(\\.(?!-)[\\w-]{1,63}(?<!-))*+");
 
   /** An address, or what is left of one: no top-level domain is a number. */
   private static final Pattern NUMERIC = Pattern.compile("(.*\\.)?\\d+");
