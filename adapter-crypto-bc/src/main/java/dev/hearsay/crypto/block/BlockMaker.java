@@ -24,6 +24,7 @@ import dev.hearsay.wire.common.Metadata;
 import dev.hearsay.wire.common.MetadataSignature;
 import dev.hearsay.wire.common.OrdererBlockMetadata;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -111,8 +112,14 @@ public final class BlockMaker {
   }
 
   private static BlockHeadline read(Path file, HashFunction function) {
-    try {
-      return BlockHeadline.of(Bytes.wrap(Files.readAllBytes(file)), function)
+    // reading takes twice the size, and a device such as /dev/zero has no end
+    int limit = (int) Math.min(2L * MAX_PAYLOAD_BYTES, Runtime.getRuntime().maxMemory() / 4);
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] content = in.readNBytes(limit + 1);
+      if (content.length > limit) {
+        throw unusable(file, "larger than " + (limit >> 20) + " MiB");
+      }
+      return BlockHeadline.of(Bytes.wrap(content), function)
           .orElseThrow(() -> unusable(file, "not a block, or a damaged one"));
     } catch (IOException e) {
       throw unusable(file, "cannot be read (" + e.getClass().getSimpleName() + ")");

@@ -20,6 +20,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.wire.TransactionPayloads;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -127,6 +128,12 @@ final class BlockMakerTest {
     assertThatThrownBy(() -> BlockMaker.open("OrdererMSP", orderer, folder.resolve("no.block")))
         .isInstanceOf(CryptoConfigurationException.class)
         .hasMessageContaining("no.block: cannot be read");
+    try (RandomAccessFile sparse = new RandomAccessFile(last.toFile(), "rw")) {
+      sparse.setLength(3L << 30);
+    }
+    assertThatThrownBy(() -> BlockMaker.open("OrdererMSP", orderer, last))
+        .isInstanceOf(CryptoConfigurationException.class)
+        .hasMessageContaining("last.block: larger than");
   }
 
   private static Block fabrics(MadeBlock made) throws InvalidProtocolBufferException {
