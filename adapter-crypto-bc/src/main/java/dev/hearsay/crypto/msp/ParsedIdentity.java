@@ -7,6 +7,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.HashFunction;
 import dev.hearsay.wire.msp.SerializedIdentity;
 import java.util.Optional;
@@ -28,7 +29,8 @@ public record ParsedIdentity(PeerIdentity identity, OrgId org, Bytes idBytes) {
       return Optional.empty();
     }
     try {
-      SerializedIdentity wire = SerializedIdentity.parseFrom(identity.serialized().asByteBuffer());
+      SerializedIdentity wire =
+          BoundedParser.parseAlone(SerializedIdentity.getDefaultInstance(), identity.serialized());
       return Optional.of(
           new ParsedIdentity(
               new PeerIdentity(identity.serialized().compact()),

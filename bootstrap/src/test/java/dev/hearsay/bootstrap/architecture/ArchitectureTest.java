@@ -72,6 +72,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void onlyTheBoundedParserParsesProtobuf() {
+    holds(dependencies.onlyTheBoundedParserParsesProtobuf());
+  }
+
+  @Test
   void nothingDependsOnBootstrap() {
     holds(dependencies.nothingDependsOnBootstrap());
   }

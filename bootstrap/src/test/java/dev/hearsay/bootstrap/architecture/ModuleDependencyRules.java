@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.hearsay.wire.BoundedParser;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -30,6 +31,10 @@ final class ModuleDependencyRules {
     "java.util.stream",
     "org.jspecify.annotations"
   };
+
+  /** The protobuf library and the classes that are generated for it. */
+  private static final String PROTOBUF_PACKAGES =
+      "com\\.google\\.protobuf|dev\\.hearsay\\.wire\\.(common|gossip|msp|orderer|peer).*";
 
   private final ModulePackages packages;
 
@@ -113,6 +118,23 @@ final class ModuleDependencyRules {
         .dependOnClassesThat()
         .resideInAnyPackage("com.google.inject..", "jakarta.inject..", "javax.inject..")
         .because("programs that embed a node need not use Guice");
+  }
+
+  ArchRule onlyTheBoundedParserParsesProtobuf() {
+    return noClasses()
+        .that(
+            DescribedPredicate.describe(
+                "are not generated", type -> !type.getPackageName().matches(PROTOBUF_PACKAGES)))
+        .and()
+        .doNotHaveFullyQualifiedName(BoundedParser.class.getName())
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "parses protobuf",
+                access ->
+                    access.getName().matches("parser|parse\\w*From|mergeDelimitedFrom")
+                        && access.getTargetOwner().getPackageName().matches(PROTOBUF_PACKAGES)))
+        .because("a generated parser allocates up to a hundred times the size of its input");
   }
 
   ArchRule nothingDependsOnBootstrap() {

@@ -62,6 +62,12 @@ class RulesCanFailTest {
   }
 
   @Test
+  void reportsProtobufParsedWithoutABudget() {
+    assertFound(
+        dependencies.onlyTheBoundedParserParsesProtobuf(), "Block.parseFrom", "Block.parser");
+  }
+
+  @Test
   void reportsDependencyOnBootstrap() {
     assertFound(
         dependencies.nothingDependsOnBootstrap(), "fixture.domain.id.DependsOnLibraryAndFiles");
