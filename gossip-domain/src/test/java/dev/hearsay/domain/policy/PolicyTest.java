@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.policy.Policy.OfGroups;
 import dev.hearsay.domain.policy.Policy.OfSigners;
 import dev.hearsay.domain.policy.Policy.Share;
+import dev.hearsay.domain.policy.Principal.Combined;
 import dev.hearsay.domain.policy.Principal.InRole;
 import dev.hearsay.domain.policy.Principal.Role;
 import dev.hearsay.domain.policy.Rule.AtLeast;
@@ -38,6 +39,33 @@ class PolicyTest {
   void signerCountsOnce() {
     assertThat(holds(atLeast(2, PEER, PEER), "P")).isFalse();
     assertThat(holds(atLeast(2, PEER, PEER), "PP")).isTrue();
+  }
+
+  @Test
+  void signerCannotFulfillTwoNestedRules() {
+    Rule onePeer = of(1, new SignedBy(0));
+    OfSigners policy = new OfSigners(of(2, onePeer, onePeer), List.of(PEER));
+
+    assertThat(holds(policy, "P")).isFalse();
+    assertThat(holds(policy, "PP")).isTrue();
+  }
+
+  @Test
+  void combinedPrincipalNeedsOneSignerThatMeetsAllItsParts() {
+    assertThat(holds(OfSigners.one(new Combined(List.of(MEMBER, ADMIN))), "PA")).isTrue();
+    assertThat(holds(OfSigners.one(new Combined(List.of(PEER, ADMIN))), "PA")).isFalse();
+  }
+
+  @Test
+  void combinedPrincipalWithoutPartsIsNeverMet() {
+    assertThat(holds(OfSigners.one(new Combined(List.of())), "PA")).isFalse();
+  }
+
+  @Test
+  void anySignerIsNominalAndNoneIsNobody() {
+    assertThat(holds(OfSigners.one(new Principal.Nominal()), "P")).isTrue();
+    assertThat(holds(OfSigners.one(new Principal.Nominal()), "")).isFalse();
+    assertThat(holds(OfSigners.one(new Principal.Nobody()), "PA")).isFalse();
   }
 
   @Test
@@ -126,6 +154,17 @@ class PolicyTest {
     assertThat(PolicyGroup.EMPTY.isFulfilled("Readers", signedBy("A"))).isFalse();
     assertThat(PolicyGroup.EMPTY.group("Application").isFulfilled("Readers", signedBy("A")))
         .isFalse();
+  }
+
+  @Test
+  void addedPolicyJoinsTheOthersInACopyOfTheGroup() {
+    PolicyGroup original = groupWith(PEER);
+
+    PolicyGroup copy = original.withPolicy("Readers", OfSigners.one(MEMBER));
+
+    assertThat(copy.isFulfilled("Readers", signedBy("P"))).isTrue();
+    assertThat(copy.isFulfilled("Writers", signedBy("P"))).isTrue();
+    assertThat(original.isFulfilled("Readers", signedBy("P"))).isFalse();
   }
 
   @Test
