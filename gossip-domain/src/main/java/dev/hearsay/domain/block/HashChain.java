@@ -131,10 +131,13 @@ final class HashChain {
     forgetClosedGaps();
   }
 
-  /** Whether the block above a ledger was delivered already, and does not continue the ledger. */
+  /**
+   * Whether the block above a ledger was delivered already, and does not continue the ledger. Only
+   * blocks above the lowest gap count, because no others can be withdrawn.
+   */
   boolean contradictsLedger(long height, Bytes hash) {
     return !hash.isEmpty()
-        && !delivered.isPast(height - 1)
+        && isBelow(delivered.height(), height)
         && differs(previousHashOf(height), hash);
   }
 

@@ -110,6 +110,35 @@ class HashChainTest {
   }
 
   @Test
+  void forkThatSpansTheEndOfTheLedgerIsWithdrawnAboveTheLedger() {
+    receive(b(4), b(5), b(6));
+    node.blocks.ledgerHeight(5, Bytes.utf8("a4"), fixture.time.now());
+    assertThat(node.withdrawn).containsExactly("5 to 6");
+
+    receive(a(5));
+    assertThat(node.height()).isEqualTo(6);
+    assertThat(node.delivered).containsExactly(4L, 5L, 6L, 5L);
+  }
+
+  @Test
+  void blocksThatContinueTheLedgerAreNotWithdrawn() {
+    receive(a(4), a(5), a(6));
+    node.blocks.ledgerHeight(5, Bytes.utf8("a4"), fixture.time.now());
+
+    assertThat(node.withdrawn).isEmpty();
+    assertThat(node.height()).isEqualTo(7);
+  }
+
+  @Test
+  void blocksBelowTheLowestGapAreNeverWithdrawn() {
+    receive(b(0), b(1), b(2));
+    node.blocks.ledgerHeight(2, Bytes.utf8("a1"), fixture.time.now());
+
+    assertThat(node.withdrawn).isEmpty();
+    assertThat(node.height()).isEqualTo(3);
+  }
+
+  @Test
   void firstBlockMayNameZerosInsteadOfTheGenesisBlock() {
     node.blocks.ledgerHeight(1, Bytes.utf8("a0"), fixture.time.now());
     Bytes zeros = Bytes.wrap(new byte[32]);
