@@ -110,7 +110,7 @@ public final class MessageStore<K, M> {
 
   /** Marks old messages as expired, and removes those that expired long ago. */
   public void expire(Now now) {
-    if (!settings.expires() || (living.isEmpty() && expired.isEmpty())) {
+    if (!settings.expires()) {
       return;
     }
     for (K key : outlived(living, settings.ttl(), now)) {

@@ -23,6 +23,9 @@ class MessageStoreTest {
   private static final Duration TTL = Duration.ofSeconds(100);
   private static final long MAX = -1L;
 
+  /** The size of a message with a one-letter author and a one-digit incarnation and sequence. */
+  private static final long WEIGHT = alive("a", "e:1", 1, 1).envelope().weight();
+
   private final VirtualTime time = new VirtualTime();
   private final List<SignedMessage> gone = new ArrayList<>();
 
@@ -187,8 +190,7 @@ class MessageStoreTest {
 
   @Test
   void bytesAreLimited() {
-    int weight = alive("a", "e:1", 1, 1).envelope().weight();
-    MessageStore<PkiId, SignedMessage> small = store(100, 2L * weight);
+    MessageStore<PkiId, SignedMessage> small = store(100, 2 * WEIGHT);
     small.add(alive("a", "e:1", 1, 1), time.now());
     small.add(alive("b", "e:1", 1, 1), time.now());
 
@@ -197,6 +199,51 @@ class MessageStoreTest {
         .as("larger than the remaining space")
         .isEqualTo(AddResult.FULL);
     assertThat(small.get(pki("a"))).contains(alive("a", "e:1", 1, 1));
+  }
+
+  @Test
+  void bytesOfAMessageCountUntilItIsRemoved() {
+    add("a", 1, 1);
+    add("b", 1, 1);
+    add("b", 1, 2);
+    assertThat(store.bytes()).isEqualTo(2 * WEIGHT);
+
+    expireAll(store);
+    assertThat(store.bytes()).isEqualTo(2 * WEIGHT);
+
+    store.remove(pki("a"));
+    assertThat(store.bytes()).isEqualTo(WEIGHT);
+  }
+
+  @Test
+  void replacementMayUseTheBytesOfTheMessageThatItReplaces() {
+    MessageStore<PkiId, SignedMessage> small = store(100, WEIGHT);
+    small.add(alive("a", "e:1", 1, 1), time.now());
+
+    assertThat(small.add(alive("a", "e:1", 1, 2), time.now())).isEqualTo(AddResult.REPLACED);
+  }
+
+  @Test
+  void expiredMessagesAreEvictedOnlyAsFarAsTheirBytesAreNeeded() {
+    MessageStore<PkiId, SignedMessage> small = store(100, 2 * WEIGHT);
+    small.add(alive("a", "e:1", 5, 5), time.now());
+    small.add(alive("b", "e:1", 5, 5), time.now());
+    expireAll(small);
+
+    assertThat(small.add(alive("c", "e:1", 1, 1), time.now())).isEqualTo(AddResult.ADDED);
+    assertThat(small.bytes()).isEqualTo(2 * WEIGHT);
+    assertThat(small.wouldAccept(alive("a", "e:1", 1, 1))).isTrue();
+    assertThat(small.wouldAccept(alive("b", "e:1", 1, 1))).isFalse();
+  }
+
+  @Test
+  void byteLimitIsUnchangedAfterExpiredMessagesWereEvicted() {
+    MessageStore<PkiId, SignedMessage> small = store(100, WEIGHT);
+    small.add(alive("a", "e:1", 1, 1), time.now());
+    expireAll(small);
+
+    assertThat(small.add(alive("b", "e:1", 1, 1), time.now())).isEqualTo(AddResult.ADDED);
+    assertThat(small.add(alive("c", "e:1", 1, 1), time.now())).isEqualTo(AddResult.FULL);
   }
 
   @Test
@@ -287,6 +334,11 @@ class MessageStoreTest {
                     .isEqualTo(model.get(((Content.AliveMessage) stored.content()).author())));
       }
     }
+  }
+
+  private void expireAll(MessageStore<PkiId, SignedMessage> messages) {
+    time.advance(TTL.plusNanos(1));
+    messages.expire(time.now());
   }
 
   private static String nameOf(PkiId author) {
