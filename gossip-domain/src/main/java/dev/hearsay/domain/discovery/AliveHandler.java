@@ -308,7 +308,7 @@ final class AliveHandler {
       case Origin.ListedAlive listed -> update(update, listed, now);
       case Origin.Requested requested -> applyIntroduction(update, requested, now);
       case Origin.ListedDead listed -> {
-        if (lifecycle.addReportedDead(update, now) == MemberLifecycle.Outcome.FULL) {
+        if (!lifecycle.addReportedDead(update, now)) {
           reject(Rejection.MEMBERSHIP_FULL, listed, "no room for the dead " + update.author());
         }
       }

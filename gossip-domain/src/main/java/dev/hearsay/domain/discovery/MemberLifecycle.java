@@ -131,17 +131,19 @@ final class MemberLifecycle {
   /**
    * Adds an unknown member that a peer reported as dead, after its alive message was verified.
    * Known members do not change.
+   *
+   * @return false if the member is new and there is no room for it
    */
-  Outcome addReportedDead(MemberEntry.Update update, Now now) {
+  boolean addReportedDead(MemberEntry.Update update, Now now) {
     if (table.find(update.author()).isPresent()
         || table.isOutdatedForForgotten(update.author(), update.time())) {
-      return Outcome.UNCHANGED;
+      return true;
     }
     if (isFull(update) || table.reported() >= node.limits().maxReportedDead()) {
-      return Outcome.FULL;
+      return false;
     }
     announceDead(table.addReportedDead(update, now.elapsedNanos()), DeathCause.REPORTED, now);
-    return Outcome.UPDATED;
+    return true;
   }
 
   private boolean isFull(MemberEntry.Update update) {

@@ -14,6 +14,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.trust.MessageCheck.Signer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -127,6 +128,24 @@ class AliveHandlerTest {
   }
 
   @Test
+  void messageThatReachesEverySizeLimitIsAccepted() {
+    String longest = "h".repeat(MemberEntry.MAX_ENDPOINT_LENGTH);
+    int weight = node.alive(peer, 1, 1).external(longest).metadata(zeros(8)).envelope().weight();
+    DiscoveryFixture small =
+        DiscoveryFixture.running(
+            Limits.with(limits -> {
+              limits.maxAliveBytes = weight;
+              limits.maxMetadataBytes = 8;
+            }));
+    AliveBuilder largest = small.alive(peer, 1, 1).external(longest).metadata(zeros(8));
+    assertThat(largest.envelope().weight()).isEqualTo(weight);
+
+    small.push(largest);
+
+    assertThat(small.alive()).containsExactly("peer");
+  }
+
+  @Test
   void ipv6LiteralAndEmptyExternalEndpointAreAccepted() {
     node.push(node.alive(peer, 1, 1).external("[2001:db8::1]:7051").secret("[fe80::1]:7051"));
     assertThat(node.member(peer).preferredEndpoint().host()).isEqualTo("fe80::1");
@@ -149,6 +168,33 @@ class AliveHandlerTest {
 
     node.push(node.alive(peer, 1, 1).withoutIdentity());
 
+    assertThat(node.alive()).containsExactly("peer");
+  }
+
+  @Test
+  void identityInTheMessageIsNotValidatedAgainIfItIsStored() {
+    node.identities.put(peer.pkiId(), peer.identity());
+
+    node.receive(peer, node.alive(peer, 1, 1).message());
+
+    assertThat(node.checks.remove().request().signer())
+        .isEqualTo(new Signer.Known(peer.identity()));
+  }
+
+  @Test
+  void identityInTheMessageIsValidatedIfItDiffersFromTheStoredOne() {
+    node.identities.put(peer.pkiId(), peer.identity());
+
+    node.push(node.alive(peer, 1, 1).identity(new PeerIdentity(Bytes.utf8("nonsense"))));
+
+    assertRejected(Rejection.INVALID_IDENTITY);
+  }
+
+  @Test
+  void identityFromTheHandshakeIsStoredForAnIntroductionWithoutOne() {
+    node.request(peer, 1, node.alive(peer, 1, 1).withoutIdentity().envelope());
+
+    assertThat(node.identities).containsEntry(peer.pkiId(), peer.identity());
     assertThat(node.alive()).containsExactly("peer");
   }
 
@@ -248,6 +294,21 @@ class AliveHandlerTest {
     small.discovery.presumedDead(peer.pkiId(), small.now());
 
     small.push(small.alive(SimplePeer.in(ORG1, "second"), 1, 1));
+
+    assertThat(small.dead()).containsExactly("peer");
+    assertThat(small.rejections()).containsExactly(Rejection.MEMBERSHIP_FULL);
+  }
+
+  @Test
+  void deadSeedIsNotEvictedBecauseMembersAtOtherEndpointsAreAlive() {
+    DiscoveryFixture small =
+        DiscoveryFixture.running(Limits.with(limits -> limits.maxMembersPerOrg = 2));
+    small.discovery.connect(new Seed.Bootstrap(peer.external()), small.now());
+    small.push(small.alive(peer, 1, 1));
+    small.push(small.alive(SimplePeer.in(ORG1, "second"), 1, 1));
+    small.discovery.presumedDead(peer.pkiId(), small.now());
+
+    small.push(small.alive(SimplePeer.in(ORG1, "third"), 1, 1));
 
     assertThat(small.dead()).containsExactly("peer");
     assertThat(small.rejections()).containsExactly(Rejection.MEMBERSHIP_FULL);

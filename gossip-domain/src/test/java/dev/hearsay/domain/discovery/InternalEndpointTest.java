@@ -120,6 +120,31 @@ class InternalEndpointTest {
   }
 
   @Test
+  void knownIntroductionIsAnsweredWithoutVerification() {
+    SimplePeer secretless = SimplePeer.in(ORG1, "secretless");
+    for (AliveBuilder known :
+        List.of(node.alive(peer, 1, 1), node.alive(secretless, 1, 1).withoutSecret())) {
+      node.push(known);
+      int checks = node.checksAsked;
+
+      node.request(known.author(), 1, known.envelope());
+
+      assertThat(node.checksAsked).isEqualTo(checks);
+      assertThat(node.responsesTo(known.author())).hasSize(1);
+    }
+  }
+
+  @Test
+  void introductionAddsAMissingSecret() {
+    SignedMessage complete = node.alive(peer, 1, 1).message();
+    node.push(foreignPeer, stripped(complete));
+
+    node.request(peer, 1, complete.envelope());
+
+    assertThat(node.member(peer).internalEndpoint()).isEqualTo(peer.internal());
+  }
+
+  @Test
   void secretOfAForeignMemberIsNeitherStoredNorRelayed() {
     node.push(node.alive(foreignPeer, 1, 1));
 

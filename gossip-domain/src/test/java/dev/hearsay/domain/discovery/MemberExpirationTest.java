@@ -72,6 +72,30 @@ class MemberExpirationTest {
   }
 
   @Test
+  void listenerIsToldWhenAMemberIsMarkedDead() {
+    SimplePeer silent = SimplePeer.in(ORG1, "silent");
+    node.push(node.alive(peer, 1, 1));
+    node.push(node.alive(silent, 1, 1));
+    node.memberChanges = 0;
+
+    node.discovery.presumedDead(peer.pkiId(), node.now());
+    assertThat(node.memberChanges).isOne();
+
+    node.advanceSeconds(28);
+    assertThat(node.memberChanges).isEqualTo(2);
+  }
+
+  @Test
+  void listenerIsToldWhenAMemberIsForgotten() {
+    node.push(node.alive(peer, 1, 1));
+    node.memberChanges = 0;
+
+    node.discovery.purge(peer.pkiId(), node.now());
+
+    assertThat(node.memberChanges).isOne();
+  }
+
+  @Test
   void unreachableUnknownPeerIsIgnored() {
     node.discovery.presumedDead(peer.pkiId(), node.now());
 
@@ -92,6 +116,21 @@ class MemberExpirationTest {
     assertThat(node.forgotten).containsExactly(peer.pkiId());
     assertThat(node.events(MemberForgotten.class))
         .containsExactly(new MemberForgotten(peer.pkiId(), ForgetCause.EXPIRED));
+  }
+
+  @Test
+  void longestSilenceOfADeadMemberIsReportedExceptForSeeds() {
+    SimplePeer seed = SimplePeer.in(ORG1, "seed");
+    node.discovery.connect(new Seed.Bootstrap(seed.external()), node.now());
+    node.push(node.alive(seed, 1, 1));
+    node.advanceSeconds(10);
+    node.push(node.alive(peer, 1, 1));
+
+    node.advanceSeconds(30);
+
+    assertThat(node.dead()).containsExactly("peer", "seed");
+    assertThat(node.discovery.fills(node.now()))
+        .contains(new Fill("silence of a dead member in ms", 30_000, 1_000_000));
   }
 
   /** Expired members cannot be removed while the process is paused. */

@@ -139,6 +139,34 @@ class MembershipResponseTest {
   }
 
   @Test
+  void forgottenMemberReportedAsDeadIsRejectedWithoutVerification() {
+    node.push(node.alive(peer, 1, 1));
+    node.discovery.purge(peer.pkiId(), node.now());
+    long nonce = node.sendRequestTo(friend);
+    int checks = node.checksAsked;
+
+    node.respond(friend, nonce, List.of(), List.of(envelope(peer)));
+
+    assertThat(node.checksAsked).isEqualTo(checks);
+    assertThat(node.rejections()).containsExactly(Rejection.STALE_ALIVE);
+    assertThat(node.dead()).isEmpty();
+  }
+
+  @Test
+  void memberThatIsForgottenDuringVerificationOfItsDeathStaysForgotten() {
+    long nonce = node.sendRequestTo(friend);
+    node.receive(friend, nonce, new MembershipResponse(List.of(), List.of(envelope(peer))));
+    DiscoveryFixture.Check death = node.checks.remove();
+    node.push(node.alive(peer, 1, 1));
+    node.discovery.purge(peer.pkiId(), node.now());
+
+    node.check(death);
+
+    assertThat(node.dead()).isEmpty();
+    assertThat(node.rejections()).isEmpty();
+  }
+
+  @Test
   void numberOfMembersReportedAsDeadIsLimited() {
     DiscoveryFixture small =
         DiscoveryFixture.running(Limits.with(limits -> limits.maxReportedDead = 1));

@@ -226,6 +226,33 @@ class OwnPkiIdTest {
   }
 
   @Test
+  void requestOfANodeWithTheSameIdentityIsRejected() {
+    node.request(node.self, 1, own(9, 1).envelope());
+
+    assertThat(node.rejections()).containsExactly(Rejection.OWN_PKI_ID);
+    assertThat(node.sent).isEmpty();
+  }
+
+  @Test
+  void peerThatIntroducesItselfAsThisNodeIsRejected() {
+    node.request(peer, 1, own(9, 1).envelope());
+
+    assertThat(node.rejections()).containsExactly(Rejection.SENDER_MISMATCH);
+    assertThat(node.sent).isEmpty();
+  }
+
+  @Test
+  void earlierIncarnationInTheListOfDeadMembersIsIgnored() {
+    long nonce = node.sendRequestTo(peer);
+    int checks = node.checksAsked;
+
+    node.respond(peer, nonce, List.of(), List.of(own(1, 5).envelope()));
+
+    assertThat(node.checksAsked).isEqualTo(checks);
+    assertThat(node.rejections()).isEmpty();
+  }
+
+  @Test
   void thisNodeIsNeverAMemberOfItsOwnTable() {
     long nonce = node.sendRequestTo(peer);
 
