@@ -122,8 +122,6 @@ final class StateInfoAdmission {
       admitOwn(message, info, from, pushed, now);
     } else if (!store.isNew(info)) {
       rejections.add(Rejection.STALE_STATE_INFO, from, "of " + info.pkiId());
-    } else if (!info.pkiId().isWellFormed()) {
-      rejections.add(Rejection.BAD_PKI_ID_LENGTH, from, info.pkiId().value().length() + " bytes");
     } else if (!store.hasRoomFor(info.pkiId())) {
       rejections.add(Rejection.CHANNEL_FULL, from, "no room for " + info.pkiId());
     } else if (!isOversized(message.envelope(), from)) {

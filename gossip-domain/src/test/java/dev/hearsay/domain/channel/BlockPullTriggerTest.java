@@ -54,6 +54,14 @@ final class BlockPullTriggerTest {
   }
 
   @Test
+  void blocksThatOnlyAnotherOrganizationHasAreRequestedByRange() {
+    fixture.receiveStateInfo(peerOfOrg2, 1, 1_000);
+    fixture.advance(SOON);
+
+    assertThat(askedFor(Content.RemoteStateRequest.class)).containsExactly(peerOfOrg2.pkiId());
+  }
+
+  @Test
   void noBlocksArePulledAfterLeaving() {
     fixture.state.leave(ChannelFixture.CHANNEL, fixture.time.now());
     fixture.receiveStateInfo(peer0, 1, 5);
@@ -75,8 +83,12 @@ final class BlockPullTriggerTest {
   }
 
   private List<PkiId> askedForBlocks() {
+    return askedFor(Content.GossipHello.class);
+  }
+
+  private List<PkiId> askedFor(Class<? extends Content> request) {
     return fixture.sent.stream()
-        .filter(each -> each.message().content() instanceof Content.GossipHello)
+        .filter(each -> request.isInstance(each.message().content()))
         .map(ChannelFixture.Sent::to)
         .toList();
   }

@@ -24,7 +24,7 @@ final class SmallLimits {
     return with(limits -> limits.maxUnknownStateInfos = max);
   }
 
-  private static ChannelSettings with(Consumer<ChannelLimits.Builder> change) {
+  static ChannelSettings with(Consumer<ChannelLimits.Builder> change) {
     return ChannelSettings.defaults().withLimits(ChannelLimits.defaults().with(change));
   }
 }

@@ -215,6 +215,30 @@ final class StateInfoAdmissionTest {
   }
 
   @Test
+  void stateInfoOfTheMaximumSizeIsAccepted() {
+    int weight = fixture.signed(info(peer0, 1, 5)).envelope().weight();
+    ChannelFixture small =
+        new ChannelFixture(SmallLimits.with(limits -> limits.maxStateInfoBytes = weight)).joined();
+
+    SignedMessage largest =
+        small.receiveStateInfo(small.member("peer0", TestIdentities.ORG1), 1, 5);
+
+    assertThat(largest.envelope().weight()).isEqualTo(weight);
+    assertThat(small.isEligible(peer0)).isTrue();
+  }
+
+  @Test
+  void stateInfoBeyondTheByteLimitOfTheStoreIsRejected() {
+    ChannelFixture small =
+        new ChannelFixture(SmallLimits.with(limits -> limits.maxStoreBytes = 10)).joined();
+
+    small.receiveStateInfo(small.member("peer0", TestIdentities.ORG1), 1, 5);
+
+    assertThat(small.rejections()).containsExactly(Rejection.CHANNEL_FULL);
+    assertThat(small.forwarded()).isEmpty();
+  }
+
+  @Test
   void largeOrganizationDoesNotDisplaceTheOwnOne() {
     ChannelFixture small = new ChannelFixture(SmallLimits.stateInfos(4)).joined();
     List<ValidatedIdentity> foreignPeers = new ArrayList<>();

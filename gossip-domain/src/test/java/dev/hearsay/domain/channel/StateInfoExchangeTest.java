@@ -156,6 +156,17 @@ final class StateInfoExchangeTest {
   }
 
   @Test
+  void oversizedElementIsRejectedBeforeItIsDecoded() {
+    Envelope oversized = Envelope.unsigned(Bytes.wrap(new byte[(64 << 10) + 1]));
+    int before = fixture.codec.decodings();
+
+    fixture.receiveSnapshot(peer0, oversized);
+
+    assertThat(fixture.codec.decodings()).isEqualTo(before);
+    assertThat(fixture.rejections()).containsExactly(Rejection.OVERSIZED_MESSAGE);
+  }
+
+  @Test
   void snapshotWithoutARequestIsRejected() {
     ValidatedIdentity peer1 = fixture.member("peer1", TestIdentities.ORG1);
     fixture.receiveSnapshot(peer1, fixture.signed(info(peer0, 1, 5)).envelope());
