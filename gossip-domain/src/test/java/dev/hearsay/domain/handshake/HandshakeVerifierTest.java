@@ -152,6 +152,18 @@ class HandshakeVerifierTest {
   }
 
   @Test
+  void missingIdentityIsRejectedWithoutValidation() {
+    FakeCrypto crypto = new FakeCrypto(SELF, TestIdentities.ORG1);
+
+    HandshakeResult result =
+        new HandshakeVerifier(crypto)
+            .verify(claiming(PeerIdentity.NONE), TLS, Optional.empty(), WALL);
+
+    assertThat(result).isEqualTo(new Rejected(Rejection.INVALID_IDENTITY, "no identity"));
+    assertThat(crypto.validations()).isZero();
+  }
+
+  @Test
   void expiredIdentityIsRejectedEvenIfItIsStored() {
     ValidatedIdentity old =
         new ValidatedIdentity(ANN.pkiId(), ANN.identity(), ANN.org(), WALL.minusSeconds(1));
