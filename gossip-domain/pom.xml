@@ -15,8 +15,37 @@
   <name>Hearsay :: gossip-domain</name>
   <description>The protocol's decisions: pure Java, no clock, no dice, no threads</description>
 
+  <properties>
+    <!-- The classes that .ci/mutate mutates, and the percentage of mutants that the tests must kill. -->
+    <mutation.classes>dev.hearsay.domain.*</mutation.classes>
+    <mutation.threshold>80</mutation.threshold>
+  </properties>
+
   <build>
     <plugins>
+      <plugin>
+        <!-- Mutation testing. Not bound to a phase: only .ci/mutate runs it. -->
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-maven</artifactId>
+        <configuration>
+          <targetClasses>${mutation.classes}</targetClasses>
+          <targetTests>dev.hearsay.domain.*Test</targetTests>
+          <!-- Tests annotated with @Large -->
+          <excludedGroups>large</excludedGroups>
+          <!-- Unlike PIT's implicit set, this one removes conditions instead of negating them, which is harder to detect. -->
+          <mutators>DEFAULTS</mutators>
+          <!-- Without a threshold, a run that finds no tests succeeds. -->
+          <mutationThreshold>${mutation.threshold}</mutationThreshold>
+          <outputFormats>HTML,XML</outputFormats>
+          <!-- PIT starts many short-lived JVMs. A small heap quickly stops mutants that allocate without limit. -->
+          <parseSurefireArgLine>false</parseSurefireArgLine>
+          <jvmArgs>
+            <arg>-Xmx256m</arg>
+            <arg>-XX:+UseSerialGC</arg>
+            <arg>${test.compiler}</arg>
+          </jvmArgs>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

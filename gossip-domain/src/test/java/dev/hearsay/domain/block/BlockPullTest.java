@@ -14,6 +14,7 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.testing.FakeCrypto;
+import dev.hearsay.domain.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,6 +142,7 @@ class BlockPullTest {
   }
 
   @Test
+  @Large
   void fullStoreOffersItsNewestBlocksAndSomeOfTheOthers() {
     BlockSettings d = BlockSettings.defaults();
     int limit = d.pull().limits().maxDigests();

@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.testing.Large;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -147,6 +148,7 @@ final class LostBlocksTest {
   }
 
   @Test
+  @Large
   void fullDigestDoesNotProveThatABlockIsLost() {
     int full = SETTINGS.pull().limits().maxDigests();
     List<Bytes> names = LongStream.range(20, 20 + full).mapToObj(BlockName::of).toList();

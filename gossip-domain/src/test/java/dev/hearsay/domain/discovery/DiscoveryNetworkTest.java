@@ -6,6 +6,7 @@ import static dev.hearsay.domain.testing.TestIdentities.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,7 @@ class DiscoveryNetworkTest {
   }
 
   @Test
+  @Large
   void fiftyNodesConvergeWithinTenSecondsAndStayConnected() {
     List<TestNode> nodes = startOrg1(50);
 
