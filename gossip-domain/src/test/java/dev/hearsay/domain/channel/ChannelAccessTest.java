@@ -92,6 +92,30 @@ final class ChannelAccessTest {
   }
 
   @Test
+  void storedBlocksAreOfferedOnlyToEligiblePeersOfTheOwnOrganization() {
+    published(CHANNEL, own(block(1)));
+    fixture.receiveStateInfo(peerOfOrg2, 1, 1);
+
+    fixture.receive(peerOfOrg2, HELLO);
+    fixture.receive(peer0, HELLO);
+    assertThat(fixture.responses).isEmpty();
+
+    fixture.receiveStateInfo(peer0, 1, 1);
+    fixture.receive(peer0, HELLO);
+    assertThat(fixture.responses)
+        .extracting(ChannelFixture.Sent::to)
+        .containsExactly(peer0.pkiId());
+  }
+
+  @Test
+  void rangeOfBlocksThatWasNotRequestedIsRejected() {
+    fixture.receive(peer0, inChannel(new Content.RemoteStateResponse(List.of(block(1).payload()))));
+
+    assertThat(fixture.rejections()).containsExactly(Rejection.UNSOLICITED);
+    assertThat(fixture.blockChecks).isEmpty();
+  }
+
+  @Test
   void blocksAreNeitherAcceptedNorServedAfterLeaving() {
     fixture.receiveStateInfo(peer0, 1, 5);
     fixture.state.leave(CHANNEL, fixture.time.now());

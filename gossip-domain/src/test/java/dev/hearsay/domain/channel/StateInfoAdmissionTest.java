@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StateInfoAdmissionTest {
 
@@ -337,8 +338,10 @@ final class StateInfoAdmissionTest {
     assertThat(fixture.published()).hasSize(1);
   }
 
-  @Test
-  void stateInfosOfUnknownMembersAreRemoved() {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 60})
+  void stateInfosOfUnknownMembersAreRemoved(int secondsSinceJoining) {
+    fixture.advance(Duration.ofSeconds(secondsSinceJoining));
     ValidatedIdentity nonMember = fixture.identity("nonMember", TestIdentities.ORG1);
     fixture.receive(peer0, fixture.signed(info(nonMember, 1, 5)));
     fixture.settle();

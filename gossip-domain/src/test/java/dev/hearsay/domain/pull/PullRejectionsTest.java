@@ -135,6 +135,14 @@ class PullRejectionsTest {
   }
 
   @Test
+  void digestThatReachesBothLimitsIsAccepted() {
+    requestFromAToB("1", "2", "3", "4", "12345678");
+
+    assertRejected(a);
+    assertThat(fixture.sent(Content.DataRequest.class).getLast().digests()).hasSize(5);
+  }
+
+  @Test
   void tooLongNameIsNotRequested() {
     requestFromAToB("1", "much too long");
 
