@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.privatedata;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,18 +9,23 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
+import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
 import dev.hearsay.domain.privatedata.TransientData.Entry;
+import dev.hearsay.domain.testing.Large;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of data that were saved in the middle of a change. */
+/**
+ * Recovery of data that was saved in the middle of a change, and the limits of the store. The other
+ * rules are tested by the contract of {@code TransientStore}, which the adapters run.
+ */
 class TransientDataTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final long LAST_BLOCK = 1_000;
@@ -155,6 +161,90 @@ class TransientDataTest {
     assertThat(writesLeft).isZero();
   }
 
+  @Test
+  void keysThatDataWriteCountTowardTheSizeUntilTheyArePurged() {
+    TransientData store = new TransientData(data, index, MAX_BYTES);
+    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0));
+    long withoutKey = store.bytes();
+    store.put(CHANNEL, payload("tx2", "a"), new Lifetime(20, 0), new OneKey());
+    assertThat(store.bytes()).isEqualTo(2 * withoutKey + 256);
+
+    store.committed(CHANNEL, 10, List.of("tx1", "tx2"));
+    store.purge(CHANNEL, 11, List.of(purgeOf("key")), new OneKey());
+
+    assertThat(store.bytes()).isEqualTo(2 * (withoutKey - 100));
+  }
+
+  @Test
+  void dataThatFillTheStoreExactlyAreKeptWithoutRemovingOthers() {
+    TransientData probe = new TransientData(new SavedTable<>(), new SavedTable<>(), MAX_BYTES);
+    probe.put(CHANNEL, payload("tx0", "a"), new Lifetime(20, 0));
+    TransientData store = new TransientData(data, index, 3 * probe.bytes());
+    store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0));
+    store.put(CHANNEL, payload("tx2", "a"), new Lifetime(20, 0));
+    store.committed(CHANNEL, 10, List.of("tx1"));
+
+    store.put(CHANNEL, payload("tx3", "a"), new Lifetime(20, 0));
+    assertThat(store.txIdAt(CHANNEL, 10, 0)).contains("tx1");
+
+    assertThat(store.put(CHANNEL, payload("tx4", "a"), new Lifetime(20, 0)))
+        .isEqualTo(new Outcome.Kept());
+    assertThat(store.txIdAt(CHANNEL, 10, 0)).isEmpty();
+    assertThat(store.put(CHANNEL, payload("tx5", "a"), new Lifetime(20, 0)))
+        .isInstanceOf(Outcome.Refused.class);
+    assertThat(store.bytes()).isEqualTo(3 * probe.bytes());
+  }
+
+  @Test
+  void repeatedPurgeNeedsNoMoreSpace() {
+    TransientData store = new TransientData(data, index, MAX_BYTES);
+    store.purge(CHANNEL, 11, List.of(purgeOf("key")), new OneKey());
+    int entries = index.values.size();
+    String purges = index.values.get("total\0purges");
+
+    store.purge(CHANNEL, 12, List.of(purgeOf("key")), new OneKey());
+
+    assertThat(index.values).hasSize(entries).containsEntry("total\0purges", purges);
+  }
+
+  @Test
+  @Large
+  void oldestPurgeIsForgottenAfterAHundredThousandOthers() {
+    TransientData store = new TransientData(data, index, MAX_BYTES);
+    store.purge(CHANNEL, 11, List.of(purgeOf("key")), new OneKey());
+    // The collection itself counts as one purge.
+    String[] others = IntStream.range(0, 99_998).mapToObj(i -> "key" + i).toArray(String[]::new);
+    store.purge(CHANNEL, 12, List.of(purgeOf(others)), new OneKey());
+    assertThat(store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0), new OneKey()))
+        .isInstanceOf(Outcome.Refused.class);
+
+    store.purge(CHANNEL, 13, List.of(purgeOf("one more")), new OneKey());
+
+    assertThat(store.put(CHANNEL, payload("tx1", "a"), new Lifetime(20, 0), new OneKey()))
+        .isEqualTo(new Outcome.Kept());
+  }
+
+  @Test
+  void purgeRefusesOnlyEarlierDataThatWriteItsKeyInItsCollection() {
+    TransientData store = new TransientData(data, index, MAX_BYTES);
+    Lifetime lifetime = new Lifetime(20, 0);
+    store.purge(CHANNEL, 0, List.of(purgeOf("key")), new OneKey());
+    store.purge(CHANNEL, 1, List.of(purgeOf("another key")), new OneKey());
+    assertThat(store.put(CHANNEL, payload("tx1", "a"), lifetime, new OneKey()))
+        .isEqualTo(new Outcome.Kept());
+
+    store.purge(CHANNEL, 1, List.of(purgeOf("key")), new OneKey());
+
+    assertThat(store.put(CHANNEL, payload("tx2", "a"), lifetime, new OneKey()))
+        .isInstanceOf(Outcome.Refused.class);
+    assertThat(store.put(CHANNEL, payload("tx2", "b"), lifetime, new OneKey()))
+        .isEqualTo(new Outcome.Kept());
+  }
+
+  private static Purge purgeOf(String... keys) {
+    return new Purge("chaincode", "a", Stream.of(keys).collect(toMap(Bytes::utf8, key -> 0L)));
+  }
+
   /** Earlier versions did not know which keys an entry writes. */
   @Test
   void dataOfAnEarlierVersionArePurged() {
@@ -167,7 +257,7 @@ class TransientDataTest {
 
     TransientData store = new TransientData(data, index, MAX_BYTES);
     store.repair();
-    Purge purge = new Purge("chaincode", "a", Map.of(Bytes.utf8("key"), 0L));
+    Purge purge = purgeOf("key");
 
     assertThat(store.purge(CHANNEL, 11, List.of(purge), new OneKey())).isTrue();
     assertThat(store.find(CHANNEL, "tx1", "chaincode", "a"))
