@@ -181,6 +181,39 @@ final class UnjoinedChannelsTest {
   }
 
   @Test
+  void stateInfoAboveTheMaximumSizeIsRejectedBeforeVerification() {
+    int weight = fixture.signed(of(peer0, RED, 1)).envelope().weight();
+
+    ChannelFixture fitting = receivedWithSizeLimit(weight);
+    ChannelFixture tooSmall = receivedWithSizeLimit(weight - 1);
+
+    assertThat(fitting.forwarded()).hasSize(1);
+    assertThat(tooSmall.rejections()).containsExactly(Rejection.OVERSIZED_MESSAGE);
+    assertThat(tooSmall.checks).isZero();
+  }
+
+  private ChannelFixture receivedWithSizeLimit(int maxBytes) {
+    ChannelFixture node =
+        new ChannelFixture(SmallLimits.with(limits -> limits.maxStateInfoBytes = maxBytes));
+    node.receive(node.member("peer0", TestIdentities.ORG1), node.signed(of(peer0, RED, 1)));
+    node.settle();
+    return node;
+  }
+
+  @Test
+  void stateInfoSupersededDuringVerificationIsNotRelayed() {
+    SignedMessage newer = fixture.signed(of(peer0, RED, 2));
+    fixture.receive(peer0, newer);
+    fixture.receive(peer1, fixture.signed(of(peer0, RED, 1)));
+    fixture.settle();
+
+    assertThat(fixture.forwarded())
+        .extracting(SignedMessage::envelope)
+        .containsExactly(newer.envelope());
+    assertThat(fixture.rejections()).containsExactly(Rejection.STALE_STATE_INFO);
+  }
+
+  @Test
   void rulesOfTheChannelApplyIfItIsJoinedDuringVerification() {
     fixture.excludedReaders.add(peer1.pkiId());
     fixture.receive(peer0, fixture.signed(of(peer0, RED, 1)));

@@ -207,6 +207,17 @@ class HandshakesTest {
   }
 
   @Test
+  void firstMessageOfTheMaximumSizeIsAccepted() {
+    LinkId link = node.acceptLink(ANN);
+
+    node.receive(
+        link, node.handshakeOf(ANN, false), ConnectionSettings.defaults().links().handshakeBytes());
+
+    assertThat(node.rejections()).isEmpty();
+    assertThat(node.connections.links()).isOne();
+  }
+
+  @Test
   void oversizedFirstMessageIsRejectedWithoutVerification() {
     LinkId link = node.acceptLink(ANN);
 

@@ -11,6 +11,9 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.testing.RecordedEvents;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SendQueuesTest {
@@ -168,6 +171,22 @@ class SendQueuesTest {
     }
 
     assertThat(node.rejections()).isEmpty();
+  }
+
+  @Test
+  void blocksForAllPeersTogetherAreLimitedToEightFullQueues() {
+    SendQueues.Totals totals = new SendQueues.Totals();
+    Envelope half = Envelope.unsigned(Bytes.wrap(new byte[SMALL.blockBytes() / 2]));
+    List<SendQueues> peers =
+        Stream.generate(() -> new SendQueues(ANN.pkiId(), SMALL, totals, new RecordedEvents()))
+            .limit(17)
+            .toList();
+    peers.subList(0, 15).forEach(queues -> queues.offer(Lane.BLOCKS, half));
+
+    assertThat(peers.get(0).offer(Lane.BLOCKS, half)).as("reaches the limit").isTrue();
+    assertThat(peers.get(1).offer(Lane.BLOCKS, half)).as("exceeds the limit").isFalse();
+    assertThat(peers.get(16).offer(Lane.BLOCKS, half)).as("empty queue").isTrue();
+    assertThat(peers.get(1).offer(Lane.MEMBERSHIP, half)).as("another lane").isTrue();
   }
 
   @Test

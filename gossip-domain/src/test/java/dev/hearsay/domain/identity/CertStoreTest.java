@@ -23,6 +23,8 @@ import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.pull.PullSettings;
+import dev.hearsay.domain.trust.MessageCheck;
+import dev.hearsay.domain.trust.MessageVerifier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -276,6 +278,35 @@ class CertStoreTest {
         new Content.DataDigest(
             fixture.lastNonce(), List.of(pki("old").value()), PullType.IDENTITY));
     assertThat(fixture.sent(Content.DataRequest.class)).hasSize(requests);
+  }
+
+  @Test
+  void identityThatExpiresDuringVerificationIsNeitherOfferedNorPulledAgain() {
+    Node node = node("node", ORG1).knows(node("other", ORG1)).started();
+    ValidatedIdentity old = peer("old", ORG1, SOON);
+    MessageCheck check =
+        new MessageCheck(
+            fixture.identityMessage(old), old.pkiId(), new MessageCheck.Signer.Known(old));
+    var passed = new MessageVerifier(node.crypto, fixture.codec).verify(check, SOON);
+    fixture.time.jumpWall(Duration.ofHours(1));
+
+    node.store.verified(old.pkiId(), pki("other"), passed, fixture.time.now());
+    node.store.requestSoon(old.pkiId(), fixture.time.now());
+    advance(INTERVAL.dividedBy(2));
+
+    assertThat(node.store.offered()).containsExactly(pki("node"));
+    assertThat(node.events.rejections()).containsExactly(Rejection.EXPIRED_IDENTITY);
+    assertThat(fixture.sent).isEmpty();
+  }
+
+  @Test
+  void nothingIsPulledAfterStop() {
+    Node node = node("node", ORG1).knows(node("other", ORG1)).started();
+
+    node.store.stop();
+    advance(INTERVAL.multipliedBy(2));
+
+    assertThat(fixture.sent).isEmpty();
   }
 
   @Test
