@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockFixture.Node;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.pull.PullSettings;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,23 @@ class BlockLimitsTest {
     small.push(1);
     fixture.advance(CHECK);
     assertThat(small.delivered).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void blocksThatReachTheByteLimitsExactlyAreVerifiedAndOneMoreIsNot() {
+    SignedMessage first = fixture.block(0, 500);
+    int size = first.envelope().weight();
+    Node small =
+        fixture.node(
+            "small",
+            BlockFixture.settings(new BlockSettings.Checks(size, 10, 3, 2L * size), 0, 100));
+
+    small.push(first);
+    small.push(fixture.block(1, 500));
+    small.push(2);
+
+    assertThat(small.checks).isEqualTo(2);
+    assertThat(small.rejections()).containsExactly(Rejection.OVERLOADED);
   }
 
   @Test

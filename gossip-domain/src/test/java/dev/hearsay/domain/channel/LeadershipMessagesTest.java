@@ -5,9 +5,11 @@ import static dev.hearsay.domain.channel.ChannelFixture.CHANNEL;
 import static dev.hearsay.domain.channel.ChannelMessages.inChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
+import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.testing.TestIdentities;
@@ -84,6 +86,28 @@ final class LeadershipMessagesTest {
     receive(peer0, declaration(peer0, 1));
 
     assertThat(fixture.delivered).hasSize(2);
+  }
+
+  @Test
+  void oversizedMessageIsRejectedBeforeItsSignatureIsVerified() {
+    SignedMessage valid = declaration(peer0, 1);
+    Bytes signature = Bytes.wrap(new byte[ChannelLimits.defaults().maxStateInfoBytes()]);
+
+    receive(
+        peer0,
+        new SignedMessage(Envelope.signed(valid.envelope().payload(), signature), valid.message()));
+
+    assertThat(fixture.rejections()).containsExactly(Rejection.OVERSIZED_MESSAGE);
+    assertThat(fixture.checks).isZero();
+  }
+
+  @Test
+  void messageSupersededDuringVerificationIsNotDelivered() {
+    fixture.receive(peer0, declaration(peer0, 2));
+    receive(peer0, declaration(peer0, 1));
+
+    assertThat(fixture.rejections()).containsExactly(Rejection.STALE_LEADERSHIP);
+    assertThat(fixture.delivered).hasSize(1);
   }
 
   @Test

@@ -19,6 +19,7 @@ import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** How StateInfos are requested, sent and received. */
@@ -301,6 +302,24 @@ final class StateInfoExchangeTest {
     request(fixture, requester);
     assertThat(fixture.responses.getLast().to()).isEqualTo(requester.pkiId());
     return fixture.responses.getLast().message();
+  }
+
+  @Test
+  void snapshotContainsTheNewestStateInfosThatFitItsByteLimit() {
+    int weight = fixture.signed(info(peer0, 1, 5)).envelope().weight();
+    ChannelFixture small =
+        new ChannelFixture(SmallLimits.with(limits -> limits.maxSnapshotBytes = 3L * weight - 1));
+    small.keyIsBroken = true; // Keeps this node's own StateInfo out of the snapshot.
+    small.joined();
+    List<Envelope> received =
+        Stream.of("peer0", "peer1", "peer2")
+            .map(name -> small.receiveStateInfo(small.member(name, TestIdentities.ORG1), 1, 5))
+            .map(SignedMessage::envelope)
+            .toList();
+
+    request(small, peer0);
+
+    assertThat(small.lastSnapshot()).containsExactly(received.get(2), received.get(1));
   }
 
   @Test

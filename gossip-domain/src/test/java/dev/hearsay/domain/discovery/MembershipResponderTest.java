@@ -306,4 +306,18 @@ class MembershipResponderTest {
     assertThat(small.responseTo(peer).alive().getLast())
         .isEqualTo(small.discovery.self().envelope());
   }
+
+  @Test
+  void responseContainsOnlyAsManyOtherMembersAsFitItsByteLimit() {
+    int weight = node.alive(SimplePeer.in(ORG1, "a"), 1, 1).envelope().weight();
+    DiscoveryFixture small =
+        DiscoveryFixture.running(Limits.with(limits -> limits.maxResponseBytes = weight * 5 / 2));
+    for (String name : List.of("a", "b", "c", "d")) {
+      small.push(small.alive(SimplePeer.in(ORG1, name), 1, 1));
+    }
+
+    small.request(peer, 1, small.alive(peer, 1, 1).envelope());
+
+    assertThat(small.responseTo(peer).alive()).as("two members and this node").hasSize(3);
+  }
 }

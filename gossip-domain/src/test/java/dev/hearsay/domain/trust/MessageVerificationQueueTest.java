@@ -192,6 +192,52 @@ class MessageVerificationQueueTest {
   }
 
   @Test
+  void cachedMessageIsRejectedOnceTheCertificateOfItsAuthorHasExpired() {
+    ValidatedIdentity expiring =
+        TestIdentities.peer("author", TestIdentities.ORG1, Instant.EPOCH.plusSeconds(1));
+    MessageCheck check =
+        new MessageCheck(
+            request(signed(CountingCrypto.GOOD)).message(),
+            expiring.pkiId(),
+            new MessageCheck.Signer.Known(expiring));
+    ask(queue, check, FIRST);
+    work();
+    now = new Now(0, Instant.EPOCH.plusSeconds(2));
+
+    ask(queue, check, SECOND);
+    work();
+
+    assertThat(answers.get(FIRST)).isInstanceOf(Passed.class);
+    assertThat(answers.get(SECOND))
+        .isInstanceOfSatisfying(
+            Failed.class,
+            failed -> assertThat(failed.reason()).isEqualTo(Rejection.EXPIRED_IDENTITY));
+  }
+
+  @Test
+  void emptyPayloadAndMissingSignatureAreRejectedWithoutASignatureCheck() {
+    ask(queue, request(Envelope.signed(Bytes.EMPTY, CountingCrypto.GOOD)), FIRST);
+    ask(queue, request(signed(Bytes.EMPTY)), SECOND);
+
+    work();
+
+    assertThat(answers.get(FIRST)).isEqualTo(new Failed<>(Rejection.EMPTY_PAYLOAD, ""));
+    assertThat(answers.get(SECOND)).isEqualTo(new Failed<>(Rejection.MISSING_SIGNATURE, ""));
+    assertThat(crypto.verified).isZero();
+  }
+
+  @Test
+  void checkIsNotRepeatedIfAnotherAuthorIsForgottenMeanwhile() {
+    ask(queue, request(signed(CountingCrypto.GOOD)), FIRST);
+
+    queue.forget(SECOND);
+    work();
+
+    assertThat(answers.get(FIRST)).isInstanceOf(Passed.class);
+    assertThat(crypto.verified).isOne();
+  }
+
+  @Test
   void messagesOfAForgottenAuthorAreVerifiedAgain() {
     ask(queue, request(signed(CountingCrypto.GOOD)), FIRST);
     work();
