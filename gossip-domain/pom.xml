@@ -30,8 +30,8 @@
         <configuration>
           <targetClasses>${mutation.classes}</targetClasses>
           <targetTests>dev.hearsay.domain.*Test</targetTests>
-          <!-- Tests annotated with @Large -->
-          <excludedGroups>large</excludedGroups>
+          <!-- They would run again for hundreds of mutants. -->
+          <excludedGroups>slow</excludedGroups>
           <!-- Unlike PIT's implicit set, this one removes conditions instead of negating them, which is harder to detect. -->
           <mutators>DEFAULTS</mutators>
           <!-- Without a threshold, a run that finds no tests succeeds. -->

@@ -14,7 +14,6 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.testing.FakeCrypto;
-import dev.hearsay.domain.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,7 +141,7 @@ class BlockPullTest {
   }
 
   @Test
-  @Large
+  @org.junit.jupiter.api.Tag("slow")
   void fullStoreOffersItsNewestBlocksAndSomeOfTheOthers() {
     BlockSettings d = BlockSettings.defaults();
     int limit = d.pull().limits().maxDigests();

@@ -8,10 +8,10 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.testing.Large;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When missing blocks are skipped because no peer has them. */
@@ -148,7 +148,7 @@ final class LostBlocksTest {
   }
 
   @Test
-  @Large
+  @Tag("slow")
   void fullDigestDoesNotProveThatABlockIsLost() {
     int full = SETTINGS.pull().limits().maxDigests();
     List<Bytes> names = LongStream.range(20, 20 + full).mapToObj(BlockName::of).toList();

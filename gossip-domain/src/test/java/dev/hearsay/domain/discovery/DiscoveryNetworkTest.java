@@ -6,10 +6,10 @@ import static dev.hearsay.domain.testing.TestIdentities.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.testing.Large;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Discovery in networks of several nodes. */
@@ -69,7 +69,7 @@ class DiscoveryNetworkTest {
   }
 
   @Test
-  @Large
+  @Tag("slow")
   void fiftyNodesConvergeWithinTenSecondsAndStayConnected() {
     List<TestNode> nodes = startOrg1(50);
 

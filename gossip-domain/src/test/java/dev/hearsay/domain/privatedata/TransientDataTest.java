@@ -13,13 +13,13 @@ import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
 import dev.hearsay.domain.privatedata.TransientData.Entry;
-import dev.hearsay.domain.testing.Large;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -208,7 +208,7 @@ class TransientDataTest {
   }
 
   @Test
-  @Large
+  @Tag("slow")
   void oldestPurgeIsForgottenAfterAHundredThousandOthers() {
     TransientData store = new TransientData(data, index, MAX_BYTES);
     store.purge(CHANNEL, 11, List.of(purgeOf("key")), new OneKey());
