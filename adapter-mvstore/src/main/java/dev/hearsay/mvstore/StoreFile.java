@@ -19,17 +19,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.DataUtils;
-import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
-import org.h2.mvstore.RandomAccessStore;
 import org.h2.mvstore.type.DataType;
 
 /** The open file of a {@link MvTransientStore}. Used by one thread. */
 final class StoreFile {
-
-  private static final int CACHE_MEGABYTES = 4;
 
   /** Changes wait in memory until they are saved, so larger ones are saved in steps. */
   private static final int STEP_BYTES = 4 << 20;
@@ -50,13 +46,15 @@ final class StoreFile {
   private static final String PURGED = "purged";
 
   private final Path file;
+  private final CrashSafeFileStore disk;
   private final MVStore store;
   private final MVMap<String, Entry> entries;
   private final MVMap<String, String> index;
   private final TransientData data;
 
-  private StoreFile(Path file, MVStore store, long maxBytes) {
+  private StoreFile(Path file, CrashSafeFileStore disk, MVStore store, long maxBytes) {
     this.file = file;
+    this.disk = disk;
     this.store = store;
     this.entries = map("data", new EntryType());
     this.index = map("index", TextType.INSTANCE);
@@ -90,22 +88,13 @@ final class StoreFile {
   }
 
   private static StoreFile start(Path file, long maxBytes) throws IOException {
-    MVStore store =
-        new MVStore.Builder()
-            .fileName(file.toString())
-            .cacheSize(CACHE_MEGABYTES)
-            .autoCommitDisabled()
-            // otherwise it saves by itself when many changes are waiting
-            .autoCommitBufferSize(0)
-            .open();
+    CrashSafeFileStore disk = new CrashSafeFileStore();
+    MVStore store = disk.openStore(file);
     try {
       if (store.isReadOnly()) {
         throw new IOException("it cannot be written");
       }
-      // Each commit is forced to the disk, so earlier versions are never needed again.
-      store.setRetentionTime(0);
-      store.setVersionsToKeep(0);
-      StoreFile opened = new StoreFile(file, store, maxBytes);
+      StoreFile opened = new StoreFile(file, disk, store, maxBytes);
       opened.data.repair();
       opened.save();
       return opened;
@@ -232,8 +221,7 @@ final class StoreFile {
   void save() {
     if (store.hasUnsavedChanges()) {
       data.seal();
-      store.commit();
-      store.sync();
+      disk.commit(store);
     }
   }
 
@@ -246,13 +234,10 @@ final class StoreFile {
 
   /** Gives unused space back, a part at a time. */
   void compact() {
-    FileStore<?> file = store.getFileStore();
-    boolean isSparse = file.size() > SMALL_FILE_BYTES && file.size() > 2 * data.bytes();
+    boolean isSparse = disk.size() > SMALL_FILE_BYTES && disk.size() > 2 * data.bytes();
     if (isSparse && store.compact(CONTENT_PERCENT, STEP_BYTES)) {
       save();
-      if (file instanceof RandomAccessStore blocks) {
-        blocks.compactMoveChunks(CONTENT_PERCENT, STEP_BYTES, store);
-      }
+      disk.compactMoveChunks(CONTENT_PERCENT, STEP_BYTES, store);
     }
   }
 

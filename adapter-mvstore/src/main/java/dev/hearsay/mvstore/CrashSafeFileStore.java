@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.mvstore;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.h2.mvstore.DataUtils;
+import org.h2.mvstore.MVStore;
+import org.h2.mvstore.SFChunk;
+import org.h2.mvstore.SingleFileStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An MVStore file whose header always points to the last commit that is on the disk.
+ *
+ * <p>H2 writes each commit as a chunk and updates the header only occasionally. After a crash, it
+ * follows links from chunk to chunk, starting at the header. A store that reuses free space
+ * immediately overwrites those links, so a crash during one commit would silently undo earlier
+ * commits. This class relies on H2's internals; {@code CrashRecoveryTest} checks them.
+ */
+class CrashSafeFileStore extends SingleFileStore {
+
+  private static final int CACHE_MEGABYTES = 4;
+
+  /** H2 removes this header field when it writes a chunk, and then writes the header. */
+  private static final String CLEAN_SHUTDOWN = "clean";
+
+  CrashSafeFileStore() {
+    super(new HashMap<>(Map.of("cacheSize", CACHE_MEGABYTES)));
+  }
+
+  /** Opens a store that writes only in {@link #commit}. Closing the store closes this file. */
+  MVStore openStore(Path file) {
+    open(file.toString(), false, null);
+    try {
+      MVStore store =
+          new MVStore.Builder()
+              .adoptFileStore(this)
+              .autoCommitDisabled()
+              // otherwise H2 commits automatically when many changes are waiting
+              .autoCommitBufferSize(0)
+              .open();
+      // Recovery never needs an earlier version.
+      store.setRetentionTime(0);
+      store.setVersionsToKeep(0);
+      return store;
+    } catch (RuntimeException | Error failure) {
+      close();
+      throw failure;
+    }
+  }
+
+  /** Commits the unsaved changes of this file's store and forces them to the disk. */
+  void commit(MVStore store) {
+    storeHeader.put(CLEAN_SHUTDOWN, 1);
+    try {
+      store.commit();
+    } finally {
+      storeHeader.remove(CLEAN_SHUTDOWN);
+    }
+    sync();
+  }
+
+  /** Keeps the header from reaching the disk before the chunk that it points to. */
+  @Override
+  protected void writeFully(@Nullable SFChunk chunk, long position, ByteBuffer content) {
+    if (position == 0) {
+      sync();
+    }
+    super.writeFully(chunk, position, content);
+  }
+
+  /** Rejects a damaged length before H2 allocates a buffer for it. */
+  @Override
+  public ByteBuffer readFully(@Nullable SFChunk chunk, long position, int length) {
+    if (length > size()) {
+      throw DataUtils.newMVStoreException(
+          DataUtils.ERROR_FILE_CORRUPT, "the file has {0} bytes, not {1}", size(), length);
+    }
+    return super.readFully(chunk, position, length);
+  }
+}
