@@ -70,7 +70,7 @@ final class BlockIndex implements AutoCloseable {
 
   /** The file of the index of a log. */
   static Path fileOf(Path log) {
-    return log.resolveSibling(log.getFileName() + ".index");
+    return FileNames.sibling(log, ".index");
   }
 
   /** Where the last block began at the last checkpoint; 0 if there is no checkpoint. */

@@ -190,7 +190,7 @@ public final class BlockLog implements BlockSink, Ledger {
    * not tell whether it was forced to the disk, nor does an index that a crash has shortened.
    */
   private void keepRest(UnusableBlockLogException damaged) throws IOException {
-    Path rest = file.resolveSibling(file.getFileName() + ".from-" + end);
+    Path rest = FileNames.sibling(file, ".from-" + end);
     try {
       Files.copy(
           Channels.newInputStream(disk.channel().position(end)),

@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.base;
 
+import dev.hearsay.application.ledger.FileNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -25,6 +26,6 @@ public final class NumberedFile {
   }
 
   private static Path numbered(Path file, String suffix, int number) {
-    return file.resolveSibling(file.getFileName() + suffix + number);
+    return FileNames.sibling(file, suffix + number);
   }
 }

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.ledger;
 
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.DurableFiles;
+import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.application.ledger.UnusableBlockLogException;
 import dev.hearsay.bootstrap.base.NumberedFile;
 import dev.hearsay.crypto.block.BlockHeadline;
@@ -52,8 +53,8 @@ final class GaplessLedger implements Ledger {
    */
   GaplessLedger(Path file, Bytes start, BiPredicate<Ledger, Bytes> configures) {
     this.file = file;
-    this.copy = file.resolveSibling(file.getFileName() + ".new");
-    this.unfinished = file.resolveSibling(file.getFileName() + ".part");
+    this.copy = FileNames.sibling(file, ".new");
+    this.unfinished = FileNames.sibling(file, ".part");
     this.configures = configures;
     this.log = openLog();
     try {

@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.ledger;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.BlockLogInUseException;
 import dev.hearsay.application.ledger.DurableFiles;
+import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.application.ledger.UnusableBlockLogException;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.domain.id.Bytes;
@@ -79,10 +80,13 @@ public final class LedgerLocation {
     return channels.stream()
         .map(channel ->
             isUsable
-                ? new LedgerLocation(
-                    channel, new Place.NodeLog(folder.resolve(channel.channel() + SUFFIX)))
+                ? new LedgerLocation(channel, new Place.NodeLog(fileOf(channel, folder)))
                 : nowhere(channel))
         .toList();
+  }
+
+  private static Path fileOf(ChannelFile channel, Path folder) {
+    return folder.resolve(FileNames.withSuffix(channel.channel().toString(), SUFFIX));
   }
 
   private static boolean isUsable(Path folder) {
