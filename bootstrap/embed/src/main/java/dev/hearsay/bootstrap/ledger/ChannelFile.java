@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.ledger;
 
 import dev.hearsay.application.ledger.DurableFiles;
+import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.bootstrap.base.WholeFile;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.block.BlockHeadline;
@@ -85,7 +86,9 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new FileAlreadyExistsException(file.toString());
     }
-    Path hidden = file.resolveSibling("." + file.getFileName() + "." + UUID.randomUUID());
+    Path hidden =
+        file.resolveSibling(
+            FileNames.withSuffix("." + file.getFileName(), "." + UUID.randomUUID()));
     try {
       Files.write(hidden, block.toArray(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
       DurableFiles.force(hidden);
