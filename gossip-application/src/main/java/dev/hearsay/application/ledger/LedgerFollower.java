@@ -139,9 +139,22 @@ public final class LedgerFollower implements AutoCloseable {
       }
     } catch (RefusedBlockException refused) {
       fail(refused);
-    } catch (RuntimeException | Error failure) {
-      LOG.error("the ledger of channel '{}' failed", channel, failure);
-      fail(failure);
+    } catch (Throwable failure) {
+      abort(failure);
+    }
+  }
+
+  /**
+   * Stops this follower because it, or a thread that supplies its blocks, has failed. {@link
+   * #termination()} fails with the cause, even if logging or closing the sink throws.
+   */
+  public void abort(Throwable cause) {
+    try {
+      LOG.error("the ledger of channel '{}' failed", channel, cause);
+    } catch (Throwable secondary) {
+      suppress(secondary, cause);
+    } finally {
+      fail(cause);
     }
   }
 
@@ -163,20 +176,45 @@ public final class LedgerFollower implements AutoCloseable {
   }
 
   private void fail(Throwable failure) {
-    if (failure instanceof RefusedBlockException) {
-      String reason = String.valueOf(failure.getMessage());
-      LOG.error("the ledger of channel '{}' ends before a block: {}", channel, reason);
-      service
-          .metrics()
-          .on(new GossipEvent.Rejected(Rejection.BAD_BLOCK, "channel " + channel, reason));
-    }
-    blocks.close();
     try {
-      closeSink();
-    } catch (RuntimeException more) {
-      failure.addSuppressed(more);
+      markFailed();
+      try {
+        blocks.close();
+        if (failure instanceof RefusedBlockException) {
+          reportRefusal(String.valueOf(failure.getMessage()));
+        }
+      } finally {
+        closeSink();
+      }
+    } catch (Throwable secondary) {
+      suppress(secondary, failure);
+    } finally {
+      ended.completeExceptionally(failure);
     }
-    ended.completeExceptionally(failure);
+  }
+
+  /** Takes the lock, because a change in progress clears the mark when it succeeds. */
+  private void markFailed() {
+    lock.lock();
+    try {
+      failed = true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void reportRefusal(String reason) {
+    LOG.error("the ledger of channel '{}' ends before a block: {}", channel, reason);
+    service
+        .metrics()
+        .on(new GossipEvent.Rejected(Rejection.BAD_BLOCK, "channel " + channel, reason));
+  }
+
+  /** The JVM reuses one instance of {@link OutOfMemoryError}, which cannot suppress itself. */
+  private static void suppress(Throwable secondary, Throwable failure) {
+    if (!secondary.equals(failure)) {
+      failure.addSuppressed(secondary);
+    }
   }
 
   /**

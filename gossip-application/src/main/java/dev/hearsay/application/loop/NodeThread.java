@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a node: one thread takes its inputs from a queue until the node has stopped.
  *
- * <p>A step that throws is a bug: the thread ends and calls {@code onBug}.
+ * <p>If a step throws anything, including an {@link Error}, the thread calls {@code onBug} once and
+ * exits.
  */
 public final class NodeThread {
 
   /** The view is updated at least every so many steps. */
   private static final int MAX_STEPS_UNSHOWN = 32;
+
+  /** Created in advance, because a failing node may be out of memory. */
+  private static final Input STOP = new Input.Commanded(0, new Input.Command.Stop());
 
   private final DrivenNode node;
   private final InputQueue<Input> queue;
@@ -48,10 +52,16 @@ public final class NodeThread {
     thread.start();
   }
 
-  /** Stops the node because of an exception on another thread, such as one of the offload. */
+  /** Stops the node because of a failure on another thread, such as an offload thread. */
   public void fail(Throwable bug) {
-    foreignBug = bug;
-    queue.putUrgent(new Input.Commanded(0, new Input.Command.Stop()));
+    if (foreignBug == null) {
+      foreignBug = bug;
+    }
+    try {
+      queue.putUrgent(STOP);
+    } catch (OutOfMemoryError notQueued) {
+      // The next timer wakes the thread, which then finds the failure.
+    }
   }
 
   /** Waits until the node has ended, at most {@code millis} milliseconds. */
@@ -61,7 +71,7 @@ public final class NodeThread {
 
   /** Takes the next input. Updates the view before the thread waits. */
   private Input next() {
-    Input next = queue.poll();
+    Input next = foreignBug == null ? queue.poll() : STOP;
     if (next == null) {
       node.show();
       next = queue.take();
@@ -70,22 +80,29 @@ public final class NodeThread {
   }
 
   private void run() {
+    Throwable bug;
     try {
-      node.start(clock.get());
-      for (int steps = 1; !node.view().stopped(); steps++) {
-        node.step(next(), clock.get());
-        if (steps % MAX_STEPS_UNSHOWN == 0) {
-          node.show();
-        }
-      }
-      Throwable bug = foreignBug;
+      runSteps();
+      bug = foreignBug;
+    } catch (Throwable thrown) {
+      bug = foreignBug == null ? thrown : foreignBug;
+    }
+    try {
       if (bug != null) {
         onBug.accept(bug);
       }
-    } catch (RuntimeException | Error bug) {
-      onBug.accept(bug);
     } finally {
       queue.close();
+    }
+  }
+
+  private void runSteps() {
+    node.start(clock.get());
+    for (int steps = 1; !node.view().stopped(); steps++) {
+      node.step(next(), clock.get());
+      if (steps % MAX_STEPS_UNSHOWN == 0) {
+        node.show();
+      }
     }
   }
 }

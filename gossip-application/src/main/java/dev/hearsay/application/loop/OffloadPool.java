@@ -70,7 +70,7 @@ public final class OffloadPool implements AutoCloseable {
       private void answer(Supplier<? extends A> job) {
         try {
           answers.accept(job.get());
-        } catch (RuntimeException | Error bug) {
+        } catch (Throwable bug) {
           failures.accept(bug);
         }
       }

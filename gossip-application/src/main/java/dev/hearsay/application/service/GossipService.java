@@ -276,6 +276,14 @@ public interface GossipService extends AutoCloseable {
    */
   CompletionStage<Void> termination();
 
+  /**
+   * Whether the node has failed. Unlike {@link #termination()}, a running node answers this before
+   * it cleans up, and even when the heap is exhausted.
+   */
+  default boolean hasFailed() {
+    return termination().toCompletableFuture().isCompletedExceptionally();
+  }
+
   /** Stops the node and closes its links. Further calls have no effect. */
   @Override
   void close();

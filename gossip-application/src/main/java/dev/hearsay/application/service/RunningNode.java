@@ -55,8 +55,9 @@ import org.slf4j.LoggerFactory;
  * A node on its own thread, which uses the shared threads of a {@link NodeRuntime}. Start one with
  * {@link #start}.
  *
- * <p>If a step throws, which is a bug, the node stops: it closes its links, fails the pending
- * commands, logs the exception, and completes {@link #termination()} with it.
+ * <p>If a step or an offloaded job throws anything, including an {@link Error}, the node stops: it
+ * logs the failure, closes its links, fails the pending commands, and completes {@link
+ * #termination()} with the failure, even if the earlier actions throw. It never exits the JVM.
  */
 public final class RunningNode implements GossipService {
 
@@ -68,6 +69,7 @@ public final class RunningNode implements GossipService {
   private static final int MAX_BYTES_BESIDE_CHAINCODES = 1_024;
 
   private final NodePorts ports;
+  private final NodeRuntime runtime;
   private final DrivenNode node;
   private final InputQueue<Input> queue = new InputQueue<>(System::nanoTime);
   private final NodeThread thread;
@@ -81,6 +83,7 @@ public final class RunningNode implements GossipService {
   private final int maxChaincodeBytes;
   private final AtomicBoolean closed = new AtomicBoolean();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private volatile boolean failed;
 
   /**
    * Starts a node. It accepts connections when this method returns.
@@ -145,6 +148,7 @@ public final class RunningNode implements GossipService {
       NodeRuntime runtime,
       NodeMaker maker) {
     this.ports = ports;
+    this.runtime = runtime;
     this.sending = new DirectMessages(ports.codec(), commands, this::view);
     this.publishing = new MessagePublisher(ports, commands, settings.service().unpushed().bytes());
     this.subscriptions =
@@ -177,18 +181,40 @@ public final class RunningNode implements GossipService {
   }
 
   private void fail(Throwable bug) {
+    markFailed();
     thread.fail(bug);
   }
 
+  /** Allocates nothing. */
+  private void markFailed() {
+    failed = true;
+    runtime.releaseMemoryReserve();
+  }
+
   private void onBug(Throwable bug) {
-    LOG.error("node {} stopped because of a bug", node.view().self().pkiId(), bug);
+    markFailed();
+    try {
+      try {
+        LOG.error("node {} stopped because of a bug", node.view().self().pkiId(), bug);
+      } finally {
+        closeAfterBug();
+      }
+    } catch (Throwable secondary) {
+      if (!secondary.equals(bug)) {
+        bug.addSuppressed(secondary);
+      }
+    } finally {
+      ended.completeExceptionally(bug);
+    }
+  }
+
+  private void closeAfterBug() {
     try {
       if (closed.compareAndSet(false, true)) {
         ports.comm().close();
       }
     } finally {
       failWaiting();
-      ended.completeExceptionally(bug);
     }
   }
 
@@ -423,6 +449,11 @@ public final class RunningNode implements GossipService {
   @Override
   public CompletionStage<Void> termination() {
     return ended.minimalCompletionStage();
+  }
+
+  @Override
+  public boolean hasFailed() {
+    return failed;
   }
 
   @Override

@@ -24,19 +24,23 @@ public final class Closer implements AutoCloseable {
    *
    * @throws IllegalStateException if one of them could not be closed; its cause is the exception of
    *     the last one
+   * @throws Error if closing one of them threw it
    */
   @Override
   public void close() {
-    IllegalStateException failure = null;
+    Throwable failure = null;
     while (!resources.isEmpty()) {
       try {
         resources.pop().close();
-      } catch (Exception e) {
-        failure = new IllegalStateException("a resource could not be closed", e);
+      } catch (Exception | Error e) {
+        failure = failure instanceof Error ? failure : e;
       }
     }
+    if (failure instanceof Error error) {
+      throw error;
+    }
     if (failure != null) {
-      throw failure;
+      throw new IllegalStateException("a resource could not be closed", failure);
     }
   }
 }

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,18 @@ class CloserTest {
         .isThrownBy(closer::close)
         .withRootCauseInstanceOf(IllegalArgumentException.class)
         .withMessageContaining("closed");
+    assertThat(closed).containsExactly("threads");
+  }
+
+  @Test
+  void anErrorIsRethrownAfterTheOtherResourcesAreClosed() {
+    Error error = new OutOfMemoryError("planted");
+    closer.register(() -> closed.add("threads"));
+    closer.register(() -> {
+      throw error;
+    });
+
+    assertThatThrownBy(closer::close).isSameAs(error);
     assertThat(closed).containsExactly("threads");
   }
 }

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import dev.hearsay.application.ledger.BlockSink;
+import dev.hearsay.application.ledger.LedgerFollower;
+import dev.hearsay.application.service.RunningNode;
+import dev.hearsay.bootstrap.embed.EmbeddedNode;
+import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.wiring.ListenerModule;
+import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.GossipMetrics;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+
+/** An {@link Error} on a thread that a node depends on is reported although logging it fails. */
+@Timeout(300)
+class FatalErrorTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final List<Logger> LOGGERS =
+      List.of(
+          (Logger) LoggerFactory.getLogger(RunningNode.class),
+          (Logger) LoggerFactory.getLogger(LedgerFollower.class));
+
+  /** Like the JVM, every place throws the same instance. */
+  private final Error error = new OutOfMemoryError("planted");
+
+  private final GossipMetrics failsOnDial =
+      event -> {
+        if (event instanceof GossipEvent.DialStarted) {
+          throw error;
+        }
+      };
+  private final AppenderBase<ILoggingEvent> failingLog =
+      new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+          throw error;
+        }
+      };
+
+  @TempDir private Path temporary;
+  private NodeFolder folder;
+
+  @BeforeEach
+  void breakLogging() {
+    folder = new NodeFolder(temporary);
+    failingLog.start();
+    LOGGERS.forEach(logger -> logger.addAppender(failingLog));
+  }
+
+  @AfterEach
+  void restoreLogging() {
+    LOGGERS.forEach(logger -> logger.detachAppender(failingLog));
+  }
+
+  @Test
+  void commandExitsWithOneWhenTheNodeLoopFails() {
+    folder.with("peer.gossip.bootstrap", "127.0.0.1:" + TestPorts.next());
+    String file = folder.write("core.yaml").toString();
+    ListenerModule failing = new ListenerModule(List.of(failsOnDial));
+    NodeCommand command =
+        new NodeCommand((loaded, options) -> NodeProcess.start(loaded, options, List.of(failing)));
+    try (CommandInThread node =
+        new CommandInThread((out, err) ->
+            new CommandLine(command).setOut(out).setErr(err).execute("--config", file))) {
+
+      assertThat(node.awaitEnd()).isEqualTo(1);
+      assertThat(node.err()).contains("the node has stopped", "OutOfMemoryError: planted");
+    }
+  }
+
+  private EmbeddedNode embeddedNode() {
+    return EmbeddedNode.member("Org1MSP", folder.peer(0).tlsFolder().resolveSibling(""))
+        .endpoint("127.0.0.1:" + TestPorts.next())
+        .metrics(failsOnDial)
+        .start();
+  }
+
+  private void assertFails(CompletionStage<Void> termination) {
+    assertThat(termination).failsWithin(TIMEOUT).withThrowableThat().withCause(error);
+  }
+
+  @Test
+  void embeddedNodeReportsTheErrorToItsHost() {
+    try (EmbeddedNode node = embeddedNode()) {
+      assertThat(node.service().hasFailed()).isFalse();
+
+      var _ =
+          node.service().connect(new Seed.Bootstrap(Endpoint.of("127.0.0.1", TestPorts.next())));
+
+      assertFails(node.termination());
+      assertThat(node.service().hasFailed()).isTrue();
+    }
+  }
+
+  @Test
+  void ledgerReportsTheErrorAlthoughItsSinkCannotBeClosed() {
+    BlockSink sink =
+        new BlockSink() {
+          @Override
+          public long height() {
+            return 1;
+          }
+
+          @Override
+          public void append(long number, Bytes block) {}
+
+          @Override
+          public void close() {
+            throw error;
+          }
+        };
+    try (EmbeddedNode node = embeddedNode()) {
+      LedgerFollower follower =
+          LedgerFollower.join(node.service(), folder.channels("one").getFirst().config(), sink)
+              .toCompletableFuture()
+              .join();
+
+      follower.close();
+
+      assertFails(follower.termination());
+    }
+  }
+}
