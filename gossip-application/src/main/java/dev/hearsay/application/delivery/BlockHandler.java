@@ -61,6 +61,11 @@ final class BlockHandler implements AutoCloseable {
     return service.metrics();
   }
 
+  /** Fails the ledger, whose owner then learns that no more blocks are fetched. */
+  void abort(Throwable cause) {
+    ledger.abort(cause);
+  }
+
   long height() {
     return ledger.height();
   }

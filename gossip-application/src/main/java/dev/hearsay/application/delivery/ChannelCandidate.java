@@ -88,7 +88,7 @@ final class ChannelCandidate implements AutoCloseable {
             settings,
             new Peers(),
             this::leaderChanged,
-            timers.into(this::expired));
+            timers.into(this::expired, ledger::abort));
     this.messages =
         service.accept(
             MessageFilter.<ChannelMessage>everything().in(channel).saying(LeadershipMessage.class));
@@ -121,7 +121,13 @@ final class ChannelCandidate implements AutoCloseable {
   /** Runs a step on the thread of this candidate. */
   private void execute(Executor executor, Consumer<Now> step) {
     try {
-      executor.execute(() -> run(step));
+      executor.execute(() -> {
+        try {
+          run(step);
+        } catch (Error fatal) {
+          ledger.abort(fatal);
+        }
+      });
     } catch (RejectedExecutionException closed) {
       // a timer or message came too late
     }
@@ -132,7 +138,7 @@ final class ChannelCandidate implements AutoCloseable {
       step.accept(clock.get());
     } catch (UnknownChannelException left) {
       rest();
-    } catch (RuntimeException | Error failure) {
+    } catch (RuntimeException failure) {
       LOG.error("channel '{}': the leader election failed, and begins again", channel, failure);
       rest();
     }
@@ -141,7 +147,7 @@ final class ChannelCandidate implements AutoCloseable {
   private void rest() {
     election.stop();
     timers
-        .<Consumer<Now>>into(this::execute)
+        .<Consumer<Now>>into(this::execute, ledger::abort)
         .schedule(settings.leaderAliveThreshold(), election::start);
   }
 

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link BlockStream} of one channel on a virtual thread, until it is stopped, gives up,
- * or the ledger fails.
+ * or the ledger fails. An {@link Error} on that thread fails the ledger.
  */
 final class ChannelDelivery {
 
@@ -109,13 +109,18 @@ final class ChannelDelivery {
         new DeliveryPorts(
             client,
             () -> key << KEY_BITS | ++lastDelivery,
-            scheduler.into(timer -> events.add((stream, now) -> stream.wake(timer, now))),
+            scheduler.into(
+                timer -> events.add((stream, now) -> stream.wake(timer, now)), handler::abort),
             new SecureRandomness());
     Thread started =
         Thread.ofVirtual()
             .name("hearsay-delivery-" + channel())
             .unstarted(() -> {
-              run(settings, ports);
+              try {
+                run(settings, ports);
+              } catch (Error fatal) {
+                handler.abort(fatal);
+              }
               onEnd.run();
               if (!stopping && gaveUp != null) {
                 gaveUp.run();
@@ -136,7 +141,7 @@ final class ChannelDelivery {
       Thread.currentThread().interrupt();
     } catch (RefusedBlockException refused) {
       // the ledger has told why it ends
-    } catch (RuntimeException | Error failure) {
+    } catch (RuntimeException failure) {
       LOG.error("channel '{}': no more blocks are fetched", channel(), failure);
     } finally {
       stream.stop();

@@ -34,6 +34,21 @@ public final class SystemScheduler implements AutoCloseable {
     };
   }
 
+  /**
+   * Like {@link #into(Consumer)}, for an owner that stalls if it misses a timer.
+   *
+   * @param failures gets whatever the sink throws
+   */
+  public <T> Scheduler<T> into(Consumer<? super T> sink, Consumer<Throwable> failures) {
+    return into(timer -> {
+      try {
+        sink.accept(timer);
+      } catch (Throwable failure) {
+        failures.accept(failure);
+      }
+    });
+  }
+
   /** Longer delays than 292 years are cut to that. */
   private static long nanos(Duration delay) {
     return Math.max(0, TimeUnit.NANOSECONDS.convert(delay));

@@ -232,4 +232,21 @@ class OrdererDeliveryTest {
       await().atMost(TIMEOUT).until(() -> ledger.height() == 3);
     }
   }
+
+  @Test
+  void errorOnTheDeliveryThreadFailsTheLedger() {
+    RunningNode alice = nodes.start("alice");
+    LedgerFollower ledger = follow(alice, BlockSink.counting(1));
+    Error error = new OutOfMemoryError("planted");
+
+    try (OrdererDelivery delivery = delivery(alice, false)) {
+      delivery.start(
+          ledger,
+          () -> {
+            throw error;
+          });
+
+      assertThat(ledger.termination()).failsWithin(TIMEOUT).withThrowableThat().withCause(error);
+    }
+  }
 }
