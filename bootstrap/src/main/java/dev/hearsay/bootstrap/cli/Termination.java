@@ -3,11 +3,15 @@
 package dev.hearsay.bootstrap.cli;
 
 import dev.hearsay.bootstrap.log.LogLibrary;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * Lets a long-running command shut down in good order on Ctrl-C or SIGTERM, and end the process
@@ -19,10 +23,16 @@ public final class Termination implements AutoCloseable {
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
+  /** How long a command that has failed may take to clean up. */
+  private static final int FAILURE_TIMEOUT_SECONDS = 10;
+
+  private static final long NANOS_PER_SECOND = 1_000_000_000;
+
   private final Runnable onSignal;
   private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
   private final Thread hook = new Thread(this::shutDown, "hearsay-termination");
   private int exitCode = ExitCodes.GOAL_MISSED;
+  private volatile boolean hasReturned;
 
   private Termination(Runnable onSignal) {
     this.onSignal = onSignal;
@@ -52,7 +62,52 @@ public final class Termination implements AutoCloseable {
    */
   public int exitWith(int code) {
     exitCode = code;
+    hasReturned = true;
     return code;
+  }
+
+  /**
+   * Halts the process with {@link ExitCodes#GOAL_MISSED} if the command has failed and does not
+   * reach {@link #exitWith} within ten seconds, because cleanup or logging hangs or throws. This
+   * works with an exhausted heap, because everything is allocated now.
+   *
+   * @param hasFailed polled every second; must neither block nor allocate
+   */
+  public void haltIfStuckAfter(BooleanSupplier hasFailed) {
+    PrintStream err = System.err;
+    byte[] message =
+        "hearsay: halting after a failure; if the heap is exhausted, enlarge it with -Xmx%n"
+            .formatted()
+            .getBytes(StandardCharsets.US_ASCII);
+    Runtime runtime = Runtime.getRuntime();
+    // separate threads, because writing blocks while no process reads the stream
+    watch(hasFailed, FAILURE_TIMEOUT_SECONDS - 1, () -> err.write(message, 0, message.length));
+    watch(hasFailed, FAILURE_TIMEOUT_SECONDS, () -> runtime.halt(ExitCodes.GOAL_MISSED));
+  }
+
+  private void watch(BooleanSupplier hasFailed, int seconds, Runnable action) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("hearsay-watchdog")
+        .start(() -> {
+          if (isStuck(hasFailed, seconds)) {
+            action.run();
+          }
+        });
+  }
+
+  /** Waits until the command has finished, or has been failing for a number of seconds. */
+  private boolean isStuck(BooleanSupplier hasFailed, int seconds) {
+    int failing = 0;
+    while (!hasReturned && failing < seconds) {
+      LockSupport.parkNanos(NANOS_PER_SECOND);
+      if (hasFailed.getAsBoolean()) {
+        failing++;
+      } else if (outcome.isDone()) {
+        return false;
+      }
+    }
+    return !hasReturned;
   }
 
   /** Signals that the command has released its resources. */
