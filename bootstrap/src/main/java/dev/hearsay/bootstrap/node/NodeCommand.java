@@ -88,12 +88,12 @@ public final class NodeCommand implements Callable<Integer> {
     CompletableFuture<Void> end = new CompletableFuture<>();
     var ignored = unread.thenRun(() -> end.complete(null));
     try (Termination termination = Termination.listen(() -> end.complete(null))) {
-      return termination.exitWith(runUntil(end));
+      return termination.exitWith(runUntil(end, termination));
     }
   }
 
   @SuppressWarnings("try") // the signal handler is only to be closed
-  private int runUntil(CompletableFuture<Void> end) {
+  private int runUntil(CompletableFuture<Void> end, Termination termination) {
     CompletableFuture<NodeProcess> running = new CompletableFuture<>();
     Runnable renewal =
         () -> {
@@ -101,6 +101,7 @@ public final class NodeCommand implements Callable<Integer> {
         };
     try (HangUpSignal ignored = HangUpSignal.on(renewal);
         NodeProcess node = start(end)) {
+      termination.haltIfStuckAfter(node::hasFailed);
       running.complete(node);
       print(spec.commandLine().getOut(), node.introduction());
       if (!configuration.hasChannels()) {

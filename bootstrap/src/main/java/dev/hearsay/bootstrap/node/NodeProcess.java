@@ -264,6 +264,13 @@ public final class NodeProcess implements AutoCloseable {
     return CompletableFuture.anyOf(ended, factory.channels().failure().toCompletableFuture());
   }
 
+  /** Whether {@link #termination()} has failed or is about to. Neither blocks nor allocates. */
+  boolean hasFailed() {
+    return node.service().hasFailed()
+        || ended.isCompletedExceptionally()
+        || factory.channels().failure().toCompletableFuture().isCompletedExceptionally();
+  }
+
   /** One line with the address, PKI-ID and organization of the node. Programs parse it. */
   public String introduction() {
     return "serving at %s as %s of %s"
