@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,7 +81,7 @@ final class StoreFile {
         OPEN.remove(file);
         throw failure;
       }
-    } catch (IOException | MVStoreException | OutOfMemoryError failure) {
+    } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError failure) {
       throw new UncheckedIOException(
           "cannot open transient store " + path + ": " + reason(failure),
           failure instanceof IOException io ? io : new IOException(failure));
@@ -159,7 +160,8 @@ final class StoreFile {
     boolean isDamaged =
         code == DataUtils.ERROR_FILE_CORRUPT
             || code == DataUtils.ERROR_UNSUPPORTED_FORMAT
-            || failure.getCause() instanceof EOFException;
+            || failure.getCause() instanceof EOFException
+            || isInconsistency(failure);
     if (isDamaged) {
       return "it is damaged; move it away, and a new one is created";
     }
@@ -167,6 +169,14 @@ final class StoreFile {
       return "it cannot be opened and locked: " + failure.getCause().getMessage();
     }
     return code == DataUtils.ERROR_FILE_LOCKED ? "another node has it open" : failure.toString();
+  }
+
+  /** H2 has no checksums for values, so damage can also show as keys or pages that do not match. */
+  private static boolean isInconsistency(Throwable failure) {
+    return failure instanceof NoSuchElementException
+        || failure instanceof IndexOutOfBoundsException
+        || failure instanceof NumberFormatException
+        || failure instanceof StackOverflowError;
   }
 
   private <V> MVMap<String, V> map(String name, DataType<V> values) {

@@ -10,6 +10,19 @@ final class TextType extends StringDataType {
 
   static final TextType INSTANCE = new TextType();
 
+  /** H2 splits pages at 48 keys. */
+  private static final int MAX_KEYS_PER_PAGE = 1 << 12;
+
+  /** H2 calls this with the key count from the file, before it allocates the rest of a page. */
+  @Override
+  public String[] createStorage(int keys) {
+    if (keys > MAX_KEYS_PER_PAGE) {
+      throw DataUtils.newMVStoreException(
+          DataUtils.ERROR_FILE_CORRUPT, "a page has {0} keys", keys);
+    }
+    return super.createStorage(keys);
+  }
+
   @Override
   public String read(ByteBuffer in) {
     // each character has at least one byte

@@ -38,6 +38,8 @@ import org.h2.mvstore.type.StringDataType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
 final class MvTransientStoreTest extends TransientStoreContract {
@@ -213,6 +215,35 @@ final class MvTransientStoreTest extends TransientStoreContract {
           .hasMessageContaining("it is damaged; move it away")
           .hasStackTraceContaining("bytes follow, not " + Integer.MAX_VALUE);
     }
+  }
+
+  @Test
+  void aWrongKeyCountCostsNoMemory() throws IOException {
+    try (TransientStore store = open(SPACE)) {
+      store.put(CHANNEL, data("tx1", "secrets", 5, 100), LONG);
+    }
+    byte[] content = Files.readAllBytes(file());
+    String key = "contract\0" + "0000000000000003" + "tx1";
+    // a leaf with one key, which is followed by the key's length
+    String page = "\1\0" + (char) (key.length() + 16) + key;
+    int keyCount = new String(content, ISO_8859_1).indexOf(page);
+    System.arraycopy(new byte[] {-1, -1, -1, 7}, 0, content, keyCount, 4);
+    Files.write(file(), content);
+
+    assertThatThrownBy(() -> open(SPACE))
+        .hasMessageContaining("it is damaged; move it away")
+        .hasStackTraceContaining("a page has 16777215 keys");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "not a hex number"})
+  void aDamagedCounterIsReportedAsDamage(String counter) throws IOException {
+    Files.createDirectories(folder());
+    try (MVStore damaged = MVStore.open(file().toString())) {
+      openMap(damaged, "index", StringDataType.INSTANCE).put("total\0bytes", counter);
+    }
+
+    assertCannotOpen("it is damaged; move it away");
   }
 
   @Test
