@@ -59,8 +59,13 @@ final class BlockIndex implements AutoCloseable {
   BlockIndex(Path log) throws IOException {
     this.file = new SharedFile(fileOf(log));
     long last = complete();
-    Entry found = last == 0 ? null : get(last).orElse(null);
-    this.forced = found == null || found.configuration() != FORCED ? null : found.position();
+    Optional<Entry> found = last == 0 ? Optional.empty() : decode(last);
+    this.forced =
+        found
+            .filter(entry -> entry.configuration() == FORCED)
+            .map(Entry::position)
+            .filter(length -> length >= BlockLogScan.START)
+            .orElse(null);
   }
 
   /** The number of complete entries in the file. */
@@ -100,13 +105,20 @@ final class BlockIndex implements AutoCloseable {
         });
   }
 
-  /** An entry by its place, from 1 on; empty if it is damaged. */
-  Optional<Entry> get(long place) throws IOException {
+  /** Empty if the checksum is wrong. */
+  private Optional<Entry> decode(long place) throws IOException {
     ByteBuffer entry = read(positionOf(place), ENTRY_BYTES);
     boolean isIntact = entry.getInt(CONTENT_BYTES) == checksum(entry);
     return isIntact
         ? Optional.of(new Entry(entry.getLong(), entry.getLong(), entry.getLong(), entry.getInt()))
         : Optional.empty();
+  }
+
+  /** An entry by its place, from 1 on; empty if it is damaged or cannot describe a block. */
+  Optional<Entry> get(long place) throws IOException {
+    return decode(place)
+        .filter(entry -> entry.position() >= BlockLogScan.START)
+        .filter(entry -> entry.configuration() >= 0 && entry.configuration() <= place);
   }
 
   /**

@@ -234,6 +234,9 @@ public final class BlockLog implements BlockSink, Ledger {
 
   /** Empty if the log has another block there, or a damaged one. */
   private Optional<BlockLogRecord> read(Entry entry) throws IOException {
+    if (entry.position() > disk.length()) {
+      return Optional.empty();
+    }
     return disk.at(entry.position(), BlockLogRecord::read)
         .filter(block -> block.number() == entry.number());
   }

@@ -99,13 +99,17 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
   /** Whether there can be a block of this length, so that it gets memory. */
   static boolean isCredible(int field, long start, Source file) throws IOException {
     int length = lengthIn(field);
-    return length <= BELIEVED_BYTES || isIntact(start, length, file);
+    return length <= BELIEVED_BYTES || isIntact(start, length, file, newPart());
   }
 
-  /** Whether a record has the right checksum. This needs little memory, whatever the length. */
-  static boolean isIntact(long start, int length, Source file) throws IOException {
+  /** A buffer for {@link #isIntact}. */
+  static ByteBuffer newPart() {
+    return ByteBuffer.allocate(PART_BYTES);
+  }
+
+  /** Whether a record has the right checksum. It is read into {@code part} piece by piece. */
+  static boolean isIntact(long start, int length, Source file, ByteBuffer part) throws IOException {
     CRC32C crc = new CRC32C();
-    ByteBuffer part = ByteBuffer.allocate(PART_BYTES);
     long end = start + HEADER_BYTES + length;
     for (long at = start; at < end; at += PART_BYTES) {
       file.read(at, part.clear().limit((int) Math.min(PART_BYTES, end - at)));

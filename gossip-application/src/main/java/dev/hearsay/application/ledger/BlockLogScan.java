@@ -199,6 +199,8 @@ final class BlockLogScan {
     int field = bytes.readInt();
     long at = position;
     long checkedBytes = 0;
+    ByteBuffer part = BlockLogRecord.newPart();
+    BlockLogRecord.Source source = this::readAt;
     for (int next = bytes.read(); next >= 0; next = bytes.read()) {
       number = number << Byte.SIZE | field >>> (Integer.SIZE - Byte.SIZE);
       field = field << Byte.SIZE | next;
@@ -206,7 +208,7 @@ final class BlockLogScan {
       int length = BlockLogRecord.lengthIn(field);
       if (mayStartBlock(at, number, length)) {
         checkedBytes += length;
-        if (checkedBytes > MAX_CHECKED_BYTES || BlockLogRecord.isIntact(at, length, this::readAt)) {
+        if (checkedBytes > MAX_CHECKED_BYTES || BlockLogRecord.isIntact(at, length, source, part)) {
           return true;
         }
       }
