@@ -5,6 +5,7 @@ package dev.hearsay.bootstrap.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.bootstrap.node.NodeFolder;
@@ -137,5 +138,39 @@ class BlockLogOriginTest {
     assertThatThrownBy(() -> origin.check(Bytes.utf8("text")))
         .isInstanceOf(ConfigurationException.class)
         .hasMessageContaining(LOG.toString());
+  }
+
+  /** The index of a log can keep blocks from being checked when the log is opened. */
+  private void assertLogIsRejected(long number, Bytes block, boolean configures, String problem) {
+    try (BlockLog log = BlockLog.openLedger(temporary.resolve("log"), 0, (before, next) -> false)) {
+      log.append(0, genesis.block(), true);
+      log.append(1, after(genesis, orderer(network)).next(10).serialized(), false);
+      log.append(number, block, configures);
+
+      assertThatThrownBy(() -> origin.check(log))
+          .isInstanceOf(ConfigurationException.class)
+          .hasMessageContaining(problem);
+    }
+  }
+
+  private Bytes secondBlock() {
+    BlockMaker maker = after(genesis, orderer(network));
+    var _ = maker.next(10);
+    return maker.next(10).serialized();
+  }
+
+  @Test
+  void logWhoseLastRecordIsNotABlockIsRejected() {
+    assertLogIsRejected(2, Bytes.utf8("text"), false, "holds other data than blocks");
+  }
+
+  @Test
+  void logWhoseLastBlockHasAnotherNumberIsRejected() {
+    assertLogIsRejected(3, secondBlock(), false, "another block is stored as block 3");
+  }
+
+  @Test
+  void logWhoseIndexListsAnOrdinaryBlockAsItsConfigurationIsRejected() {
+    assertLogIsRejected(2, secondBlock(), true, "lists block 2 as a configuration");
   }
 }

@@ -13,6 +13,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DataFolderTest {
@@ -161,5 +164,16 @@ class DataFolderTest {
 
       assertThat(start(one, 7051)).isEqualTo(data);
     }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void pipeInPlaceOfTheOwnerFileCountsAsNone() throws IOException, InterruptedException {
+    Path owner = stored(7051, "").resolve("owner");
+    Files.delete(owner);
+    assertThat(new ProcessBuilder("mkfifo", owner.toString()).start().waitFor()).isZero();
+
+    assertThat(start(one, 7051)).isEqualTo(owner.getParent());
   }
 }

@@ -9,6 +9,8 @@ import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.wire.config.ConfigBlocks;
+import dev.hearsay.wire.config.UnusableConfigException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,10 +66,11 @@ final class BlockLogOrigin {
    */
   void check(Ledger log) {
     long joined = channel.headline().number();
-    log.configuration().ifPresent(this::check);
+    log.configuration().ifPresent(this::checkConfiguration);
     if (!hasDecided) {
-      log.read(joined + 1).or(() -> log.read(log.height() - 1)).ifPresent(this::check);
+      log.read(joined + 1).ifPresent(this::check);
     }
+    log.read(log.height() - 1).ifPresent(last -> checkLast(log.height() - 1, last));
     boolean isOther =
         log.read(joined)
             .map(this::linkOf)
@@ -78,6 +81,30 @@ final class BlockLogOrigin {
     }
   }
 
+  private void checkConfiguration(Bytes block) {
+    long number = check(block).number();
+    try {
+      if (ConfigBlocks.read(block).isEmpty()) {
+        throw damaged(
+            "its index lists block " + Long.toUnsignedString(number) + " as a configuration");
+      }
+    } catch (UnusableConfigException unusable) {
+      // it is a configuration block, and the ledger reports why it cannot be used
+    }
+  }
+
+  private void checkLast(long storedAs, Bytes block) {
+    if (headlineOf(block, BlockLink.UNKNOWN).number() != storedAs) {
+      throw damaged("another block is stored as block " + Long.toUnsignedString(storedAs));
+    }
+  }
+
+  private ConfigurationException damaged(String problem) {
+    return new ConfigurationException(
+        "%s: %s is damaged: %s; move the log away, or specify another file"
+            .formatted(setting, blockLog, problem));
+  }
+
   /**
    * Checks a block in the log, and summarizes it.
    *
@@ -85,6 +112,15 @@ final class BlockLogOrigin {
    */
   BlockHeadline check(Bytes block) {
     BlockLink link = linkOf(block);
+    BlockHeadline headline = headlineOf(block, link);
+    if (headline.number() == channel.headline().number() + 1) {
+      checkNetwork(headline.number(), block, link);
+      hasDecided = true;
+    }
+    return headline;
+  }
+
+  private BlockHeadline headlineOf(Bytes block, BlockLink link) {
     BlockHeadline headline =
         BlockHeadline.of(block, link)
             .orElseThrow(() ->
@@ -95,10 +131,6 @@ final class BlockLogOrigin {
       throw new ConfigurationException(
           "%s: the file holds blocks of channel '%s', not of '%s'; name another file"
               .formatted(setting, headline.channel(), channel.channel()));
-    }
-    if (headline.number() == channel.headline().number() + 1) {
-      checkNetwork(headline.number(), block, link);
-      hasDecided = true;
     }
     return headline;
   }

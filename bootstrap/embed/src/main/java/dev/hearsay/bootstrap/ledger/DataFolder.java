@@ -112,6 +112,9 @@ public final class DataFolder {
 
   /** Organization and name of a node; empty if nobody owns the folder, or its file is damaged. */
   private static Optional<String> ownerOf(Path folder) {
+    if (!Files.isRegularFile(folder.resolve(OWNER))) {
+      return Optional.empty(); // opening a pipe would block
+    }
     try (InputStream file = Files.newInputStream(folder.resolve(OWNER))) {
       String owner = new String(file.readNBytes(MAX_OWNER_BYTES), StandardCharsets.UTF_8).strip();
       boolean isText =

@@ -150,12 +150,12 @@ final class GaplessLedger implements Ledger {
     }
   }
 
-  /** Without space for a copy, the ledger goes on in the log that it has. */
+  /** If the disk is full or the index does not match, the ledger continues in its current log. */
   private void removeGaps() {
     long first = log.first();
     try {
       copy(first);
-    } catch (UncheckedIOException failure) {
+    } catch (UncheckedIOException | IllegalArgumentException failure) {
       LOG.warn(
           "the ledger in {} keeps its gaps until the next start: {}", file, failure.getMessage());
       return;
@@ -164,7 +164,9 @@ final class GaplessLedger implements Ledger {
   }
 
   private static long numberOf(Bytes block) {
-    return BlockHeadline.of(block, BlockLink.UNKNOWN).orElseThrow().number();
+    return BlockHeadline.of(block, BlockLink.UNKNOWN)
+        .orElseThrow(() -> new IllegalArgumentException("it holds data that is not a block"))
+        .number();
   }
 
   /**
