@@ -45,8 +45,8 @@ public final class Replay {
    *
    * @param codec the codec of the recorded node
    * @param inputs how many inputs to replay at most
-   * @throws NoRecordingException if the file is not a recording, contains no node, or this program
-   *     creates the node differently
+   * @throws NoRecordingException if the file is not a recording, contains no valid node, or this
+   *     program creates the node differently
    */
   public static ReplayReport of(Path file, MessageCodec codec, long inputs) {
     return of(
@@ -77,7 +77,11 @@ public final class Replay {
               .orElseThrow(
                   () -> new NoRecordingException(file + " is a recording that holds no node"));
       Replay replay = make(file, first, codec, strategies);
-      return replay.report(replay.follow(recording, inputs));
+      try {
+        return replay.report(replay.follow(recording, inputs));
+      } catch (IllegalArgumentException stateTooLarge) {
+        throw impossibleNode(file, stateTooLarge);
+      }
     }
   }
 
@@ -96,7 +100,14 @@ public final class Replay {
       throw new NoRecordingException(
           file + " was recorded by another version of this program: " + mismatch.getMessage(),
           mismatch);
+    } catch (RuntimeException unusableSettings) {
+      throw impossibleNode(file, unusableSettings);
     }
+  }
+
+  private static NoRecordingException impossibleNode(Path file, RuntimeException cause) {
+    return new NoRecordingException(
+        file + " is damaged: it describes a node that cannot exist: " + cause.getMessage(), cause);
   }
 
   private Replay(Entry.Made first, StrategyProvider strategy, MessageCodec codec) {
