@@ -74,7 +74,8 @@ public final class PemReader {
       return (X509Certificate)
           CertificateFactory.getInstance("X.509")
               .generateCertificate(new ByteArrayInputStream(der));
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException | RuntimeException e) {
+      // the JDK throws unchecked exceptions for some malformed keys
       throw new UnusableMaterialException("not a certificate", e);
     }
   }
@@ -88,7 +89,7 @@ public final class PemReader {
     try {
       return (X509CRL)
           CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(der));
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException | RuntimeException e) {
       throw new UnusableMaterialException("not a revocation list", e);
     }
   }

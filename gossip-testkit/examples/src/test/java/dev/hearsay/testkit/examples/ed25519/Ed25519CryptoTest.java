@@ -25,6 +25,7 @@ import dev.hearsay.testkit.examples.pem.UnusableMaterialException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -65,6 +66,18 @@ class Ed25519CryptoTest {
           .as("byte %d", i)
           .isInstanceOf(IdentityVerdict.Refused.class);
     }
+  }
+
+  @Test
+  void anIdentityWithAnEmptyKeyIsInvalid() throws CertificateEncodingException {
+    String der =
+        Bytes.wrap(network.issueCertificate(ORG1, NOW.plusSeconds(60)).getEncoded()).toHex();
+    String keyOf32Bytes = "06032b6570032100";
+    assertThat(der).contains(keyOf32Bytes);
+    Bytes certificate = Bytes.hex(der.replace(keyOf32Bytes, "06032b6570030100"));
+    PeerIdentity identity = new PeerIdentity(Fields.write(Bytes.utf8(ORG1.mspId()), certificate));
+
+    assertThat(refusal(identity)).contains("cannot be decoded");
   }
 
   @Test
