@@ -6,8 +6,8 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.testkit.examples.ed25519.Fields.MalformedMessageException;
-import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +36,9 @@ record Ed25519Block(
   /** Fabric's limit of consenters is lower. */
   private static final int MAX_SIGNATURES = 256;
 
+  /** Every signature covers a copy of this metadata. Orderers write less than a kilobyte. */
+  private static final int MAX_SIGNED_METADATA_BYTES = 8 << 10;
+
   /**
    * The signature of an orderer.
    *
@@ -50,11 +53,12 @@ record Ed25519Block(
     try {
       Fields block = Fields.of(serialized);
       Fields header = block.message(1);
-      List<Bytes> transactions = block.message(2).all(1);
-      List<Bytes> metadata = block.message(3).all(1);
+      Fields data = block.message(2);
+      Optional<Bytes> transaction = data.all(1).findFirst();
+      Optional<Bytes> metadata = block.message(3).all(1).findFirst();
       Bytes previousHash = header.bytes(2);
       Bytes dataHash = header.bytes(3);
-      if (transactions.isEmpty()
+      if (transaction.isEmpty()
           || metadata.isEmpty()
           || previousHash.length() > HASH_BYTES
           || dataHash.length() > HASH_BYTES) {
@@ -64,10 +68,10 @@ record Ed25519Block(
       return Optional.of(
           new Ed25519Block(
               header.number(1),
-              channelOf(transactions.getFirst()),
+              channelOf(transaction.get()),
               new BlockLink(Ed25519Signatures.sha256(signedHeader), previousHash),
-              Ed25519Signatures.sha256(transactions.toArray(Bytes[]::new)).equals(dataHash),
-              signatures(Fields.of(metadata.getFirst()), signedHeader)));
+              Ed25519Signatures.sha256(data.all(1)).equals(dataHash),
+              signatures(Fields.of(metadata.get()), signedHeader)));
     } catch (MalformedMessageException malformed) {
       return Optional.empty();
     }
@@ -80,23 +84,27 @@ record Ed25519Block(
 
   private static List<OrdererSignature> signatures(Fields metadata, Bytes header)
       throws MalformedMessageException {
+    Bytes value = metadata.bytes(1);
+    if (value.length() > MAX_SIGNED_METADATA_BYTES) {
+      throw new MalformedMessageException("the signed metadata is too large");
+    }
     List<OrdererSignature> signatures = new ArrayList<>();
-    for (Bytes each : metadata.all(2).stream().limit(MAX_SIGNATURES).toList()) {
+    for (Bytes each : metadata.all(2).limit(MAX_SIGNATURES).toList()) {
       Fields signature = Fields.of(each);
       Bytes signerHeader = signature.bytes(1);
       signatures.add(
           new OrdererSignature(
               new PeerIdentity(Fields.of(signerHeader).bytes(1)),
-              concat(List.of(metadata.bytes(1), signerHeader, header)),
+              concat(List.of(value, signerHeader, header)),
               signature.bytes(2)));
     }
     return signatures;
   }
 
   private static Bytes concat(List<Bytes> parts) {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    parts.forEach(part -> all.writeBytes(part.toArray()));
-    return Bytes.wrap(all.toByteArray());
+    ByteBuffer all = ByteBuffer.allocate(parts.stream().mapToInt(Bytes::length).sum());
+    parts.forEach(part -> all.put(part.asByteBuffer()));
+    return Bytes.wrap(all.array());
   }
 
   // ---- the header is hashed and signed in DER

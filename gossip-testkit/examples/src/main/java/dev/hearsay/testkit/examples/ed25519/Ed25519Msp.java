@@ -52,7 +52,12 @@ final class Ed25519Msp {
    */
   private Ed25519Msp(OrgId org, Stream<Bytes> files) {
     this.org = org;
-    Bytes pem = Bytes.utf8(files.map(Bytes::toUtf8).collect(Collectors.joining("\n")));
+    Bytes pem =
+        Bytes.utf8(
+            files
+                .filter(file -> !file.isEmpty())
+                .map(Bytes::toUtf8)
+                .collect(Collectors.joining("\n")));
     try {
       PemReader.certificates(pem).forEach(this::addRoot);
       this.revocationLists = PemReader.revocationLists(pem);
@@ -91,8 +96,7 @@ final class Ed25519Msp {
   static Ed25519Msp of(Organization organization) {
     try {
       Fields msp = Fields.of(organization.msp()).message(2);
-      return new Ed25519Msp(
-          organization.org(), Stream.concat(msp.all(2).stream(), msp.all(5).stream()));
+      return new Ed25519Msp(organization.org(), Stream.concat(msp.all(2), msp.all(5)));
     } catch (MalformedMessageException e) {
       throw new UnusableMaterialException(
           "the MSP of " + organization.org() + " cannot be decoded", e);

@@ -12,6 +12,7 @@ import java.security.Security;
 import java.security.Signature;
 import java.security.interfaces.EdECPublicKey;
 import java.security.spec.NamedParameterSpec;
+import java.util.stream.Stream;
 
 /** Ed25519 signatures and SHA-256 hashes of the JDK. */
 final class Ed25519Signatures {
@@ -50,10 +51,18 @@ final class Ed25519Signatures {
 
   /** The hash of all parts together. */
   static Bytes sha256(Bytes... parts) {
+    return sha256(Stream.of(parts));
+  }
+
+  /** The hash of all parts together. */
+  static Bytes sha256(Stream<Bytes> parts) {
     MessageDigest digest = Sha256.digest();
-    for (Bytes part : parts) {
-      digest.update(part.asByteBuffer());
-    }
+    Bytes.Window<Integer> update =
+        (array, offset, length) -> {
+          digest.update(array, offset, length);
+          return 0;
+        };
+    parts.forEachOrdered(part -> part.read(update));
     return Bytes.wrap(digest.digest());
   }
 }

@@ -3,16 +3,14 @@ package dev.hearsay.testkit.examples.ed25519;
 
 import dev.hearsay.domain.id.Bytes;
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The fields of a message in the format of Protocol Buffers, by their numbers: enough of it to read
  * Fabric's identities, organizations and blocks without a library.
  *
- * <p>A message has no fields of a fixed size. Bytes of others are refused.
+ * <p>Fields of a fixed size are rejected. Each lookup reads the message again, so the memory in use
+ * does not depend on the number of fields.
  */
 final class Fields {
   private static final int VARINT = 0;
@@ -20,9 +18,6 @@ final class Fields {
   private static final int MAX_VARINT_BYTES = 10;
 
   private final Bytes message;
-  private final Map<Integer, Long> numbers = new HashMap<>();
-  private final Map<Integer, List<Bytes>> texts = new HashMap<>();
-  private int position;
 
   private Fields(Bytes message) {
     this.message = message;
@@ -34,11 +29,10 @@ final class Fields {
    * @throws MalformedMessageException if it is malformed
    */
   static Fields of(Bytes message) throws MalformedMessageException {
-    Fields fields = new Fields(message);
-    while (fields.position < message.length()) {
-      fields.readField();
+    for (Cursor cursor = new Cursor(message); cursor.hasNext(); ) {
+      cursor.next();
     }
-    return fields;
+    return new Fields(message);
   }
 
   /** The bytes are not a message in this format. */
@@ -50,51 +44,92 @@ final class Fields {
     }
   }
 
-  private void readField() throws MalformedMessageException {
-    long tag = readVarint();
-    int number = (int) (tag >>> 3);
-    switch ((int) (tag & 7)) {
-      case VARINT -> numbers.put(number, readVarint());
-      case BYTES -> {
-        long length = readVarint();
-        if (length < 0 || length > message.length() - position) {
+  /** Moves through the fields of a message without allocating memory. */
+  private static final class Cursor {
+    private final Bytes message;
+    private int position;
+    private long tag;
+
+    /** The number in the current field, or the length of its bytes. */
+    private long value;
+
+    Cursor(Bytes message) {
+      this.message = message;
+    }
+
+    boolean hasNext() {
+      return position < message.length();
+    }
+
+    void next() throws MalformedMessageException {
+      tag = readVarint();
+      value = readVarint();
+      if ((tag & 7) == BYTES) {
+        if (value < 0 || value > message.length() - position) {
           throw new MalformedMessageException("a field is longer than its message");
         }
-        texts
-            .computeIfAbsent(number, ignored -> new ArrayList<>())
-            .add(message.slice(position, (int) length));
-        position += (int) length;
+        position += (int) value;
+      } else if ((tag & 7) != VARINT) {
+        throw new MalformedMessageException("a field of another kind");
       }
-      default -> throw new MalformedMessageException("a field of another kind");
+    }
+
+    /** Moves to the next occurrence of a field in a well-formed message; false if there is none. */
+    boolean find(int field, int type) {
+      try {
+        while (hasNext()) {
+          next();
+          if (tag == ((long) field << 3 | type)) {
+            return true;
+          }
+        }
+        return false;
+      } catch (MalformedMessageException e) {
+        throw new IllegalStateException("the message was checked before", e);
+      }
+    }
+
+    Bytes bytes() {
+      return message.slice(position - (int) value, (int) value);
+    }
+
+    private long readVarint() throws MalformedMessageException {
+      long number = 0;
+      for (int i = 0; i < MAX_VARINT_BYTES && hasNext(); i++) {
+        byte next = message.at(position++);
+        number |= (next & 0x7fL) << (7 * i);
+        if (next >= 0) {
+          return number;
+        }
+      }
+      throw new MalformedMessageException("a number does not end");
     }
   }
 
-  private long readVarint() throws MalformedMessageException {
-    long value = 0;
-    for (int i = 0; i < MAX_VARINT_BYTES && position < message.length(); i++) {
-      byte next = message.at(position++);
-      value |= (next & 0x7fL) << (7 * i);
-      if (next >= 0) {
-        return value;
-      }
-    }
-    throw new MalformedMessageException("a number does not end");
-  }
-
-  /** A number; 0 if it is absent. */
+  /** A number; 0 if it is absent. The last one counts. */
   long number(int field) {
-    return numbers.getOrDefault(field, 0L);
+    long last = 0;
+    for (Cursor cursor = new Cursor(message); cursor.find(field, VARINT); ) {
+      last = cursor.value;
+    }
+    return last;
   }
 
   /** A text or a message; empty if it is absent. The last one counts. */
   Bytes bytes(int field) {
-    List<Bytes> all = all(field);
-    return all.isEmpty() ? Bytes.EMPTY : all.getLast();
+    int end = 0;
+    int length = 0;
+    for (Cursor cursor = new Cursor(message); cursor.find(field, BYTES); ) {
+      end = cursor.position;
+      length = (int) cursor.value;
+    }
+    return message.slice(end - length, length);
   }
 
-  /** All texts or messages of a repeated field. */
-  List<Bytes> all(int field) {
-    return texts.getOrDefault(field, List.of());
+  /** All texts or messages of a repeated field, which are read as the stream is consumed. */
+  Stream<Bytes> all(int field) {
+    Cursor cursor = new Cursor(message);
+    return Stream.iterate(cursor, at -> at.find(field, BYTES), at -> at).map(Cursor::bytes);
   }
 
   /**

@@ -13,10 +13,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import javax.net.ssl.SSLSocket;
 
 /**
  * Sends and receives frames on a TLS connection. One thread may send while another one receives.
@@ -41,11 +42,11 @@ final class FrameStream {
   private final DataInputStream in;
   private final DataOutputStream out;
 
-  FrameStream(SSLSocket socket, LinkInfo info, MessageCodec codec) throws IOException {
+  FrameStream(InputStream in, OutputStream out, LinkInfo info, MessageCodec codec) {
     this.info = info;
     this.codec = codec;
-    this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-    this.out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+    this.in = new DataInputStream(new BufferedInputStream(in));
+    this.out = new DataOutputStream(new BufferedOutputStream(out));
   }
 
   /** The certificates and the address of the connection. */

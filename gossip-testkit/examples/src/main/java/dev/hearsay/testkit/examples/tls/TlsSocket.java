@@ -65,7 +65,8 @@ final class TlsSocket implements AutoCloseable {
     socket.setTcpNoDelay(true);
     socket.setKeepAlive(true);
     tls.startHandshake();
-    return new FrameStream(tls, context.linkInfo(tls), codec);
+    return new FrameStream(
+        tls.getInputStream(), tls.getOutputStream(), context.linkInfo(tls), codec);
   }
 
   /** Stops the timeout. From now on the connection may be idle. */

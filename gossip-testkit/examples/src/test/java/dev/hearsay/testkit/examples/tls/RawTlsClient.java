@@ -20,7 +20,12 @@ final class RawTlsClient implements AutoCloseable {
     TlsContext context = new TlsContext(settings.files(), settings.versions());
     socket = context.clientSocket(new Socket(server.host(), server.port()), server);
     socket.startHandshake();
-    stream = new FrameStream(socket, context.linkInfo(socket), TlsNodes.CODEC);
+    stream =
+        new FrameStream(
+            socket.getInputStream(),
+            socket.getOutputStream(),
+            context.linkInfo(socket),
+            TlsNodes.CODEC);
   }
 
   /** Connects and opens a link. */
