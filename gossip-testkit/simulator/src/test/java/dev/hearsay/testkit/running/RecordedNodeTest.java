@@ -18,6 +18,7 @@ import dev.hearsay.application.recording.ReplayReport;
 import dev.hearsay.application.recording.ReplayReport.Ending;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.SendCriteria;
+import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
@@ -162,8 +163,7 @@ class RecordedNodeTest {
     try (Recorder recorder = Recorder.to(file);
         RunningNodes nodes = new RunningNodes()) {
       RunningNode node = nodes.start("buggy", ServiceSettings.defaults(), with(buggy, recorder));
-      nodes.start("other");
-      nodes.connectAll();
+      done(nodes.start("other").connect(new Seed.Bootstrap(RunningNodes.internal("buggy"))));
       assertThat(node.termination()).failsWithin(RunningNodes.TIMEOUT);
     }
 
