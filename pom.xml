@@ -74,7 +74,8 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.8</logback.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <h2.version>2.5.252</h2.version>
+    <!-- H2 2.5 loses the last commit after a crash; CrashRecoveryTest fails with it. -->
+    <h2.version>2.4.240</h2.version>
     <jspecify.version>1.0.1</jspecify.version>
 
     <!-- Nodes in a web page -->
