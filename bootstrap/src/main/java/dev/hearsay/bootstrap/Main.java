@@ -103,7 +103,16 @@ public final class Main extends CommandGroup {
     }
     PrintWriter out =
         ResultStream.writer(new FileOutputStream(FileDescriptor.out), System.out.charset());
-    System.exit(run(args, out, new PrintWriter(System.err, true, System.err.charset())));
+    PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
+    int code = ExitCodes.GOAL_MISSED;
+    try {
+      code = run(args, out, err);
+    } catch (Error escaped) {
+      escaped.printStackTrace(err);
+    } finally {
+      // also if printing fails, because other threads would keep the JVM alive
+      System.exit(code);
+    }
   }
 
   /**
