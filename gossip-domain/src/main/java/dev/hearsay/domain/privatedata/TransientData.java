@@ -19,6 +19,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -353,7 +354,12 @@ public final class TransientData {
   /** Removes the data of the transaction that has been in a block for the longest time. */
   private void removeOldest() {
     String oldest = index.ceilingKey(ORDER).flatMap(index::get).orElseThrow();
-    keysOf(oldest).forEach(key -> remove(channelOf(oldest), key));
+    List<String> keys = keysOf(oldest);
+    if (keys.isEmpty()) {
+      // removing nothing would make the caller loop forever
+      throw new NoSuchElementException("the index lists a transaction that has no data");
+    }
+    keys.forEach(key -> remove(channelOf(oldest), key));
   }
 
   private void remove(ChannelId channel, String key) {

@@ -14,6 +14,7 @@ import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
 import dev.hearsay.domain.privatedata.TransientData.Entry;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -126,6 +127,17 @@ class TransientDataTest {
       again.repair();
       assertComplete(again);
     }
+  }
+
+  @Test
+  void fullStoreWhoseIndexListsMissingDataFailsInsteadOfLooping() {
+    TransientData store = new TransientData(data, index, MAX_BYTES);
+    store.put(CHANNEL, payload("lost", "a"), new Lifetime(LAST_BLOCK, 0));
+    data.values.clear();
+
+    assertThatThrownBy(() -> use(store))
+        .isInstanceOf(NoSuchElementException.class)
+        .hasMessageContaining("has no data");
   }
 
   @Test
