@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.containers;
 
+import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
@@ -143,7 +144,7 @@ final class ChannelOrderer {
   }
 
   private Path file(long number) {
-    return folder.resolve(name + "_" + number + ".block");
+    return folder.resolve(FileNames.withSuffix(name, "_" + number + ".block"));
   }
 
   private void append(Bytes block) {

@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.containers;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.domain.id.Bytes;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -200,7 +201,8 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
       throw new IllegalArgumentException(
           "%s has no channel '%s', but %s".formatted(getNodeName(), channel, channels));
     }
-    String file = channels.size() == 1 ? BLOCK_LOG : LEDGERS + channel + ".blocks";
+    String file =
+        channels.size() == 1 ? BLOCK_LOG : LEDGERS + FileNames.withSuffix(channel, ".blocks");
     // a ledger begins with the genesis block, which the node has not received
     return copyFileFromContainer(file, HearsayContainer::blockNumbers).stream()
         .filter(number -> number != 0)
