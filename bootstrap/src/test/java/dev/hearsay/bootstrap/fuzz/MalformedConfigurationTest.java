@@ -83,7 +83,9 @@ class MalformedConfigurationTest {
 
   /** Valid protobuf with content that only a later step examines. */
   Stream<Arguments> oddValues() {
-    Bytes garbage = Bytes.utf8("-----BEGIN CERTIFICATE-----\nMAA=\n-----END CERTIFICATE-----\n");
+    // the JDK answers this certificate with an ArrayIndexOutOfBoundsException
+    byte[] emptyEd25519Key = Bytes.hex("300a300506032b6570030100").toArray();
+    Bytes garbage = SampleMsp.pem(new SampleMsp().withField(SampleMsp.PUBLIC_KEY, emptyEd25519Key));
     Stream<Arguments> msps =
         ConfigTrees.leaves(root).stream()
             .filter(leaf -> leaf.path().getLast().equals("MSP"))
