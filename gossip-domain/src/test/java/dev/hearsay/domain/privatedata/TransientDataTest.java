@@ -133,6 +133,7 @@ class TransientDataTest {
   void fullStoreWhoseIndexListsMissingDataFailsInsteadOfLooping() {
     TransientData store = new TransientData(data, index, MAX_BYTES);
     store.put(CHANNEL, payload("lost", "a"), new Lifetime(LAST_BLOCK, 0));
+    store.committed(CHANNEL, 1, List.of("lost"));
     data.values.clear();
 
     assertThatThrownBy(() -> use(store))
