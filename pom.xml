@@ -125,9 +125,12 @@
     <source.style>check</source.style>
 
     <!-- The default build leaves these out to stay quick. The profile "full" adds all but the nightly tests. -->
-    <test.excluded>slow,nightly</test.excluded>
+    <!-- In a class that is tagged "slow", the tag "smoke" marks the test that still runs, so that each feature has one. -->
+    <test.excluded>slow &amp; !smoke,nightly</test.excluded>
     <!-- the formatter and the linters -->
     <source.checks.skip>true</source.checks.skip>
+    <!-- the browser page and the archive -->
+    <distribution.skip>true</distribution.skip>
     <!-- the users' projects in dist -->
     <invoker.skip>true</invoker.skip>
 
@@ -139,6 +142,9 @@
     <argLine/>
     <!-- Half of the time of a test run goes into compiling machine code. A simple compiler is enough for most. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- For long computations, which are faster with optimized code but do not need all of its inlining. -->
+    <test.optimizingCompiler>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=9</test.optimizingCompiler>
+    <test.simulationCompiler>-XX:TieredStopAtLevel=1</test.simulationCompiler>
     <!-- Java refuses a second collector, also in the JVMs that tests start. -->
     <test.without>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.without>
     <!-- What one module's tests need in addition. -->
@@ -422,6 +428,8 @@
               <arg>-Xlint:all,-classfile,-serial</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <!-- javac starts with an 8 MB heap otherwise -->
+              <arg>-J-Xms512m</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -652,12 +660,14 @@
       </activation>
       <properties>
         <test.excluded>nightly</test.excluded>
+        <test.simulationCompiler>${test.optimizingCompiler}</test.simulationCompiler>
         <source.checks.skip>false</source.checks.skip>
+        <distribution.skip>false</distribution.skip>
         <invoker.skip>false</invoker.skip>
       </properties>
     </profile>
     <profile>
-      <!-- Builds the artifacts without checking the sources. The projects in dist can still use them. -->
+      <!-- Builds all artifacts without checking the sources. -->
       <id>without-tests</id>
       <activation>
         <property>
@@ -667,6 +677,7 @@
       </activation>
       <properties>
         <source.checks.skip>true</source.checks.skip>
+        <distribution.skip>false</distribution.skip>
         <invoker.skip>false</invoker.skip>
       </properties>
     </profile>
@@ -679,6 +690,7 @@
         </property>
       </activation>
       <properties>
+        <distribution.skip>false</distribution.skip>
         <test.excluded>nightly</test.excluded>
       </properties>
     </profile>

@@ -17,8 +17,7 @@
   <packaging>pom</packaging>
 
   <properties>
-    <!-- Simulations and the JDK's TLS are faster with optimized code, but need not all of its inlining. -->
-    <test.compiler>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=9</test.compiler>
+    <test.compiler>${test.simulationCompiler}</test.compiler>
   </properties>
 
   <modules>

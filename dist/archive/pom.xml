@@ -64,6 +64,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${distribution.skip}</skip>
               <executable>java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -82,6 +83,7 @@
         <artifactId>maven-assembly-plugin</artifactId>
         <version>${maven-assembly-plugin.version}</version>
         <configuration>
+          <skipAssembly>${distribution.skip}</skipAssembly>
           <finalName>hearsay-${project.version}</finalName>
           <appendAssemblyId>false</appendAssemblyId>
           <attach>false</attach>

@@ -75,6 +75,9 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
+        <configuration>
+          <skip>${distribution.skip}</skip>
+        </configuration>
         <executions>
           <execution>
             <id>nodes</id>

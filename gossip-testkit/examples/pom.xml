@@ -15,6 +15,11 @@
   <name>Hearsay :: gossip-testkit-examples</name>
   <description>Example adapters for transport and cryptography that need only the JDK</description>
 
+  <properties>
+    <!-- The JDK's TLS is faster with optimized code even in a short run. -->
+    <test.compiler>${test.optimizingCompiler}</test.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

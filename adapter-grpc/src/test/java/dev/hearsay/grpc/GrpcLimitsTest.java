@@ -12,9 +12,11 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Message sizes at the limit, buffered bytes and threads. */
+@Tag("slow")
 class GrpcLimitsTest {
 
   private static final int LARGEST = GrpcLimits.Sizes.DEFAULTS.receive();

@@ -24,12 +24,14 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A remote node that violates the protocol loses its link, and affects no other link. */
+@Tag("slow")
 class GrpcMisbehavingPeerTest {
 
   private static final byte[] GARBAGE = {(byte) 0xff, 1, 2, 3};

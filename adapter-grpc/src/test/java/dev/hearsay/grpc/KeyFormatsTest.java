@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** TLS certificates and keys are read from files as tools write them and people save them. */
+@Tag("slow")
 class KeyFormatsTest {
 
   @TempDir Path folder;

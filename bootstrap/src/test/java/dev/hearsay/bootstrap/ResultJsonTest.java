@@ -47,12 +47,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scripts find what they read in the results of all commands. */
 @Timeout(300)
+@Tag("slow")
 class ResultJsonTest {
   /** What is counted in these depends on the run. */
   private static final Set<String> COUNTS = Set.of("kinds", "rejections", "faultsInjected");

@@ -25,11 +25,13 @@ import org.bouncycastle.asn1.pkcs.RSASSAPSSparams;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.operator.DefaultSignatureAlgorithmIdentifierFinder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** CAs with RSA keys, whose cost depends on numbers that others choose. */
+@Tag("slow")
 final class RsaAuthorityTest {
   private static final Bytes MESSAGE = Bytes.utf8("message");
   private static final SignatureAlgorithm RSA =

@@ -15,9 +15,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @WithChromium
+@Tag("slow")
 class LiveMapTest {
   private static Chromium page;
   private final SampleNetwork network = SampleNetwork.live(6, 2);
@@ -120,6 +122,7 @@ class LiveMapTest {
   }
 
   @Test
+  @Tag("smoke")
   void aKilledNodeIsDeadInTheViewsOfThoseWhoNoticedIt() {
     server.send(network.stop(3));
     server.send(network.considerDead(0, 3));

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class DocumentationReferencesTest {
         new DocumentationReferences(SourceTree.repositoryRoot());
 
     @Test
+    @Tag("slow")
     void everyCitedSectionOfTheProtocolExists() {
       assertThat(references.protocol()).hasSize(14);
       assertThat(references.citationsInSources()).isNotEmpty();

@@ -55,6 +55,8 @@ final class PortContracts {
   private long adaptersOf(String port) {
     Pattern extension = Pattern.compile("\\bextends\\s+" + port + "Contract\\b");
     return sources.files().stream()
+        .filter(
+            file -> sources.text(file).contains(port + "Contract")) // much faster than the pattern
         .filter(file -> extension.matcher(sources.text(file)).find())
         .map(PortContracts::moduleOf)
         .filter(module -> !module.endsWith("contracts"))

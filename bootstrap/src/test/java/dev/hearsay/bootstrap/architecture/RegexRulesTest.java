@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Java matches a repeated group by recursion, so {@code (\.\w+)*} overflows the stack on a long
  * input. A possessive quantifier, as in {@code (?:\.\w++)*+}, loops instead and never backtracks.
  */
+@Tag("slow")
 class RegexRulesTest {
   private static final SourceTree SOURCES = SourceTree.ofTheRepository();
 

@@ -11,9 +11,11 @@ import dev.hearsay.fixture.domain.id.Nondeterministic;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each rule is broken by a class of the fixtures, and reports it. */
+@Tag("slow")
 class RulesCanFailTest {
   private static final JavaClasses CLASSES = ImportedClasses.FIXTURES;
 

@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.crypto.algorithm.Sm2;
 import dev.hearsay.testkit.containers.HearsayContainer;
 import dev.hearsay.testkit.containers.HearsayNetwork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Nodes with identity keys that Fabric does not have. */
 @WithEngine
 @Timeout(900)
+@Tag("slow")
 final class AlgorithmIT {
 
   @Test

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.testcontainers.containers.GenericContainer;
@@ -28,6 +29,7 @@ import org.testcontainers.utility.DockerImageName;
 @WithEngine
 @Timeout(900)
 @SuppressWarnings("try")
+@Tag("slow")
 @Testcontainers
 final class ApplicationIT {
   @Container

@@ -5,11 +5,13 @@ package dev.hearsay.bootstrap.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shares its network with {@link RecoveryIT}. */
 @WithEngine
 @Order(Integer.MAX_VALUE)
+@Tag("slow")
 final class BlocksIT extends SharedNetwork {
   @Test
   void blocksReachAllNodes() {

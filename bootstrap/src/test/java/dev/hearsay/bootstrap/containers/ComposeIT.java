@@ -12,12 +12,14 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Starts the network of {@code compose.yaml}. */
 @WithEngine
 @Timeout(900)
+@Tag("slow")
 final class ComposeIT {
   private static final int FIRST_PORT = 9501;
   private static final int NODES = 6;

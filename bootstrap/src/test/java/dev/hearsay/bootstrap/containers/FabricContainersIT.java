@@ -24,6 +24,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.testcontainers.junit.jupiter.Container;
@@ -33,6 +34,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 @WithEngine(images = {"hyperledger/fabric-orderer:3.1.5", "hyperledger/fabric-peer:3.1.5"})
 @Timeout(900)
 @Testcontainers
+@Tag("slow")
 final class FabricContainersIT {
   static FabricPeerContainer peer = new FabricPeerContainer("hyperledger/fabric-peer:3.1.5");
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.testcontainers.DockerClientFactory;
@@ -22,6 +23,7 @@ import org.testcontainers.containers.ContainerLaunchException;
 /** What a test says, and leaves behind, if its network does not do what it should. */
 @WithEngine
 @Timeout(900)
+@Tag("slow")
 final class FailureReportIT {
   private static final String REGISTRY = "localhost:1/mirror/";
   private static final String SESSION = "session ";

@@ -28,6 +28,7 @@ import java.util.List;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.testcontainers.utility.MountableFile;
 /** Nodes with expired, renewed and forged certificates. */
 @WithEngine
 @Timeout(900)
+@Tag("slow")
 final class IdentityIT {
   private static final String NAME = "peer1.org1";
   private static final String MSP = "/etc/hearsay/msp";

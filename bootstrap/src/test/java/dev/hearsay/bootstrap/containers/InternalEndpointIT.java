@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.testkit.containers.HearsayContainer;
 import dev.hearsay.testkit.containers.HearsayNetwork;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Internal endpoints stay within their organization. */
 @WithEngine
 @Timeout(900)
+@Tag("slow")
 final class InternalEndpointIT {
   private static final String RECORDING = "/var/hearsay/node.rec";
   private static final String INTERNAL_ENDPOINT = "peer0.org1.inside:7051";

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 @WithEngine
 @Timeout(900)
 @Testcontainers
+@Tag("slow")
 final class NodeContainerIT {
   private static final List<String> LOG = new CopyOnWriteArrayList<>();
 
@@ -42,6 +44,7 @@ final class NodeContainerIT {
   }
 
   @Test
+  @Tag("smoke")
   void commandsAskTheNode() {
     network.awaitMembership();
     HearsayContainer node = network.node("peer0.org1");

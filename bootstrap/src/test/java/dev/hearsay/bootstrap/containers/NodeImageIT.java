@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.testcontainers.DockerClientFactory;
 
 /** Properties of the container image. */
 @WithEngine
+@Tag("slow")
 final class NodeImageIT {
   private static final long MAX_BYTES = 160_000_000;
 

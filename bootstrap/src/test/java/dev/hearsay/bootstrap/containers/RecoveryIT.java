@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.testkit.containers.HearsayContainer;
 import java.io.IOException;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shares its network with {@link BlocksIT}. */
 @WithEngine
 @Order(Integer.MAX_VALUE)
+@Tag("slow")
 final class RecoveryIT extends SharedNetwork {
   @Test
   void networkIsWholeAfterItHasRecovered() throws IOException {

@@ -9,12 +9,14 @@ import dev.hearsay.testkit.containers.HearsayNetwork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Networks that outlast a run. The build sets the variable that permits it. */
 @WithEngine
 @Timeout(900)
+@Tag("slow")
 final class ReuseIT {
 
   /** So that what a killed run of this test has left is not continued. */

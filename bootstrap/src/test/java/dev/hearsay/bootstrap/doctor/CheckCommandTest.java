@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -175,6 +176,7 @@ class CheckCommandTest {
 
   /** The length of a file is no reason to reserve memory for it. */
   @Test
+  @Tag("slow")
   void channelFileThatDoesNotFitIntoMemoryIsAnError() throws IOException, InterruptedException {
     Path large = temporary.resolve("large.block");
     try (RandomAccessFile file = new RandomAccessFile(large.toFile(), "rw")) {

@@ -26,6 +26,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import picocli.CommandLine;
  * The mistakes that can be made in the configuration of one node. Each is made beside a running
  * peer of either organization, and found.
  */
+@Tag("slow")
 class DoctorCommandTest {
   @TempDir private static Path temporary;
   private static TwoOrganizations network;
@@ -193,6 +195,7 @@ class DoctorCommandTest {
   }
 
   @Test
+  @Tag("smoke")
   void findsAnOwnEndpointThatIsClosed() {
     String closed = "localhost:" + TestPorts.next();
     configuration().with("peer.gossip.externalEndpoint", closed);
@@ -249,6 +252,7 @@ class DoctorCommandTest {
   // ---- orderers
 
   @Test
+  @Tag("smoke")
   void acceptsAnOrdererThatSendsBlocks() {
     configuration().with("peer.gossip.orgLeader", "true");
     try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), ordered())) {

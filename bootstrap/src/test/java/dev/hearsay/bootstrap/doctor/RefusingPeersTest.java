@@ -12,10 +12,12 @@ import java.time.Clock;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The mistakes because of which a peer and the node refuse each other. */
+@Tag("slow")
 class RefusingPeersTest {
   @TempDir private Path temporary;
   private TwoOrganizations network;

@@ -30,6 +30,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The most expensive identities, signatures, CRLs, and key and certificate files. */
+@Tag("slow")
 class CertificateAllocationTest {
   /** The fixed amount pays for the ASN.1 values that one certificate may have. */
   private static final AllocationLimit LIMIT = new AllocationLimit(12, 3 << 20);

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random mutations rarely produce the largest numbers, so this test inserts them. */
+@Tag("slow")
 class ExtremeRecordingTest {
   private static final byte[] LARGEST_LONG = {-2, -1, -1, -1, -1, -1, -1, -1, -1, 1};
   private static final int SCHEMA_BYTES = 4;

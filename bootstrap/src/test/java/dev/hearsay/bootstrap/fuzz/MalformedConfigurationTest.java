@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every entry point answers a malformed configuration in its documented way. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class MalformedConfigurationTest {
   /** A field that announces five bytes and has none. */
   private static final Bytes TRUNCATED = Bytes.hex("0a05");
@@ -72,6 +74,7 @@ class MalformedConfigurationTest {
   }
 
   @Test
+  @Tag("smoke")
   void malformedEnvelopeGetsAVerdictWithAndWithoutAGap() {
     Bytes block = channel.configurationBlock(TRUNCATED);
 

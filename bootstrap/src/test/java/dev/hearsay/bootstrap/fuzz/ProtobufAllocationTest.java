@@ -65,12 +65,14 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The protobuf parsers stay within the limits in the manual for the most expensive inputs. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ProtobufAllocationTest {
   private static final int MIB = 1 << 20;
 
@@ -231,6 +233,7 @@ class ProtobufAllocationTest {
   }
 
   @Test
+  @Tag("smoke")
   void transactionWithAMillionUnknownFieldsDoesNotMakeASignedBlockInvalid() {
     Bytes unknown = Protobufs.unknownFields(1_000_000);
     Bytes header = concat(channelHeader(Transaction.ENDORSER_TRANSACTION), unknown);

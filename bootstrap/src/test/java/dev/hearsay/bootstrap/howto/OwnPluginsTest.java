@@ -32,6 +32,7 @@ import javax.management.openmbean.TabularData;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * runs in a process that knows the jar from {@code HEARSAY_CLASSPATH} alone.
  */
 @Timeout(300)
+@Tag("slow")
 class OwnPluginsTest {
   private static final Path EXAMPLES =
       Path.of("../gossip-testkit/examples/src/main/java/dev/hearsay/testkit/examples");

@@ -9,6 +9,7 @@ import dev.hearsay.bootstrap.howto.HowToPage.Excerpt;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The code and the commands in {@code swap-an-adapter.md} and {@code spread-blocks.md}. */
 @Timeout(300)
+@Tag("slow")
 class SwapAnAdapterTest {
   private static final List<HowToPage> PAGES =
       List.of(HowToPage.of("swap-an-adapter.md"), HowToPage.of("spread-blocks.md"));

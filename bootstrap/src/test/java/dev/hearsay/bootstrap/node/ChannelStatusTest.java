@@ -24,12 +24,14 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code hearsay channels} and the metrics say about leaders, orderers and ledgers. */
 @Timeout(300)
+@Tag("slow")
 class ChannelStatusTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
 

@@ -18,11 +18,13 @@ import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Runs a node in its own JVM, whose heap fills up and stays full. */
+@Tag("slow")
 class ExhaustedHeapTest {
   @TempDir private Path temporary;
 

@@ -38,6 +38,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nodes whose private key is in an HSM. */
 @Timeout(300)
 @WithSoftHsm
+@Tag("slow")
 class HardwareKeysTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -255,6 +257,7 @@ class HardwareKeysTest {
   }
 
   @Test
+  @Tag("smoke")
   void embeddedNodeUsesAKeyThatNobodyCanRead() {
     Member member = folder.peer(0);
     String id = SoftHsm.moveKey(member.mspFolder());
@@ -288,6 +291,7 @@ class HardwareKeysTest {
   }
 
   @Test
+  @Tag("smoke")
   void doctorSignsWithTheKeyInTheModule() {
     SoftHsm.moveKey(folder.peer(0).mspFolder());
     String channel = folder.channel("mychannel", folder.firstOrgInChannel());

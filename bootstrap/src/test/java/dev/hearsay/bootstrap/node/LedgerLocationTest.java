@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The blocks that a node stores although no block log is named. */
 @Timeout(300)
+@Tag("slow")
 class LedgerLocationTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -91,6 +93,7 @@ class LedgerLocationTest {
   }
 
   @Test
+  @Tag("smoke")
   void nodeContinuesAtItsHeightAfterARestart() throws Exception {
     try (CommandInThread _ = node()) {
       publish(3);

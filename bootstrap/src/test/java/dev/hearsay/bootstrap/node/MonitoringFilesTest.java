@@ -32,6 +32,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -47,6 +48,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** The dashboard for Grafana and the alerts for Prometheus fit the metrics of a node. */
 @Timeout(300)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class MonitoringFilesTest {
   private static final Path FOLDER = Path.of("../docs/operate");
   private static final String RULES = "prometheus-rules.yml";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes with the adapters that their configuration names. */
 @Timeout(300)
+@org.junit.jupiter.api.Tag("slow")
 class NodeAdaptersTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

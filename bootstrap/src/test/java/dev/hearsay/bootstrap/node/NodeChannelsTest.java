@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@org.junit.jupiter.api.Tag("slow")
 class NodeChannelsTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -64,6 +65,7 @@ class NodeChannelsTest {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("smoke")
   void restartContinuesTheBlockLog() {
     Path one = folder.write("one.yaml");
     String first = folder.value("peer.gossip.endpoint");

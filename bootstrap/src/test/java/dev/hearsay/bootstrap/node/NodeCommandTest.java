@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -204,6 +205,7 @@ class NodeCommandTest {
   /** The pipe of standard error is full before the node logs its first line. */
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("slow")
   void endsAfterASignalAlthoughNobodyReadsItsLog() throws IOException, InterruptedException {
     String fill = "dd if=/dev/zero of=/proc/self/fd/3 bs=4096 oflag=nonblock 3>&2 2>/dev/null";
     List<String> command = new ArrayList<>(List.of("sh", "-c", fill + "; exec \"$@\"", "sh"));
@@ -223,6 +225,7 @@ class NodeCommandTest {
 
   @Test
   @EnabledOnOs({OS.LINUX, OS.MAC})
+  @Tag("slow")
   void hangUpSignalAsksForRenewedFilesInsteadOfEndingTheNode() throws IOException {
     assumeFalse(isHangUpIgnored(), "this process was started with nohup, and so are its children");
     Path log = temporary.resolve("log");

@@ -11,10 +11,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is wrong with a configuration ends in one line that names it, and exit code 2. */
+@Tag("slow")
 class NodeErrorsTest {
   @TempDir private Path temporary;
   private NodeFolder folder;

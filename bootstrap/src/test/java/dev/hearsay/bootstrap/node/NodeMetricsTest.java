@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(300)
 @TestInstance(Lifecycle.PER_CLASS)
+@org.junit.jupiter.api.Tag("slow")
 class NodeMetricsTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -34,12 +34,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process uses renewed files without a restart. */
 @Timeout(300)
+@Tag("slow")
 class NodeRenewalTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -97,6 +99,7 @@ class NodeRenewalTest {
 
   /** The renewed node is the bootstrap peer of the other one, and has none itself. */
   @Test
+  @Tag("smoke")
   void nodesFindEachOtherAgainAfterTheIdentityOfTheBootstrapPeerWasRenewed() throws Exception {
     try (NodeProcess first = start(NodeOptions.joining(List.of()))) {
       configureFollower();

@@ -38,12 +38,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A channel whose configuration changes while nodes run, by the blocks that they are given. */
 @Timeout(300)
+@Tag("slow")
 class ReconfigurationTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
@@ -205,6 +207,7 @@ class ReconfigurationTest {
   }
 
   @Test
+  @Tag("smoke")
   void newOrganizationsAndRevocationsTakeEffectWithoutARestart()
       throws IOException, InterruptedException {
     MadeBlock block = publishMembers(folder.firstOrgInChannel(first), folder.secondOrgInChannel());

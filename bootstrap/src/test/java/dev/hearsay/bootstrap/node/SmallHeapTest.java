@@ -12,12 +12,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node in a small container gets more blocks than its heap can hold. */
 @Timeout(300)
+@Tag("slow")
 class SmallHeapTest {
   private static final int BLOCKS = 35;
   private static final String MEGABYTE = "1000000";

@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 @Timeout(300)
+@Tag("slow")
 class DisseminationCommandTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
@@ -65,6 +67,7 @@ class DisseminationCommandTest {
   }
 
   @Test
+  @Tag("smoke")
   void countsPushedCopies() throws IOException {
     bench("--transport", "memory", "--strategy", "flood", "--json", "-");
 

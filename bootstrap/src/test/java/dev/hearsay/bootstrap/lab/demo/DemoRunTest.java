@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(900)
+@Tag("slow")
 class DemoRunTest {
   private static final String LEADER = "peer0.org1";
   private static final String NODE = "peer1.org1";

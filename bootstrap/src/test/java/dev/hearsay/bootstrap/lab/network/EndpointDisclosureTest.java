@@ -25,9 +25,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which endpoints nodes of one organization learn from another one, over gRPC. */
+@Tag("slow")
 class EndpointDisclosureTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String OBSERVER = "peer0.org2";

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 
 @Timeout(300)
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class MemberProcessTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 

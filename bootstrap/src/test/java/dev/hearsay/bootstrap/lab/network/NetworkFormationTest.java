@@ -10,10 +10,12 @@ import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.discovery.NetworkMember;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Membership of production nodes over each transport. */
+@Tag("slow")
 class NetworkFormationTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

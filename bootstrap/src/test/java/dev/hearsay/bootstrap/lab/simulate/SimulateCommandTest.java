@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void printedCommandReproducesTheRun() throws IOException {
     simulate("--seed", "3", "--faults", "all", "--loss", "0.5%", "--json", "-");
     Map<String, Object> first = result();
@@ -90,6 +92,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void sameSeedGivesTheSameTraceInAnotherProcess() throws Exception {
     simulate("--seed", "5", "--faults", "all", "--json", "-");
 
@@ -134,6 +137,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void summarizesManySeeds() throws IOException {
     assertThat(simulate("--seeds", "1..5", "--json", "-")).isZero();
 
@@ -145,6 +149,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void seedsWithoutOptionsDetermineTheirNetworks() {
     assertThat(run(List.of("simulate", "--seeds", "1..2"))).isZero();
 

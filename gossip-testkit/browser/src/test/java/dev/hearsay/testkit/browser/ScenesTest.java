@@ -14,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @WithChromium
+@Tag("slow")
 class ScenesTest {
   private static final URI FILE = Path.of("target", "hearsay.html").toUri();
   private static final int MOST_KEYS = 100;

@@ -21,9 +21,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Adversaries are rejected, and the other nodes keep working. */
+@Tag("slow")
 class AdversaryFaultsTest extends FaultFixture {
 
   private static final Duration LENGTH = Duration.ofSeconds(40);

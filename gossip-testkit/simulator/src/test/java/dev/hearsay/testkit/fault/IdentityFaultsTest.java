@@ -14,9 +14,11 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults of a node's identity, and what other nodes do. */
+@Tag("slow")
 class IdentityFaultsTest extends FaultFixture {
 
   private static final Duration LENGTH = Duration.ofSeconds(80);
@@ -72,6 +74,7 @@ class IdentityFaultsTest extends FaultFixture {
   }
 
   @Test
+  @Tag("smoke")
   void revokedNodeIsRemovedByAllOthers() {
     PkiId revoked = target.pkiId();
     inject(FaultKind.REVOCATION, target, LENGTH);

@@ -13,11 +13,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Link faults and partitions count their effects, and end. */
+@Tag("slow")
 class LinkFaultsTest {
 
   private static final OrgId ORG = new OrgId("Org1MSP");

@@ -11,14 +11,17 @@ import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Faults of a node's process and clocks, and what other nodes do. */
+@Tag("slow")
 class NodeFaultsTest extends FaultFixture {
 
   private static final Duration LENGTH = Duration.ofSeconds(60);
 
   @Test
+  @Tag("smoke")
   void crashedNodeReturnsWithTheSameIdentity() {
     PkiId before = target.pkiId();
     inject(FaultKind.CRASH, target, LENGTH);

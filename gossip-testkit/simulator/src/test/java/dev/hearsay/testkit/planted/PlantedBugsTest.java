@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each planted bug violates an invariant in a scenario that has no violation without it. */
+@Tag("slow")
 class PlantedBugsTest {
 
   private static final Map<Bug, Future<Outcome>> outcomes = new EnumMap<>(Bug.class);

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Damage of a recording is found and reported. */
 @Timeout(300)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class DamagedRecordingTest {
 
   private static final int HEADER = 8;

@@ -30,12 +30,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes of one organization elect the one that fetches blocks from orderers. */
 @Timeout(300)
+@Tag("slow")
 class ElectedDeliveryTest {
 
   private static final Duration GIVE_UP = Duration.ofMillis(200);
@@ -144,6 +146,7 @@ class ElectedDeliveryTest {
   }
 
   @Test
+  @Tag("smoke")
   void onlyTheLeaderFetchesBlocksAndAllGetThem() {
     List<Candidate> group = start("alice", "bob", "carol");
     Candidate leader = awaitLeader(group);

@@ -29,11 +29,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Backpressure between a node and its embedder. */
 @Timeout(300)
+@Tag("slow")
 class ServiceBackpressureTest {
 
   private static final Load SMALL = new Load(4, 1 << 20);

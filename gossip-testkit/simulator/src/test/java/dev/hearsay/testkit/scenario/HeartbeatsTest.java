@@ -13,10 +13,12 @@ import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
 import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class HeartbeatsTest {
 
   @ParameterizedTest

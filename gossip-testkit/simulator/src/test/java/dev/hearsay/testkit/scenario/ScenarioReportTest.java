@@ -15,9 +15,11 @@ import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
 import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the report of a scenario contains. */
+@Tag("slow")
 class ScenarioReportTest {
 
   private static final ScenarioSettings SETTINGS =

@@ -11,8 +11,10 @@ import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ScenarioTest {
 
   private static final ScenarioSettings SETTINGS =
@@ -33,6 +35,7 @@ class ScenarioTest {
   }
 
   @Test
+  @Tag("smoke")
   void networkRecoversFromCrashesAndPartitions() {
     ScenarioReport report =
         run(
@@ -96,6 +99,7 @@ class ScenarioTest {
   }
 
   @Test
+  @Tag("smoke")
   void equalSettingsGiveEqualRuns() {
     assertThat(run(SETTINGS).run()).isEqualTo(run(SETTINGS).run());
   }

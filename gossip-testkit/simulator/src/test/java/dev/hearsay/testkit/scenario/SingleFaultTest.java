@@ -9,10 +9,12 @@ import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each kind of fault on its own has effects, violates no invariant, and the network recovers. */
+@Tag("slow")
 class SingleFaultTest {
 
   private static final ScenarioSettings SETTINGS =

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs do not depend on anything of the JVM, such as identity hash codes or the order of sets. */
+@Tag("slow")
 class SecondJvmTest {
 
   private static final long SEED = 20_261_123;

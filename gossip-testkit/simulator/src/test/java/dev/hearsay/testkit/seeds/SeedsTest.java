@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * <p>The system property {@code simulation.seeds} replaces the usual seeds by as many from 1 on. If
  * they are fewer than 200, not every fault and reason needs to occur.
  */
+@Tag("slow")
 class SeedsTest {
 
   /**

@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that missed thousands of blocks fetches them quickly. */
+@Tag("slow")
 class CatchUpTest {
 
   private static final int BLOCKS = 5_000;

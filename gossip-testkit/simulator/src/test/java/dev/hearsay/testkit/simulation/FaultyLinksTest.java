@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Eight nodes in a channel with link faults for two minutes, while blocks are published. Afterwards
  * all nodes see each other and have each block once.
  */
+@Tag("slow")
 class FaultyLinksTest {
 
   private static final Duration FORMATION = Duration.ofSeconds(30);

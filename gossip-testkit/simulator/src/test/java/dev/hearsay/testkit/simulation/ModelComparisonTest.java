@@ -25,9 +25,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Simulated nodes behave as mathematical models of gossip predict. */
+@Tag("slow")
 class ModelComparisonTest {
 
   private static final NodeSettings FABRIC =

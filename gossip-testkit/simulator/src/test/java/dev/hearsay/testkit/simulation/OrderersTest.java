@@ -8,11 +8,13 @@ import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.testkit.memory.MemoryOrderer;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An organization gets all blocks through its leader, whatever happens to orderers and leaders. */
+@Tag("slow")
 class OrderersTest {
 
   private static final Duration SECOND = Duration.ofSeconds(1);

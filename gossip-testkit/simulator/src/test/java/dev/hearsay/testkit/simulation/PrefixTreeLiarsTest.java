@@ -19,12 +19,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A member of the prefix tree lies: it names blocks that do not exist, brings wrong bytes, or asks
  * for everything. It is a healthy node whose messages are changed on their way.
  */
+@Tag("slow")
 class PrefixTreeLiarsTest extends PrefixTreeFixture {
 
   private static final long NOT_PUBLISHED = 1_000;

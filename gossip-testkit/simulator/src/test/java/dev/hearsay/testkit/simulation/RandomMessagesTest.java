@@ -20,10 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random messages of two peers do not affect the delivery of blocks. */
+@Tag("slow")
 class RandomMessagesTest {
 
   private static final long BLOCKS = 20;

@@ -16,12 +16,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A node is started a second time with the same identity, on the same machine or on another one.
  * Others must find the one that runs, whatever the clocks say.
  */
+@Tag("slow")
 class SameIdentityTest {
 
   private static final Duration MINUTE = Duration.ofMinutes(1);

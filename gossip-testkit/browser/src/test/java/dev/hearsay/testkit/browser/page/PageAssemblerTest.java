@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @WithChromium
+@Tag("slow")
 final class PageAssemblerTest {
 
   /** Characters with a meaning in URLs, JSON, HTML and regular expressions. */

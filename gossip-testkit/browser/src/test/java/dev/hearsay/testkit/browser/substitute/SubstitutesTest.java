@@ -20,11 +20,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** They do the same as what they replace. */
+@Tag("slow")
 final class SubstitutesTest {
 
   private final Random random = new Random(1);

@@ -29,10 +29,12 @@ import java.security.cert.CertificateEncodingException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the crypto adapter does beyond the contracts of its ports. */
+@Tag("slow")
 class Ed25519CryptoTest {
 
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");

@@ -20,10 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A transport limits what other nodes can do to it, and ends links that break the protocol. */
+@Tag("slow")
 class TlsProtocolViolationTest {
 
   private static final TlsLimits SMALL_LIMITS = new TlsLimits(10_000, 1_000, 10_000, 2, 2);
