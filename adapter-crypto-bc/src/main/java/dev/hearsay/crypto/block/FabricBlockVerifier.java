@@ -129,7 +129,7 @@ public final class FabricBlockVerifier {
           .<BlockVerdict>map(BlockVerdict.Refused::new)
           .orElseGet(BlockVerdict.Valid::new);
     } catch (BoundedParser.TooManyFieldsException tooMany) {
-      return new BlockVerdict.Refused(tooMany.getMessage());
+      return new BlockVerdict.Refused(String.valueOf(tooMany.getMessage()));
     } catch (InvalidProtocolBufferException malformed) {
       return new BlockVerdict.Refused("the block or one of its signatures is malformed");
     }

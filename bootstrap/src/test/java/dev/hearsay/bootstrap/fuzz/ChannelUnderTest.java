@@ -33,6 +33,7 @@ import dev.hearsay.wire.common.Payload;
 import dev.hearsay.wire.config.ConfigBlocks;
 import dev.hearsay.wire.config.ConfigUpdates;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -148,9 +149,9 @@ final class ChannelUnderTest {
         payload(channelHeader(Transaction.ENDORSER_TRANSACTION), data), Bytes.utf8("signature"));
   }
 
-  /** The entry of a {@code HashedRWSet} that purges a key, whose hash ends with a number. */
+  /** The entry of a {@code HashedRWSet} that purges a key, whose hash begins with a number. */
   static Bytes purge(int key) {
-    Bytes hash = Bytes.hex("%064x".formatted(key));
+    Bytes hash = Bytes.wrap(ByteBuffer.allocate(32).putInt(key).array());
     return field(2, concat(field(1, hash), Bytes.hex("2001")));
   }
 
