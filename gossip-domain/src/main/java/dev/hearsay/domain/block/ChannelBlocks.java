@@ -290,7 +290,8 @@ public final class ChannelBlocks {
    */
   private Optional<Rejection> admit(
       SignedMessage message, Content.DataMessage data, PkiId from, BlockRoute route, Now now) {
-    Copy copy = new Copy(data.payload().number(), message.envelope(), from, route);
+    Copy copy =
+        new Copy(data.payload().number(), message.envelope(), message.weight(), from, route);
     Optional<Rejection> rejection = gate.admit(copy, now);
     if (rejection.isEmpty()) {
       verifications.verify(

@@ -32,10 +32,11 @@ final class PendingBlocks {
    * One copy of a block.
    *
    * @param number the number that it states, unsigned
+   * @param weight the memory of the decoded message, which its verification holds
    * @param from the peer that sent it
    * @param route whether it was pushed or requested
    */
-  record Copy(long number, Envelope envelope, PkiId from, BlockRoute route) {
+  record Copy(long number, Envelope envelope, int weight, PkiId from, BlockRoute route) {
 
     boolean isPushed() {
       return route == BlockRoute.PUSHED;
@@ -96,7 +97,7 @@ final class PendingBlocks {
         .computeIfAbsent(copy.number(), n -> new Copies(now.elapsedNanos(), new ArrayList<>(1)))
         .copies()
         .add(copy);
-    shares.add(copy.owner(), copy.envelope().weight());
+    shares.add(copy.owner(), copy.weight());
     return Optional.empty();
   }
 
@@ -105,12 +106,11 @@ final class PendingBlocks {
     long bytes = shares.bytes();
     return copies < limits.maxCopies()
         && (copies > 0 || byNumber.size() < limits.maxNumbers())
-        && (bytes == 0 || bytes + copy.envelope().weight() <= limits.maxBytes());
+        && (bytes == 0 || bytes + copy.weight() <= limits.maxBytes());
   }
 
   private boolean isWithinShare(Copies known, Copy copy) {
-    return !known.hasPushFrom(copy.from())
-        && shares.permits(copy.from(), 1, copy.envelope().weight());
+    return !known.hasPushFrom(copy.from()) && shares.permits(copy.from(), 1, copy.weight());
   }
 
   /**
@@ -124,7 +124,7 @@ final class PendingBlocks {
     if (known == null || !known.copies().remove(copy)) {
       throw new IllegalStateException("not in verification: " + copy);
     }
-    shares.remove(copy.owner(), copy.envelope().weight());
+    shares.remove(copy.owner(), copy.weight());
     if (known.copies().isEmpty()) {
       byNumber.remove(copy.number());
     }

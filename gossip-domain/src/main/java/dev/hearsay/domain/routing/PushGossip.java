@@ -120,7 +120,7 @@ public final class PushGossip {
       EmitterSettings batching, Buffer buffer, Scheduler<Buffer> timers) {
     return new BatchingEmitter<>(
         batching,
-        message -> message.signed().envelope().weight(),
+        message -> message.signed().weight(),
         delay -> timers.schedule(delay, buffer),
         this::emit);
   }
