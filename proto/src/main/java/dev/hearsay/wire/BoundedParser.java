@@ -46,6 +46,8 @@ public final class BoundedParser {
   /** Protobuf's own limit. */
   private static final int MAX_DEPTH = 100;
 
+  private static final int MAP_VALUE = 2;
+
   private final boolean keepsUnknownFields;
   private long budget;
   private int fieldsLeft = ProtobufCodec.MAX_PARTS;
@@ -60,7 +62,7 @@ public final class BoundedParser {
     return new BoundedParser(input, false);
   }
 
-  /** Like {@link #of}, for messages that are compared or serialized again after parsing. */
+  /** Like {@link #of}, but keeps unknown fields and charges for them. */
   public static BoundedParser keepingUnknownFields(Bytes input) {
     return new BoundedParser(input, true);
   }
@@ -123,14 +125,13 @@ public final class BoundedParser {
     requireDepth(depth);
     spend(MESSAGE_COST);
     ProtobufFields fields = new ProtobufFields(bytes);
-    for (int count = 1; fields.next(); count++) {
+    boolean isMapEntry = type.getOptions().getMapEntry();
+    int values = 0;
+    while (fields.next()) {
       requireDepth(depth + fields.openGroups());
-      if (--fieldsLeft < 0) {
-        throw new TooManyFieldsException("it has more than " + ProtobufCodec.MAX_PARTS + " fields");
-      }
       // protobuf copies the value of a map entry each time the entry repeats it
-      if (count > 2 && type.getOptions().getMapEntry()) {
-        throw new InvalidProtocolBufferException("a map entry has more than a key and a value");
+      if (isMapEntry && fields.isLengthDelimited(MAP_VALUE) && ++values > 1) {
+        throw new InvalidProtocolBufferException("a map entry has more than one value");
       }
       payForField(type, fields, depth);
     }
@@ -150,8 +151,12 @@ public final class BoundedParser {
       throws InvalidProtocolBufferException {
     FieldDescriptor field = type.findFieldByNumber(current.number());
     if (field == null || field.getLiteType().getWireType() != current.wireType()) {
+      // Skipping costs nothing. Anyone who relays a message can add such fields to unsigned parts.
       spend(keepsUnknownFields ? UNKNOWN_FIELD_COST : 0);
       return;
+    }
+    if (--fieldsLeft < 0) {
+      throw new TooManyFieldsException("it has more than " + ProtobufCodec.MAX_PARTS + " fields");
     }
     switch (field.getJavaType()) {
       case MESSAGE -> payForMessage(field.getMessageType(), current.value(), depth + 1);

@@ -24,8 +24,9 @@ import dev.hearsay.domain.port.MessageCodec;
 public final class ProtobufCodec implements MessageCodec {
 
   /**
-   * The largest number of fields in one message, including those of nested messages. A membership
-   * response of 40,000 peers stays below it. The memory budget allows fewer in a small message.
+   * The largest number of known fields in one message, including those of nested messages. A
+   * membership response of 40,000 peers stays below it. The memory budget allows fewer in a small
+   * message.
    */
   public static final int MAX_PARTS = 1 << 18;
 

@@ -3,6 +3,7 @@ package dev.hearsay.wire;
 
 import com.google.protobuf.WireFormat;
 import dev.hearsay.domain.id.Bytes;
+import java.util.Optional;
 
 /**
  * A cursor over the fields of a serialized protobuf message. Unlike a generated class, it allocates
@@ -53,8 +54,10 @@ final class ProtobufFields {
   /**
    * Returns the value of a length-delimited field in a nested message, in the same way as {@link
    * #value(Bytes, int)}. As in protobuf, several occurrences of the nested message are merged.
+   *
+   * @return empty if the message or the nested message is malformed
    */
-  static Bytes nestedValue(Bytes message, int outerNumber, int number) {
+  static Optional<Bytes> nestedValue(Bytes message, int outerNumber, int number) {
     ProtobufFields outer = new ProtobufFields(message);
     ProtobufFields inner = new ProtobufFields(message);
     int length = 0;
@@ -67,7 +70,9 @@ final class ProtobufFields {
         end = inner.end;
       }
     }
-    return message.slice(end - length, length);
+    return outer.malformed || inner.malformed
+        ? Optional.empty()
+        : Optional.of(message.slice(end - length, length));
   }
 
   /** Returns the value of a varint field, in the same way as {@link #value(Bytes, int)}; or 0. */

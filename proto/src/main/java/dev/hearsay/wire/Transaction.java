@@ -46,14 +46,14 @@ public record Transaction(
 
   /** Reads the two fields of an envelope; empty if the payload or a header is malformed. */
   public static Optional<Transaction> read(Bytes payload, Bytes signature) {
-    Bytes channelHeader = header(payload, Header.CHANNEL_HEADER_FIELD_NUMBER);
-    Bytes signatureHeader = header(payload, Header.SIGNATURE_HEADER_FIELD_NUMBER);
-    return ProtobufFields.isWellFormed(payload) && ProtobufFields.isWellFormed(channelHeader)
-        ? Optional.of(new Transaction(payload, signature, channelHeader, signatureHeader))
-        : Optional.empty();
+    return header(payload, Header.CHANNEL_HEADER_FIELD_NUMBER)
+        .filter(ProtobufFields::isWellFormed)
+        .flatMap(channelHeader ->
+            header(payload, Header.SIGNATURE_HEADER_FIELD_NUMBER)
+                .map(signer -> new Transaction(payload, signature, channelHeader, signer)));
   }
 
-  private static Bytes header(Bytes payload, int number) {
+  private static Optional<Bytes> header(Bytes payload, int number) {
     return ProtobufFields.nestedValue(payload, Payload.HEADER_FIELD_NUMBER, number);
   }
 

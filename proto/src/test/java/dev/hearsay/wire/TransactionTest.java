@@ -45,7 +45,12 @@ class TransactionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"envelope, 0a05", "payload, 0a020a05", "channel header, 0a060a040a022205"})
+  @CsvSource({
+    "envelope, 0a05",
+    "payload, 0a020a05",
+    "header, 0a040a020a05",
+    "channel header, 0a060a040a022205"
+  })
   void truncatedPartMakesTheTransactionUnreadable(String part, String hex) {
     assertThat(Transaction.read(Bytes.hex(hex))).as(part).isEmpty();
   }

@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.fuzz;
 
+import static dev.hearsay.bootstrap.fuzz.Protobufs.bytes;
 import static dev.hearsay.bootstrap.fuzz.Protobufs.concat;
 import static dev.hearsay.bootstrap.fuzz.Protobufs.field;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,8 +12,10 @@ import dev.hearsay.bootstrap.fuzz.ConfigTrees.Leaf;
 import dev.hearsay.bootstrap.node.NewConfigurations;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import dev.hearsay.wire.common.ConfigGroup;
+import dev.hearsay.wire.common.Payload;
 import dev.hearsay.wire.config.ConfigBlocks;
 import dev.hearsay.wire.config.ConfigValidator;
 import dev.hearsay.wire.config.ConfigVerdict;
@@ -124,6 +127,34 @@ class MalformedConfigurationTest {
     } catch (ConfigurationException rejected) {
       assertThat(rejected).hasMessageContaining("config.block");
     }
+  }
+
+  /** No administrator signs these parts, and Fabric ignores the fields. */
+  @Test
+  void unknownFieldsAroundAValidUpdateDoNotHaltTheLedger() throws IOException {
+    Bytes padding = Protobufs.repeat(Bytes.hex("7800"), 300_000);
+    ConfigEnvelope valid = channel.changed(NewConfigurations::addPolicy);
+    Payload.Builder payload = Payload.parseFrom(valid.getLastUpdate().getPayload()).toBuilder();
+    payload.setData(payload.getData().concat(ZeroCopy.toByteString(padding)));
+    Bytes update = concat(field(1, concat(bytes(payload.build()), padding)), padding);
+    Bytes block =
+        channel.configurationBlock(concat(field(1, bytes(valid.getConfig())), field(2, update)));
+
+    assertThat(validator.validate(channel.genesis(), block))
+        .containsInstanceOf(ConfigVerdict.Accepted.class);
+  }
+
+  @Test
+  void unknownFieldsInAValueAndAMapEntryAreIgnored() {
+    Bytes padding = Protobufs.unknownFields(300_000);
+    ConfigEnvelope.Builder next = ConfigEnvelope.newBuilder();
+    next.getConfigBuilder().setChannelGroup(ConfigTrees.withValue(root, ANCHORS, padding));
+    Bytes entry =
+        concat(field(1, Bytes.utf8("Consortium")), field(2, Bytes.EMPTY), Bytes.hex("7800"));
+    Bytes block =
+        channel.configurationBlock(concat(bytes(next.build()), Protobufs.nested(entry, 1, 2, 3)));
+
+    assertThat(ConfigBlocks.read(block)).isPresent();
   }
 
   @Test

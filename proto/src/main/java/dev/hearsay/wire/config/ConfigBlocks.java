@@ -352,10 +352,21 @@ public final class ConfigBlocks {
   private static void checkMsps(List<Organization> members, List<Organization> orderers) {
     for (Organization member : members) {
       for (Organization orderer : orderers) {
-        if (member.org().equals(orderer.org()) && !member.msp().equals(orderer.msp())) {
+        if (member.org().equals(orderer.org())
+            && !member.msp().equals(orderer.msp())
+            && !parsedMsp(member).equals(parsedMsp(orderer))) {
           throw new UnusableConfigException(member.org() + " has two different MSPs");
         }
       }
+    }
+  }
+
+  /** Two encodings of the same MSP need not have the same bytes. */
+  private static MSPConfig parsedMsp(Organization organization) {
+    try {
+      return BoundedParser.parseAlone(MSPConfig.getDefaultInstance(), organization.msp());
+    } catch (InvalidProtocolBufferException rejected) {
+      throw UnusableConfigException.unparsed(organization.org() + " has a malformed MSP", rejected);
     }
   }
 
@@ -397,7 +408,7 @@ public final class ConfigBlocks {
             .toList();
     return new Organization(
         new OrgId(fabricMsp.getName()),
-        ZeroCopy.toBytes(msp.toByteString()),
+        ZeroCopy.toBytes(group.wire().getValuesOrThrow("MSP").getValue()).compact(),
         anchors,
         tlsCertificates);
   }

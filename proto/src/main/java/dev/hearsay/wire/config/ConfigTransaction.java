@@ -97,8 +97,8 @@ record ConfigTransaction(Transaction transaction) {
     }
   }
 
-  /** A parser for the content. Unknown fields count when Fabric compares two configurations. */
+  /** A parser for the content. */
   BoundedParser newParser() {
-    return BoundedParser.keepingUnknownFields(transaction.data());
+    return BoundedParser.of(transaction.data());
   }
 }

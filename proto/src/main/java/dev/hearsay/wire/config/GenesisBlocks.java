@@ -278,8 +278,7 @@ public final class GenesisBlocks {
 
   private static MSPConfig msp(Organization organization) {
     try {
-      return BoundedParser.keepingUnknownFields(organization.msp())
-          .parse(MSPConfig.getDefaultInstance(), organization.msp());
+      return BoundedParser.parseAlone(MSPConfig.getDefaultInstance(), organization.msp());
     } catch (InvalidProtocolBufferException malformed) {
       throw malformedMsp(organization, malformed);
     }

@@ -43,7 +43,7 @@ record SignedUpdate(ConfigUpdate update, List<SignedData> signatures) {
       throw new UnusableConfigException(
           "last_update has type " + transaction.type() + ", which is not that of an update");
     }
-    BoundedParser parser = BoundedParser.keepingUnknownFields(transaction.data());
+    BoundedParser parser = BoundedParser.of(transaction.data());
     try {
       var signed = parser.parse(ConfigUpdateEnvelope.getDefaultInstance(), transaction.data());
       if (signed.getSignaturesCount() > MAX_SIGNATURES) {
