@@ -2,6 +2,7 @@
 package dev.hearsay.domain.connection;
 
 import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
@@ -197,6 +198,15 @@ public final class Connections {
   /** Whether there is an open link to a peer, or it is being dialled. */
   public boolean isWithinReach(PkiId peer) {
     return context.links().findPeer(peer).filter(Peer::isWithinReach).isPresent();
+  }
+
+  /** Whether a block is queued for a peer, or a link to the peer is busy with the block. */
+  public boolean isSending(PkiId peer, BlockId block) {
+    return context
+        .links()
+        .findPeer(peer)
+        .filter(to -> MessageSender.isSending(to, block))
+        .isPresent();
   }
 
   /** The number of open links. */

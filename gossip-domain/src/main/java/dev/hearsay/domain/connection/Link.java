@@ -2,12 +2,14 @@
 package dev.hearsay.domain.connection;
 
 import dev.hearsay.domain.handshake.HandshakeResult;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.LinkInfo;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -87,6 +89,7 @@ final class Link {
   private boolean down;
   private boolean writable = true;
   private int unsentBytes;
+  private List<BlockId> unsentBlocks = List.of();
 
   Link(LinkId id, Purpose purpose, ReceiveWindow receiveWindow) {
     this.id = id;
@@ -166,16 +169,23 @@ final class Link {
   void setWritable(boolean accepted) {
     writable = accepted;
     unsentBytes = 0;
+    unsentBlocks = List.of();
   }
 
   /**
-   * A message was passed to the transport.
+   * The transport has taken a message and accepts no other until most of it is sent.
    *
-   * @param accepted whether it takes another one now
+   * @param blocks the blocks in the message
    */
-  void wrote(int bytes, boolean accepted) {
-    writable = accepted;
-    unsentBytes = accepted ? 0 : bytes;
+  void filledBy(int bytes, List<BlockId> blocks) {
+    writable = false;
+    unsentBytes = bytes;
+    unsentBlocks = blocks;
+  }
+
+  /** Whether a block is in the message for which the link is not writable. */
+  boolean isSending(BlockId block) {
+    return unsentBlocks.contains(block);
   }
 
   /** The size of the message for which the link is not writable; 0 if it is. */

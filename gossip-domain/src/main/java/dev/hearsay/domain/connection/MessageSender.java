@@ -4,6 +4,7 @@ package dev.hearsay.domain.connection;
 import dev.hearsay.domain.connection.ConnectionTimer.AckTimeout;
 import dev.hearsay.domain.connection.SendQueues.QueuedMessage;
 import dev.hearsay.domain.event.GossipEvent.MessageSent;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
@@ -17,11 +18,14 @@ import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Sends messages to peers: on the newest open link, and through the {@link SendQueues} of the peer
  * while that link is busy or still being dialled. All go through the {@link EnvelopeFilter} first.
+ *
+ * <p>A block that is still being sent to a peer is not queued for that peer again.
  */
 final class MessageSender {
 
@@ -29,6 +33,7 @@ final class MessageSender {
   private final Dialer dialer;
   private final PendingAcks acks;
   private final EnvelopeFilter filter;
+  private final CarriedBlocks carried;
   private final Randomness nonces;
 
   MessageSender(ConnectionContext context, Dialer dialer, PendingAcks acks) {
@@ -36,6 +41,7 @@ final class MessageSender {
     this.dialer = dialer;
     this.acks = acks;
     this.filter = new EnvelopeFilter(context);
+    this.carried = new CarriedBlocks(context.ports().codec());
     this.nonces = context.ports().randomness().fork("ack-nonces");
   }
 
@@ -71,7 +77,7 @@ final class MessageSender {
       drop(peer.id(), message.lane(), obstacle.get());
       return Optional.of(Rejection.UNREACHABLE);
     }
-    return enqueue(peer, message) ? Optional.empty() : Optional.of(Rejection.LANE_FULL);
+    return enqueue(peer, message, false) ? Optional.empty() : Optional.of(Rejection.LANE_FULL);
   }
 
   /**
@@ -96,7 +102,7 @@ final class MessageSender {
     } else if (sameLink.isPresent()) {
       write(sameLink.get(), id, message);
     } else {
-      enqueue(peer.get(), message);
+      enqueue(peer.get(), message, true);
     }
   }
 
@@ -104,10 +110,28 @@ final class MessageSender {
     SendQueues.countDrop(context.ports().metrics(), peer, lane, Rejection.UNREACHABLE, detail);
   }
 
-  private boolean enqueue(Peer peer, QueuedMessage message) {
-    boolean accepted = peer.sendQueues().offer(message.lane(), message.envelope());
+  private boolean enqueue(Peer peer, QueuedMessage message, boolean isResponse) {
+    boolean mustWait = peer.newestLink().filter(MessageSender::canWrite).isEmpty();
+    List<BlockId> blocks = mustWait ? blocksIn(message) : List.of();
+    if (!blocks.isEmpty() && blocks.stream().allMatch(block -> isSending(peer, block))) {
+      return true;
+    }
+    QueuedMessage described = new QueuedMessage(message.lane(), message.envelope(), blocks);
+    boolean accepted = peer.sendQueues().offer(described, isResponse);
     flush(peer);
     return accepted;
+  }
+
+  private List<BlockId> blocksIn(QueuedMessage message) {
+    return message.lane() == Lane.BLOCKS && message.blocks().isEmpty()
+        ? carried.in(message.envelope())
+        : message.blocks();
+  }
+
+  /** Whether a block is queued for a peer, or a link to the peer is busy with the block. */
+  static boolean isSending(Peer peer, BlockId block) {
+    return peer.sendQueues().holds(block)
+        || peer.openLinks().stream().anyMatch(link -> link.isSending(block));
   }
 
   /** Writes queued messages to the newest link of a peer, until the transport accepts no more. */
@@ -125,7 +149,9 @@ final class MessageSender {
   }
 
   private void write(Link link, PkiId peer, QueuedMessage message) {
-    link.wrote(message.envelope().weight(), context.comm().write(link.id(), message.envelope()));
+    if (!context.comm().write(link.id(), message.envelope())) {
+      link.filledBy(message.envelope().weight(), blocksIn(message));
+    }
     context.emit(new MessageSent(peer, message.lane(), message.envelope().weight()));
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
@@ -31,6 +32,9 @@ public interface Messenger {
 
   /** Sends a response that is encoded already on the link on which the request came. */
   void respond(ConnectionInfo to, SignedMessage encoded, Now now);
+
+  /** Whether a block is queued for a peer, or a link to the peer is busy with the block. */
+  boolean isSending(PkiId peer, BlockId block);
 
   /**
    * Asks whether anybody serves at an endpoint. The answer is {@link ConnectionListener#probed}.

@@ -2,6 +2,7 @@
 package dev.hearsay.domain.connection;
 
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Lane;
@@ -10,6 +11,7 @@ import dev.hearsay.domain.port.GossipMetrics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,20 +25,50 @@ import java.util.Optional;
  * replace what they say. Only the queue of blocks rejects the new message instead: blocks are
  * needed in order, and missing ones are pulled.
  *
+ * <p>Responses with blocks have a queue of their own, which is written before pushed blocks. The
+ * peer's ledger waits for what it has requested, and cannot use newer blocks until then.
+ *
  * <p>Each message that is lost is counted.
  */
 final class SendQueues {
 
   private static final int MAX_FULL_QUEUES = 8;
 
-  /** A message and its lane. */
-  record QueuedMessage(Lane lane, Envelope envelope) {}
+  /**
+   * A message and its lane.
+   *
+   * @param blocks the blocks in the message; filled in when the message has to wait
+   */
+  record QueuedMessage(Lane lane, Envelope envelope, List<BlockId> blocks) {
+
+    QueuedMessage(Lane lane, Envelope envelope) {
+      this(lane, envelope, List.of());
+    }
+  }
+
+  /** The queues in the order in which they are written. */
+  private enum Slot {
+    CONTROL,
+    MEMBERSHIP,
+    STATE_INFO,
+    REQUESTED_BLOCKS,
+    PUSHED_BLOCKS;
+
+    static Slot of(Lane lane, boolean isResponse) {
+      return switch (lane) {
+        case CONTROL -> CONTROL;
+        case MEMBERSHIP -> MEMBERSHIP;
+        case STATE_INFO -> STATE_INFO;
+        case BLOCKS -> isResponse ? REQUESTED_BLOCKS : PUSHED_BLOCKS;
+      };
+    }
+  }
 
   private final PkiId peer;
   private final ConnectionSettings.Lanes limits;
   private final Totals totals;
   private final GossipMetrics metrics;
-  private final Map<Lane, Queue> queues = new EnumMap<>(Lane.class);
+  private final Map<Slot, Queue> queues = new EnumMap<>(Slot.class);
   private int size;
 
   SendQueues(PkiId peer, ConnectionSettings.Lanes limits, Totals totals, GossipMetrics metrics) {
@@ -47,18 +79,20 @@ final class SendQueues {
   }
 
   /** Adds a message; false if it is rejected. */
-  boolean offer(Lane lane, Envelope envelope) {
-    Queue queue = queues.computeIfAbsent(lane, l -> new Queue());
+  boolean offer(QueuedMessage message, boolean isResponse) {
+    Lane lane = message.lane();
+    Envelope envelope = message.envelope();
+    Queue queue = queues.computeIfAbsent(Slot.of(lane, isResponse), slot -> new Queue());
     if (lane == Lane.BLOCKS
         && !(fits(queue, envelope, limits.blockBytes()) && isWithinTotal(queue))) {
       countDrop(metrics, peer, lane, Rejection.LANE_FULL, "the lane is " + lane);
       return false;
     }
     while (lane != Lane.BLOCKS && !fits(queue, envelope, limits.lightBytes())) {
-      remove(lane, queue);
+      remove(queue);
       countDrop(metrics, peer, lane, Rejection.LANE_FULL, "the lane is " + lane);
     }
-    queue.envelopes.add(envelope);
+    queue.messages.add(message);
     queue.bytes += envelope.weight();
     totals.add(lane, 1, envelope.weight());
     size++;
@@ -66,34 +100,41 @@ final class SendQueues {
   }
 
   private boolean fits(Queue queue, Envelope envelope, int maxBytes) {
-    return queue.envelopes.isEmpty()
-        || (queue.envelopes.size() < limits.messages()
+    return queue.messages.isEmpty()
+        || (queue.messages.size() < limits.messages()
             && queue.bytes + envelope.weight() <= maxBytes);
   }
 
   /** Whether the blocks for all peers permit another one; an empty queue always takes one. */
   private boolean isWithinTotal(Queue queue) {
-    return queue.envelopes.isEmpty()
+    return queue.messages.isEmpty()
         || totals.bytes(Lane.BLOCKS) < (long) MAX_FULL_QUEUES * limits.blockBytes();
+  }
+
+  /** Whether a block waits in one of the queues. */
+  boolean holds(BlockId block) {
+    return queues.values().stream()
+        .flatMap(queue -> queue.messages.stream())
+        .anyMatch(message -> message.blocks().contains(block));
   }
 
   /** Removes the next message to write. */
   Optional<QueuedMessage> poll() {
-    for (Map.Entry<Lane, Queue> entry : queues.entrySet()) {
-      if (!entry.getValue().envelopes.isEmpty()) {
-        Lane lane = entry.getKey();
-        return Optional.of(new QueuedMessage(lane, remove(lane, entry.getValue())));
+    for (Queue queue : queues.values()) {
+      if (!queue.messages.isEmpty()) {
+        return Optional.of(remove(queue));
       }
     }
     return Optional.empty();
   }
 
-  private Envelope remove(Lane lane, Queue queue) {
-    Envelope envelope = queue.envelopes.remove();
-    queue.bytes -= envelope.weight();
-    totals.add(lane, -1, -envelope.weight());
+  private QueuedMessage remove(Queue queue) {
+    QueuedMessage message = queue.messages.remove();
+    int weight = message.envelope().weight();
+    queue.bytes -= weight;
+    totals.add(message.lane(), -1, -weight);
     size--;
-    return envelope;
+    return message;
   }
 
   /** Drops all messages, because the peer cannot be reached. */
@@ -119,7 +160,7 @@ final class SendQueues {
     }
     int longest = 0;
     for (Queue queue : queues.values()) {
-      longest = Math.max(longest, queue.envelopes.size());
+      longest = Math.max(longest, queue.messages.size());
     }
     return longest;
   }
@@ -131,7 +172,7 @@ final class SendQueues {
   }
 
   private static final class Queue {
-    private final Deque<Envelope> envelopes = new ArrayDeque<>(2);
+    private final Deque<QueuedMessage> messages = new ArrayDeque<>(2);
     private long bytes;
   }
 

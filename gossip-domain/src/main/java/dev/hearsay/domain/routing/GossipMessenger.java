@@ -4,6 +4,7 @@ package dev.hearsay.domain.routing;
 import dev.hearsay.domain.connection.Connections;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
@@ -42,6 +43,11 @@ public final class GossipMessenger implements Messenger {
   @Override
   public void respond(ConnectionInfo to, SignedMessage encoded, Now now) {
     connections.respond(to, encoded.envelope(), Lane.of(encoded.content()), now);
+  }
+
+  @Override
+  public boolean isSending(PkiId peer, BlockId block) {
+    return connections.isSending(peer, block);
   }
 
   @Override

@@ -3,7 +3,7 @@ package dev.hearsay.domain.routing;
 
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.emitter.EmitterSettings;
-import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.limit.Recent;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.Randomness;
@@ -41,9 +41,7 @@ public final class PrefixTreePush implements DisseminationStrategy {
   private final EmitterSettings batching;
 
   /** The last blocks that peers have pushed here. */
-  private final Set<Pushed> pushed = Recent.set(MOST_REMEMBERED);
-
-  private record Pushed(ChannelId channel, long number) {}
+  private final Set<BlockId> pushed = Recent.set(MOST_REMEMBERED);
 
   /** The strategy of one node. Pushing is off if it is off in the settings of the node. */
   public PrefixTreePush(PushingNode node) {
@@ -75,7 +73,7 @@ public final class PrefixTreePush implements DisseminationStrategy {
   }
 
   private boolean isNeeded(OutgoingMessage message) {
-    Pushed block = new Pushed(message.channel(), numberOf(message));
+    BlockId block = new BlockId(numberOf(message), message.channel());
     if (message.isOwn()) {
       return !pushed.contains(block);
     }

@@ -10,6 +10,7 @@ import dev.hearsay.domain.emitter.EmitterSettings;
 import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockPushed;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
@@ -247,12 +248,11 @@ public final class PushGossip {
 
   /** Reports how many copies of each block were sent. */
   private void reportBlocks(List<PeerMessage> messages) {
-    record Block(ChannelId channel, long number) {}
-    Map<Block, Integer> copies = new LinkedHashMap<>();
+    Map<BlockId, Integer> copies = new LinkedHashMap<>();
     for (PeerMessage copy : messages) {
       if (copy.message().content() instanceof Content.DataMessage data) {
         ChannelId channel = copy.message().message().channel();
-        copies.merge(new Block(channel, data.payload().number()), 1, Integer::sum);
+        copies.merge(new BlockId(data.payload().number(), channel), 1, Integer::sum);
       }
     }
     copies.forEach(

@@ -4,6 +4,7 @@ package dev.hearsay.domain.connection;
 import static dev.hearsay.domain.connection.ConnectionsFixture.ANN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.connection.SendQueues.QueuedMessage;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.MessageSent;
 import dev.hearsay.domain.id.Bytes;
@@ -181,12 +182,22 @@ class SendQueuesTest {
         Stream.generate(() -> new SendQueues(ANN.pkiId(), SMALL, totals, new RecordedEvents()))
             .limit(17)
             .toList();
-    peers.subList(0, 15).forEach(queues -> queues.offer(Lane.BLOCKS, half));
+    peers
+        .subList(0, 15)
+        .forEach(queues -> queues.offer(new QueuedMessage(Lane.BLOCKS, half), false));
 
-    assertThat(peers.get(0).offer(Lane.BLOCKS, half)).as("reaches the limit").isTrue();
-    assertThat(peers.get(1).offer(Lane.BLOCKS, half)).as("exceeds the limit").isFalse();
-    assertThat(peers.get(16).offer(Lane.BLOCKS, half)).as("empty queue").isTrue();
-    assertThat(peers.get(1).offer(Lane.MEMBERSHIP, half)).as("another lane").isTrue();
+    assertThat(peers.get(0).offer(new QueuedMessage(Lane.BLOCKS, half), false))
+        .as("reaches the limit")
+        .isTrue();
+    assertThat(peers.get(1).offer(new QueuedMessage(Lane.BLOCKS, half), false))
+        .as("exceeds the limit")
+        .isFalse();
+    assertThat(peers.get(16).offer(new QueuedMessage(Lane.BLOCKS, half), false))
+        .as("empty queue")
+        .isTrue();
+    assertThat(peers.get(1).offer(new QueuedMessage(Lane.MEMBERSHIP, half), false))
+        .as("another lane")
+        .isTrue();
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.hearsay.domain.testing;
 
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
@@ -10,7 +11,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
 
-/** Fails on every call, for tests that override what they expect to be called. */
+/** Has empty queues and fails on every command, for tests that override what they expect. */
 public abstract class PartialMessenger implements Messenger {
 
   @Override
@@ -31,6 +32,11 @@ public abstract class PartialMessenger implements Messenger {
   @Override
   public void respond(ConnectionInfo to, SignedMessage encoded, Now now) {
     throw unexpected("respond");
+  }
+
+  @Override
+  public boolean isSending(PkiId peer, BlockId block) {
+    return false;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.hearsay.testkit.benchmarks;
 
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
@@ -24,6 +25,11 @@ final class NoMessenger implements Messenger {
 
   @Override
   public void respond(ConnectionInfo to, SignedMessage encoded, Now now) {}
+
+  @Override
+  public boolean isSending(PkiId peer, BlockId block) {
+    return false;
+  }
 
   @Override
   public void probe(Endpoint endpoint, Now now) {}

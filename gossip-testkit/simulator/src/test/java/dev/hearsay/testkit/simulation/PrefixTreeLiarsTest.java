@@ -15,10 +15,12 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +42,11 @@ class PrefixTreeLiarsTest extends PrefixTreeFixture {
 
   /** Sends for each message of the liar what {@code lie} makes of it. */
   private void lie(Function<Content, List<GossipMessage>> lie) {
+    lie(Duration.ZERO, lie);
+  }
+
+  /** The same, with a pause between the messages that replace one message. */
+  private void lie(Duration pause, Function<Content, List<GossipMessage>> lie) {
     LinkCondition condition =
         new LinkCondition() {
           @Override
@@ -47,10 +54,17 @@ class PrefixTreeLiarsTest extends PrefixTreeFixture {
             List<GossipMessage> sent = lie.apply(contentOf(passage.envelope()));
             return sent.isEmpty()
                 ? List.of(passage)
-                : sent.stream().map(messages::unsigned).map(passage::replacedBy).toList();
+                : IntStream.range(0, sent.size())
+                    .mapToObj(i -> after(pause.multipliedBy(i), sent.get(i), passage))
+                    .toList();
           }
         };
     honest.forEach(to -> simulation.network().impose(liar.name(), to.name(), condition, () -> {}));
+  }
+
+  private Passage after(Duration delay, GossipMessage message, Passage original) {
+    Passage replaced = original.replacedBy(messages.unsigned(message));
+    return delay.isZero() ? replaced : replaced.later(delay).outOfOrder();
   }
 
   private Content contentOf(Envelope envelope) {
@@ -109,11 +123,14 @@ class PrefixTreeLiarsTest extends PrefixTreeFixture {
 
   @Test
   void whoeverAsksForEverythingGetsALimitedNumberOfBytesAndDelaysNobody() {
-    blockBytes = 64 * 1024;
-    lie(content ->
-        content instanceof DataDigest
-            ? Collections.nCopies(20, messages.request(0, 1, BLOCKS))
-            : List.of());
+    blockBytes = 60 * 1024;
+    // With a pause, because a block that is still being sent is not sent again anyway.
+    lie(
+        Duration.ofMillis(5),
+        content ->
+            content instanceof DataDigest
+                ? Collections.nCopies(20, messages.request(0, 1, BLOCKS))
+                : List.of());
 
     publish(channel, publisher);
 

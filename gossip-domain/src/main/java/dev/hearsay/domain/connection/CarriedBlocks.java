@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.connection;
+
+import dev.hearsay.domain.id.BlockId;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Decoded;
+import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.MessageCodec;
+import java.util.List;
+
+/**
+ * Finds the blocks in an outgoing message: a push, a pull response, or a state response. Decoding
+ * copies no block, and is needed only for messages that have to wait.
+ */
+final class CarriedBlocks {
+
+  private final MessageCodec codec;
+
+  CarriedBlocks(MessageCodec codec) {
+    this.codec = codec;
+  }
+
+  List<BlockId> in(Envelope envelope) {
+    if (!(codec.decode(envelope) instanceof Decoded.Value<SignedMessage>(SignedMessage signed))) {
+      return List.of();
+    }
+    GossipMessage message = signed.message();
+    return switch (message.content()) {
+      case Content.DataMessage push ->
+          List.of(new BlockId(push.payload().number(), message.channel()));
+      case Content.RemoteStateResponse range ->
+          range.payloads().stream()
+              .map(block -> new BlockId(block.number(), message.channel()))
+              .toList();
+      // With an outer nonce, an update holds a part of a block.
+      case Content.DataUpdate pulled when message.nonce() == 0 ->
+          pulled.data().stream().flatMap(block -> in(block).stream()).toList();
+      default -> List.of();
+    };
+  }
+}
