@@ -26,6 +26,7 @@ import java.util.Optional;
  *   <li>If the node is far behind, or a gap does not move, ranges are requested. While they arrive,
  *       the pull asks for nothing.
  *   <li>Nothing is requested that the {@link BlockGate} would reject.
+ *   <li>Nothing is requested that is {@link InTransit}.
  *   <li>What {@link LostBlocks} finds that nobody has is given up.
  * </ul>
  *
@@ -49,8 +50,16 @@ final class BlockFetcher {
      */
     Optional<Rejection> admit(SignedMessage block, PkiId from, Now now);
 
+    /** Whether a block is on its way from this node to a peer. */
+    boolean isSending(PkiId peer, long number);
+
     /** The missing blocks below this number will not come. */
     void giveUpBelow(long bound, Now now);
+  }
+
+  /** The missing blocks that are probably on their way, so that a request would be wasted. */
+  interface InTransit {
+    boolean contains(long number, Now now);
   }
 
   private final BlockSettings settings;
@@ -61,7 +70,10 @@ final class BlockFetcher {
   private final Receiver receiver;
   private final MissingBlocks missing;
   private final LostBlocks lost;
+  private final LargePushes largePushes;
+  private final BlockRequests requests;
   private final StateTransfer stateTransfer;
+  private final BlockPull blocks;
   private final PullEngine pull;
   private final LazyPush lazyPush;
 
@@ -84,14 +96,49 @@ final class BlockFetcher {
     this.missing = new MissingBlocks(delivered, pending, this::gapPatience, services.timers());
     TransferPeers ranges = new TransferPeers(peers, services.randomness());
     this.lost = new LostBlocks(delivered, peers, ranges, settings);
+    this.largePushes = new LargePushes(delivered);
+    this.requests = new BlockRequests(gate.lookAhead());
     this.stateTransfer =
-        new StateTransfer(channel, services, ranges, delivered, missing, gate, receiver);
+        new StateTransfer(
+            channel,
+            services,
+            ranges,
+            delivered,
+            missing,
+            gate,
+            requests,
+            this::isInTransit,
+            receiver);
     PullTopic topic = PullTopic.blocksOf(channel);
-    BlockPull blocks = new BlockPull(channel, settings, services, peers, store, new PulledBlocks());
+    this.blocks =
+        new BlockPull(
+            channel,
+            settings,
+            services,
+            peers,
+            store,
+            requests,
+            gate.lookAhead(),
+            new PulledBlocks());
     this.pull =
         new PullEngine(topic, settings.pull(), blocks, services.withTimers(BlockTimer.Pull::new));
     this.lazyPush =
-        new LazyPush(topic, services, peers, store, delivered, pending, gate, blocks, pull);
+        new LazyPush(
+            topic,
+            services,
+            peers,
+            store,
+            delivered,
+            pending,
+            gate,
+            blocks,
+            pull,
+            this::isInTransit);
+  }
+
+  private boolean isInTransit(long number, Now now) {
+    return requests.timeLeft(number, now).isPositive()
+        || (largePushes.await(number, now) && !missing.isLowestGapLong());
   }
 
   private Duration gapPatience() {
@@ -121,6 +168,7 @@ final class BlockFetcher {
    */
   void stored(long number, int bytes, Now now) {
     lost.stored(number);
+    largePushes.delivered();
     pull.accepted(BlockName.of(number), now);
     missing.check();
     gate.lookAhead().delivered(bytes);
@@ -142,6 +190,11 @@ final class BlockFetcher {
    */
   void announce(Now now) {
     lazyPush.tell(now);
+  }
+
+  /** A peer has pushed a whole block that is valid, whether or not it was the first copy. */
+  void pushedWhole(long number, int bytes, Now now) {
+    largePushes.pushed(number, bytes, now);
   }
 
   // ---- what happens to other copies
@@ -205,6 +258,9 @@ final class BlockFetcher {
   // ---- messages
 
   void receivePull(ReceivedMessage message, Now now) {
+    if (message.content() instanceof Content.DataUpdate update) {
+      blocks.onUpdate(update.data(), message.from().peer().pkiId(), now);
+    }
     boolean isLazy =
         message.content() instanceof Content.Pull content
             && lazyPush.receive(content, message.from(), now);
@@ -213,8 +269,8 @@ final class BlockFetcher {
     }
   }
 
-  void receiveRange(long nonce, List<Content.Payload> blocks, PkiId from, Now now) {
-    stateTransfer.receive(nonce, blocks, from, now);
+  void receiveRange(long nonce, List<Content.Payload> range, PkiId from, Now now) {
+    stateTransfer.receive(nonce, range, from, now);
   }
 
   // ---- timers
@@ -260,8 +316,18 @@ final class BlockFetcher {
   private final class PulledBlocks implements BlockPull.Receiver {
 
     @Override
-    public boolean wants(long number) {
-      return gate.wants(number) && !stateTransfer.isBringing();
+    public boolean wants(long number, Now now) {
+      return gate.wants(number) && !stateTransfer.isBringing() && !isInTransit(number, now);
+    }
+
+    @Override
+    public boolean isSending(PkiId peer, long number) {
+      return receiver.isSending(peer, number);
+    }
+
+    @Override
+    public boolean isPast(long number) {
+      return delivered.isPast(number);
     }
 
     @Override

@@ -30,14 +30,22 @@ import java.util.function.Predicate;
  * <p>Each block of an update is checked on its own, so a bad one does not affect the others. A
  * hello carries the height below which nothing is missing, so that nodes of this kind offer each
  * other all that is useful. Others are offered the newest eleven blocks.
+ *
+ * <p>A large response can outlast its round, so requests are recorded in {@link BlockRequests}.
  */
 final class BlockPull implements PullMediator {
 
   /** Takes the pulled blocks, and says what is missing. */
   interface Receiver {
 
-    /** Whether a block with this number would be accepted. */
-    boolean wants(long number);
+    /** Whether a block would be accepted and is not on its way already. */
+    boolean wants(long number, Now now);
+
+    /** Whether a block is on its way from this node to a peer. */
+    boolean isSending(PkiId peer, long number);
+
+    /** Whether a block was delivered, is in the ledger, or was given up. */
+    boolean isPast(long number);
 
     /** A requested block has arrived. */
     void pulled(long number, SignedMessage block, PkiId from, Now now);
@@ -65,6 +73,8 @@ final class BlockPull implements PullMediator {
   private final Rejections rejections;
   private final BlockPeers peers;
   private final BlockStore store;
+  private final BlockRequests requests;
+  private final LookAhead lookAhead;
   private final Receiver receiver;
 
   BlockPull(
@@ -73,6 +83,8 @@ final class BlockPull implements PullMediator {
       NodeServices<?> services,
       BlockPeers peers,
       BlockStore store,
+      BlockRequests requests,
+      LookAhead lookAhead,
       Receiver receiver) {
     this.channel = channel;
     this.maxBlockBytes = settings.checks().maxBlockBytes();
@@ -82,6 +94,8 @@ final class BlockPull implements PullMediator {
     this.rejections = services.rejections();
     this.peers = peers;
     this.store = store;
+    this.requests = requests;
+    this.lookAhead = lookAhead;
     this.receiver = receiver;
   }
 
@@ -102,10 +116,11 @@ final class BlockPull implements PullMediator {
 
   /**
    * Half of the verifications, so that pushed blocks find room beside those that were requested.
+   * Fewer if blocks are large, because a Fabric peer returns all of them in one message.
    */
   @Override
   public int maxUnderWay() {
-    return mayBeUnderWay;
+    return lookAhead.blocksUpTo(mayBeUnderWay);
   }
 
   @Override
@@ -120,7 +135,67 @@ final class BlockPull implements PullMediator {
       rejections.add(Rejection.UNEXPECTED_ELEMENT, owner, "not a block number: " + digest);
       return false;
     }
-    return receiver.wants(number.getAsLong());
+    return receiver.wants(number.getAsLong(), now)
+        && !requests.hasFailed(owner.peer().pkiId(), number.getAsLong(), now);
+  }
+
+  @Override
+  public void onRequest(PkiId owner, List<Bytes> names, Now now) {
+    requests.sent(owner, names.stream().map(BlockPull::numberOf).toList(), now);
+  }
+
+  @Override
+  public boolean isInTransit(Bytes digest, Now now) {
+    return requests.timeLeft(numberOf(digest), now).isPositive();
+  }
+
+  /** Records the arrival of any update, before its blocks are checked. */
+  void onUpdate(List<Envelope> blocks, PkiId from, Now now) {
+    if (blocks.isEmpty()) {
+      requests.declined(from);
+    }
+    long bytes = blocks.stream().mapToLong(Envelope::weight).sum();
+    firstNumberIn(blocks).ifPresent(number -> requests.answered(from, number, bytes, now));
+  }
+
+  private Optional<Long> firstNumberIn(List<Envelope> blocks) {
+    return !blocks.isEmpty()
+            && codec.decode(blocks.getFirst()) instanceof Decoded.Value<SignedMessage>(var first)
+            && first.content() instanceof Content.DataMessage data
+        ? Optional.of(data.payload().number())
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean takeLate(List<Envelope> blocks, ConnectionInfo from, Now now) {
+    PkiId peer = from.peer().pkiId();
+    boolean isResponse = firstNumberIn(blocks).filter(n -> requests.wasSent(peer, n)).isPresent();
+    if (isResponse) {
+      takeRequested(blocks, from, now);
+    }
+    return isResponse;
+  }
+
+  /** Takes those blocks of an update that were ever requested from its sender. */
+  void takeRequested(List<Envelope> blocks, ConnectionInfo from, Now now) {
+    for (Envelope block : blocks) {
+      open(block, from, now).ifPresent(item -> takeRequested(item, from, now));
+    }
+  }
+
+  private void takeRequested(PullItem item, ConnectionInfo from, Now now) {
+    long number = numberOf(item.digest());
+    if (receiver.isPast(number)) {
+      onUnneeded(item, from);
+    } else if (requests.wasSent(from.peer().pkiId(), number)) {
+      deliver(item, from, now);
+    } else {
+      rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "block " + item.digest().toUtf8());
+    }
+  }
+
+  private static long numberOf(Bytes name) {
+    return BlockName.parse(name).orElseThrow();
   }
 
   /** A full list may be incomplete, so it proves nothing. */
@@ -172,12 +247,14 @@ final class BlockPull implements PullMediator {
 
   @Override
   public void deliver(PullItem item, ConnectionInfo from, Now now) {
-    long number = BlockName.parse(item.digest()).orElseThrow();
+    long number = numberOf(item.digest());
+    requests.received(from.peer().pkiId(), number);
     receiver.pulled(number, item.message(), from.peer().pkiId(), now);
   }
 
   @Override
   public void onUnneeded(PullItem item, ConnectionInfo from) {
+    requests.received(from.peer().pkiId(), numberOf(item.digest()));
     rejections.add(
         Rejection.KNOWN_BLOCK, from, "block " + item.digest().toUtf8() + " has arrived already");
   }
@@ -189,9 +266,11 @@ final class BlockPull implements PullMediator {
     return height.isPresent() ? store.namesFrom(height.getAsLong()) : store.newestNames();
   }
 
+  /** A block that is on its way to the requester is not sent again. */
   @Override
   public Predicate<Bytes> disclosedTo(ConnectionInfo requester, Now now) {
-    return name -> true;
+    PkiId peer = requester.peer().pkiId();
+    return name -> BlockName.parse(name).stream().noneMatch(n -> receiver.isSending(peer, n));
   }
 
   @Override

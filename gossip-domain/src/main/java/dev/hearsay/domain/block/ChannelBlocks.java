@@ -7,6 +7,7 @@ import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -210,6 +211,9 @@ public final class ChannelBlocks {
             pushedAgain(number, message.signed(), from, now);
             if (reason == Rejection.KNOWN_BLOCK) {
               furtherCopies.add();
+              store
+                  .get(number)
+                  .ifPresent(valid -> fetcher.pushedWhole(number, valid.weight(), now));
             }
           });
     }
@@ -249,10 +253,20 @@ public final class ChannelBlocks {
     }
   }
 
-  private RangeReader.Request rangeOf(
+  /** The request up to the first block that is on its way to the peer; empty if that is all. */
+  private Optional<RangeReader.Request> rangeOf(
       ConnectionInfo from, long nonce, Content.RemoteStateRequest range) {
-    return new RangeReader.Request(
-        from, channel, nonce, range, store.get(RangeReader.numbersOf(range)));
+    List<Long> all = RangeReader.numbersOf(range);
+    List<Long> unsent =
+        all.stream().takeWhile(number -> !isSending(from.peer().pkiId(), number)).toList();
+    if (unsent.isEmpty() && !all.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(new RangeReader.Request(from, channel, nonce, unsent, store.get(unsent)));
+  }
+
+  private boolean isSending(PkiId peer, long number) {
+    return messenger.isSending(peer, new BlockId(number, channel));
   }
 
   /**
@@ -349,6 +363,7 @@ public final class ChannelBlocks {
     listener.accept(new BlockEvent.Delivered(block), now);
     Optional<PkiId> pusher = fetcher.delivered(number, copy.route(), now);
     if (copy.isPushed()) {
+      fetcher.pushedWhole(number, copy.envelope().weight(), now);
       messenger.gossip(block.message(), copy.from(), now);
     } else {
       pusher.ifPresent(peer -> messenger.gossip(block.message(), peer, now));
@@ -440,6 +455,11 @@ public final class ChannelBlocks {
     @Override
     public Optional<Rejection> admit(SignedMessage block, PkiId from, Now now) {
       return ChannelBlocks.this.admit(block, dataOf(block), from, BlockRoute.PULLED, now);
+    }
+
+    @Override
+    public boolean isSending(PkiId peer, long number) {
+      return ChannelBlocks.this.isSending(peer, number);
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.hearsay.domain.block;
 
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A block is expected when a peer says that it has it, or when a later one was verified. If no
  * push brings it within the {@link PushPatience}, a peer is asked for it, and the next one after
- * twice that time. After {@value #MOST_TRIES} peers it is left to the pull.
+ * twice that time. After {@value #MOST_TRIES} peers it is left to the pull. A block that is in
+ * transit is not asked for.
  *
  * <p>Peers can name any number, so only {@value #MOST_AHEAD} above the own height count.
  */
@@ -42,9 +42,8 @@ final class ExpectedBlocks {
   /** More at a time would delay the blocks that are pushed meanwhile. */
   private static final int MOST_ASKED = 4;
 
-  private static final int MOST_REMEMBERED = 1_024;
-
-  private record Question(PkiId peer, long number) {}
+  /** How often a block that is on its way is looked at again. */
+  private static final Duration RECHECK = Duration.ofMillis(100);
 
   private static final class Expected {
     private final long sinceNanos;
@@ -80,16 +79,21 @@ final class ExpectedBlocks {
   private final BlockGate gate;
   private final PushPatience patience;
 
-  private final Set<Question> questions = Recent.set(MOST_REMEMBERED);
+  private final BlockFetcher.InTransit inTransit;
 
   private final TreeMap<Long, Expected> byNumber = new TreeMap<>(BlockNumbers.ORDER);
 
   ExpectedBlocks(
-      DeliveredBlocks delivered, PendingBlocks pending, BlockGate gate, PushPatience patience) {
+      DeliveredBlocks delivered,
+      PendingBlocks pending,
+      BlockGate gate,
+      PushPatience patience,
+      BlockFetcher.InTransit inTransit) {
     this.delivered = delivered;
     this.pending = pending;
     this.gate = gate;
     this.patience = patience;
+    this.inTransit = inTransit;
   }
 
   // ---- evidence
@@ -186,6 +190,10 @@ final class ExpectedBlocks {
         wait(block, patience.get(), now);
         continue;
       }
+      if (inTransit.contains(number, now)) {
+        wait(block, RECHECK, now);
+        continue;
+      }
       Optional<PkiId> owner = nextOwner(block, anybody);
       if (owner.isEmpty()) {
         byNumber.remove(number);
@@ -193,7 +201,6 @@ final class ExpectedBlocks {
         block.owners.remove(owner.get());
         block.asked.add(owner.get());
         wait(block, patience.get().multipliedBy(2), now);
-        questions.add(new Question(owner.get(), number));
         due.computeIfAbsent(owner.get(), ignored -> new ArrayList<>()).add(number);
         free--;
       }
@@ -208,14 +215,6 @@ final class ExpectedBlocks {
     }
     Optional<PkiId> owner = block.owners.stream().findFirst();
     return owner.isPresent() || !block.proven ? owner : anybody.apply(block.asked);
-  }
-
-  /**
-   * Whether a peer was asked for a block lately. Its answer counts also if it comes after the next
-   * question, or after the last one.
-   */
-  boolean wasAsked(PkiId peer, long number) {
-    return questions.contains(new Question(peer, number));
   }
 
   /** The time until {@link #ask} may have something to do; empty if nothing is expected. */

@@ -16,13 +16,11 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.DataDigest;
 import dev.hearsay.domain.message.Content.DataRequest;
 import dev.hearsay.domain.message.Content.DataUpdate;
-import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.pull.PullEngine;
-import dev.hearsay.domain.pull.PullItem;
 import dev.hearsay.domain.pull.PullTopic;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -99,7 +97,8 @@ final class LazyPush {
       PendingBlocks pending,
       BlockGate gate,
       BlockPull pull,
-      PullEngine engine) {
+      PullEngine engine,
+      BlockFetcher.InTransit inTransit) {
     this.topic = topic;
     this.messenger = services.messenger();
     this.timers = services.timers();
@@ -110,7 +109,7 @@ final class LazyPush {
     this.delivered = delivered;
     this.pull = pull;
     this.engine = engine;
-    this.expected = new ExpectedBlocks(delivered, pending, gate, patience);
+    this.expected = new ExpectedBlocks(delivered, pending, gate, patience, inTransit);
   }
 
   /** How long pushes usually take after the first evidence of their blocks. */
@@ -239,6 +238,7 @@ final class LazyPush {
         .ask(asked -> anybodyBut(asked, tree), now)
         .forEach((owner, numbers) -> {
           List<Bytes> names = numbers.stream().map(BlockName::of).toList();
+          pull.onRequest(owner, names, now);
           find(owner, tree)
               .ifPresent(peer ->
                   send(peer.address(), new DataRequest(NO_HELLO, names, PullType.BLOCK), now));
@@ -289,7 +289,7 @@ final class LazyPush {
       }
       case DataDigest digest -> told(digest.digests(), from, now);
       case DataRequest question -> engine.answer(question, from, now);
-      case DataUpdate answer -> answered(answer.data(), from, now);
+      case DataUpdate answer -> pull.takeRequested(answer.data(), from, now);
     }
     return true;
   }
@@ -308,23 +308,5 @@ final class LazyPush {
       }
     }
     scheduleQuestion(now);
-  }
-
-  private void answered(List<Envelope> blocks, ConnectionInfo from, Now now) {
-    blocks.forEach(
-        block -> pull.open(block, from, now).ifPresent(item -> answered(item, from, now)));
-  }
-
-  /** If the answer took long, the block may have come from elsewhere. */
-  private void answered(PullItem item, ConnectionInfo from, Now now) {
-    long number = BlockName.parse(item.digest()).orElseThrow();
-    boolean wasAsked = expected.wasAsked(from.peer().pkiId(), number);
-    if (delivered.isPast(number)) {
-      pull.onUnneeded(item, from);
-    } else if (wasAsked) {
-      pull.deliver(item, from, now);
-    } else {
-      rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "block " + item.digest().toUtf8());
-    }
   }
 }

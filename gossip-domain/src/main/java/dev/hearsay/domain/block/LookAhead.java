@@ -13,25 +13,32 @@ public final class LookAhead {
   /** The largest size of these blocks, unless a single one is larger. */
   public static final int MAX_BYTES = 16 * 1024 * 1024;
 
-  private static final int DECAY = 16;
-
-  /** The size of the last blocks, rather of the larger ones; 0 before the first. */
-  private int blockBytes;
+  private final RecentSize size = new RecentSize();
 
   LookAhead() {}
 
   /** A block of this size was delivered. */
   void delivered(int bytes) {
-    blockBytes = Math.max(bytes, blockBytes - blockBytes / DECAY);
+    size.add(bytes);
   }
 
   /** Whether a block was delivered, so that their size is known. */
   boolean isSizeKnown() {
-    return blockBytes != 0;
+    return size.bytes() != 0;
+  }
+
+  /** The likely size of a missing block; 0 if it is not known. */
+  int blockBytes() {
+    return size.bytes();
   }
 
   /** The number of blocks; at least one. */
   int blocks() {
-    return Math.clamp(MAX_BYTES / Math.max(blockBytes, 1), 1, MAX_BLOCKS);
+    return blocksUpTo(MAX_BLOCKS);
+  }
+
+  /** How many blocks fit into {@link #MAX_BYTES}: at least one, and at most {@code limit}. */
+  int blocksUpTo(int limit) {
+    return Math.clamp(MAX_BYTES / Math.max(size.bytes(), 1), 1, limit);
   }
 }

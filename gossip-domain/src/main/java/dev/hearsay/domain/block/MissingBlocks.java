@@ -144,7 +144,8 @@ final class MissingBlocks {
     return isMissing(0, before.claimedOrProven()) ? Need.SOON : Need.NONE;
   }
 
-  private boolean isLowestGapLong() {
+  /** Whether far more is missing than pushes can be late. */
+  boolean isLowestGapLong() {
     long height = delivered.height();
     return missingFrom(height)
         .filter(gap -> gap.from() == height && isFarBelow(height, gap.to()))

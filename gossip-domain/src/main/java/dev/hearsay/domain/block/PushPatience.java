@@ -6,10 +6,9 @@ import java.time.Duration;
 /**
  * How long a node waits for the push of a block that it knows to exist before it asks for it.
  *
- * <p>Learned from the pushes, in the way in which TCP learns its timeout (RFC 6298): how long they
- * come after the first evidence, on average, and four times the mean deviation. It begins at 50 ms.
- * A push that comes later than the answer to a question does not count: its sender is slow, not the
- * network.
+ * <p>It is a {@link DelayEstimate} of how long pushes come after the first evidence, and begins at
+ * 50 ms. {@link LargePushes} extends the wait while pushed blocks are large. A push that comes
+ * later than the answer to a question does not count: its sender is slow, not the network.
  */
 final class PushPatience {
 
@@ -18,8 +17,7 @@ final class PushPatience {
 
   private static final long MOST_NANOS = Duration.ofMillis(500).toNanos();
 
-  private long meanNanos;
-  private long deviationNanos = INITIAL_NANOS / 4;
+  private final DelayEstimate delayNanos = new DelayEstimate(INITIAL_NANOS);
 
   /**
    * A push came this long after the first evidence of its block; zero if it came before. Half a
@@ -28,13 +26,12 @@ final class PushPatience {
   void learn(Duration delay) {
     long nanos = delay.toNanos();
     if (nanos < MOST_NANOS) {
-      deviationNanos += (Math.abs(nanos - meanNanos) - deviationNanos) / 4;
-      meanNanos += (nanos - meanNanos) / 8;
+      delayNanos.add(nanos);
     }
   }
 
   /** Between 5 and 500 ms. */
   Duration get() {
-    return Duration.ofNanos(Math.clamp(meanNanos + 4 * deviationNanos, LEAST_NANOS, MOST_NANOS));
+    return Duration.ofNanos(Math.clamp(delayNanos.bound(), LEAST_NANOS, MOST_NANOS));
   }
 }

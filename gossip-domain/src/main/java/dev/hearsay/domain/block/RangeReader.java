@@ -51,19 +51,19 @@ final class RangeReader {
    *
    * @param from the requester
    * @param nonce returned with the response
+   * @param numbers the blocks to return, ascending
    * @param atHand the blocks of the range that are in memory, by their numbers
    */
   record Request(
       ConnectionInfo from,
       ChannelId channel,
       long nonce,
-      RemoteStateRequest range,
+      List<Long> numbers,
       Map<Long, Envelope> atHand) {
 
     /** The same request for no more than its first block. */
     Request forOneBlock() {
-      long last = lower(range.first(), range.last());
-      return new Request(from, channel, nonce, new RemoteStateRequest(range.first(), last), atHand);
+      return new Request(from, channel, nonce, numbers.stream().limit(1).toList(), atHand);
     }
 
     GossipMessage response(List<Payload> blocks) {
@@ -103,7 +103,7 @@ final class RangeReader {
   private List<Payload> blocksOf(Request request) {
     List<Payload> blocks = new ArrayList<>();
     int bytes = 0;
-    for (long number : numbersOf(request.range())) {
+    for (long number : request.numbers()) {
       Optional<Payload> next = blockOf(request, number).filter(fitsAfter(bytes));
       if (next.isEmpty()) {
         break;

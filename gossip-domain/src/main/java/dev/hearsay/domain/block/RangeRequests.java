@@ -5,15 +5,21 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.Recent;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 
-/** The requests for ranges of blocks that are under way, one to each peer. No ranges overlap. */
+/**
+ * The requests for ranges of blocks that are under way, one to each peer. No ranges overlap. Recent
+ * requests that have timed out are remembered, so that their responses are still accepted.
+ */
 final class RangeRequests {
+
+  private static final int MAX_EXPIRED = 256;
 
   /** A request that was sent. */
   record Request(long nonce, PkiId peer, RemoteStateRequest range) {
@@ -25,6 +31,7 @@ final class RangeRequests {
   }
 
   private final List<Request> requests = new ArrayList<>();
+  private final Map<Long, Request> expired = Recent.map(MAX_EXPIRED);
 
   void add(Request request) {
     requests.add(request);
@@ -43,10 +50,27 @@ final class RangeRequests {
     return requests.stream().anyMatch(request -> request.peer().equals(peer));
   }
 
-  /** Removes a request, if it is under way. */
-  Optional<Request> remove(Predicate<Request> condition) {
-    Optional<Request> found = requests.stream().filter(condition).findFirst();
-    found.ifPresent(requests::remove);
+  /** The request with a nonce, if it is under way. */
+  Optional<Request> find(long nonce) {
+    return requests.stream().filter(request -> request.nonce() == nonce).findFirst();
+  }
+
+  /** A request has timed out. */
+  void expire(Request request) {
+    requests.remove(request);
+    expired.put(request.nonce(), request);
+  }
+
+  /** Removes the request that a response belongs to, whether or not it has timed out. */
+  Optional<Request> answer(long nonce, PkiId from) {
+    Optional<Request> found =
+        find(nonce)
+            .or(() -> Optional.ofNullable(expired.get(nonce)))
+            .filter(request -> request.peer().equals(from));
+    found.ifPresent(request -> {
+      requests.remove(request);
+      expired.remove(nonce);
+    });
     return found;
   }
 

@@ -36,7 +36,8 @@ import java.util.Optional;
  * <p>The first request goes out alone, until a block of its response is delivered. Others follow as
  * long as they are not too far ahead of the lowest missing block, for which a ledger waits.
  *
- * <p>The blocks are verified like all others.
+ * <p>A request times out after three seconds, or later if its blocks are large. Its response is
+ * accepted even then. The blocks are verified like all others.
  */
 final class StateTransfer {
 
@@ -60,6 +61,8 @@ final class StateTransfer {
   private final BlockFetcher.Receiver receiver;
   private final LookAhead lookAhead;
   private final TransferPeers peers;
+  private final BlockRequests allRequests;
+  private final BlockFetcher.InTransit inTransit;
   private final RangeRequests requests = new RangeRequests();
 
   /** The first number of the gap at the last check; -1 if there was none. */
@@ -83,6 +86,8 @@ final class StateTransfer {
       DeliveredBlocks delivered,
       MissingBlocks missing,
       BlockGate gate,
+      BlockRequests allRequests,
+      BlockFetcher.InTransit inTransit,
       BlockFetcher.Receiver receiver) {
     this.channel = channel;
     this.messenger = services.messenger();
@@ -95,6 +100,8 @@ final class StateTransfer {
     this.gate = gate;
     this.receiver = receiver;
     this.peers = peers;
+    this.allRequests = allRequests;
+    this.inTransit = inTransit;
     this.lookAhead = gate.lookAhead();
   }
 
@@ -145,11 +152,29 @@ final class StateTransfer {
     return missing.missingFrom(number).filter(range -> gate.wants(range.from()));
   }
 
+  /** Like {@link #wantedFrom}, without the blocks that are in transit. */
+  private Optional<BlockRange> requestableFrom(long number, Now now) {
+    Optional<BlockRange> range = wantedFrom(number);
+    while (range.isPresent() && inTransit.contains(range.get().from(), now)) {
+      range = wantedFrom(range.get().from() + 1);
+    }
+    return range.map(free -> endBeforeTransit(free, now));
+  }
+
+  private BlockRange endBeforeTransit(BlockRange range, Now now) {
+    for (long step = 1; step <= MAX_SPAN && isBelow(range.from() + step, range.to()); step++) {
+      if (inTransit.contains(range.from() + step, now)) {
+        return new BlockRange(range.from(), range.from() + step);
+      }
+    }
+    return range;
+  }
+
   private boolean requestNext(Now now) {
     long ahead = lookAhead.blocks();
     Optional<BlockRange> free =
         requests
-            .lowestFree(this::wantedFrom)
+            .lowestFree(number -> requestableFrom(number, now))
             .filter(range ->
                 isBelow(range.from() - delivered.height(), lookAhead.isSizeKnown() ? ahead : 1));
     isFull = free.isEmpty();
@@ -170,6 +195,7 @@ final class StateTransfer {
   private void send(TransferPeers.Target target, Now now) {
     long nonce = randomness.nextLong();
     requests.add(new Request(nonce, target.peer().pkiId(), target.range()));
+    allRequests.sent(target.peer().pkiId(), RangeReader.numbersOf(target.range()), now);
     messenger.send(target.peer().address(), message(nonce, target.range()), now);
     timers.schedule(RESPONSE_TIMEOUT, new BlockTimer.StateResponseOverdue(nonce));
   }
@@ -185,34 +211,44 @@ final class StateTransfer {
     request(now);
   }
 
-  /** There was no response in time. */
+  /** The timer of a request is due. If its blocks may still be in transit, it gets more time. */
   void responseOverdue(long nonce, Now now) {
-    Optional<Request> unanswered = requests.remove(request -> request.nonce() == nonce);
-    if (unanswered.isPresent()) {
+    Optional<Request> unanswered = requests.find(nonce);
+    if (unanswered.isEmpty()) {
+      return;
+    }
+    Request request = unanswered.get();
+    Duration left = allRequests.timeLeft(request.range().first(), now);
+    if (left.isPositive()) {
+      timers.schedule(left, new BlockTimer.StateResponseOverdue(nonce));
+    } else {
+      requests.expire(request);
       isServed &= !requests.isEmpty();
-      peers.silent(unanswered.get().peer(), unanswered.get().range(), now);
+      peers.silent(request.peer(), request.range(), now);
       request(now);
     }
   }
 
   // ---- responses
 
-  /** Handles a response. It counts once, and only from the peer that was asked. */
+  /** Handles a response. It counts once, however late, and only from the peer that was asked. */
   void receive(long nonce, List<Payload> payloads, PkiId from, Now now) {
-    Optional<Request> request =
-        requests.remove(asked -> asked.nonce() == nonce && asked.peer().equals(from));
+    Optional<Request> request = requests.answer(nonce, from);
     if (request.isEmpty()) {
       reports.rejected(Rejection.UNSOLICITED, from, nonce);
     } else if (payloads.size() > MAX_SPAN + 1) {
       reports.rejected(Rejection.TOO_MANY_ELEMENTS, from, payloads.size());
       rejected(from, now);
     } else {
+      long bytes = payloads.stream().mapToLong(payload -> payload.block().length()).sum();
+      allRequests.answered(from, request.get().range().first(), bytes, now);
       payloads.forEach(payload -> admit(payload, request.get(), now));
       answered(request.get(), payloads, now);
     }
   }
 
   private void admit(Payload payload, Request request, Now now) {
+    allRequests.received(request.peer(), payload.number());
     SignedMessage block = asMessage(payload);
     Optional<Rejection> rejection =
         request.covers(payload.number())

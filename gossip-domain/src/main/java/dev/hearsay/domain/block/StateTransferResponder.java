@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -29,7 +30,8 @@ import java.util.function.Supplier;
  *
  * <p>Each request of a reader of the channel gets a response, without blocks if there are none: a
  * peer that hears nothing waits for three seconds. The request of anybody else is rejected without
- * a response, as in Fabric.
+ * a response, as in Fabric. A request whose first block is still being sent to the peer gets no
+ * response either, because an empty one would say that this node lacks the block.
  *
  * <p>A {@link RangeReader} reads the blocks outside of the node loop, for a few requests at a time
  * and for one of each peer. The others wait. If too many do, the response has no blocks. While much
@@ -66,7 +68,7 @@ public final class StateTransferResponder {
   }
 
   /** A request that waits; its blocks in memory are looked up when it is its turn. */
-  private record Waiting(ConnectionInfo from, Supplier<RangeReader.Request> request) {
+  private record Waiting(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request) {
 
     PkiId peer() {
       return from.peer().pkiId();
@@ -99,15 +101,19 @@ public final class StateTransferResponder {
     this.rejections = services.rejections();
   }
 
-  /** Answers a request, now or later. */
-  void answer(ConnectionInfo from, Supplier<RangeReader.Request> request, Now now) {
+  /**
+   * Answers a request, now or later.
+   *
+   * @param request looked up when it is its turn; empty if it needs no response
+   */
+  void answer(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request, Now now) {
     PkiId peer = from.peer().pkiId();
     if (mayWait(peer)) {
       waiting.add(new Waiting(from, request));
       startReads();
     } else {
       rejections.add(Rejection.OVERLOADED, peer, "too many requests for blocks");
-      messenger.respond(from, request.get().response(List.of()), now);
+      request.get().ifPresent(refused -> messenger.respond(from, refused.response(List.of()), now));
     }
   }
 
@@ -121,15 +127,16 @@ public final class StateTransferResponder {
     Iterator<Waiting> next = waiting.iterator();
     while (reading.size() < MAX_READS && next.hasNext()) {
       Waiting candidate = next.next();
-      if (reading.putIfAbsent(candidate.peer(), candidate.from()) == null) {
+      if (!reading.containsKey(candidate.peer())) {
         next.remove();
-        start(candidate.request().get());
+        candidate.request().get().ifPresent(this::start);
       }
     }
   }
 
   private void start(RangeReader.Request request) {
     PkiId peer = request.from().peer().pkiId();
+    reading.put(peer, request.from());
     boolean isCrowded = unsentBytes.getAsLong() > MAX_UNSENT_BYTES;
     offload.submit(
         new RangeFor(peer),

@@ -7,6 +7,7 @@ import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.Recent;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The initiator of pull rounds: at most one round at a time. */
@@ -27,6 +29,11 @@ final class PullInitiator {
 
   /** An owner counts as silent after this part of the time in which requests are sent. */
   private static final int SILENCE_FRACTION = 4;
+
+  private static final int REMEMBERED_EXCHANGES = 256;
+
+  /** A hello that was followed by a request. */
+  private record Exchange(PkiId peer, long nonce) {}
 
   private final PullTopic topic;
   private final PullSettings settings;
@@ -36,6 +43,7 @@ final class PullInitiator {
   private final Randomness randomness;
   private final Rejections rejections;
   private final EarlyRounds earlyRounds;
+  private final Set<Exchange> exchanges = Recent.set(REMEMBERED_EXCHANGES);
   private @Nullable PullRound round;
   private @Nullable PullRound endedEarly;
   private long rounds;
@@ -134,7 +142,10 @@ final class PullInitiator {
     PullRound active = round;
     Optional<Asked> asked = askedWith(update.nonce(), from).filter(a -> a.requestedCount() > 0);
     if (active == null || asked.isEmpty()) {
-      rejections.add(Rejection.UNSOLICITED, from, "update that was not requested");
+      boolean wasRequested = exchanges.contains(new Exchange(from.peer().pkiId(), update.nonce()));
+      if (!wasRequested || !mediator.takeLate(update.data(), from, now)) {
+        rejections.add(Rejection.UNSOLICITED, from, "update that was not requested");
+      }
       return;
     }
     boolean brought = false;
@@ -279,7 +290,8 @@ final class PullInitiator {
    */
   private void retry(PullRound active, Now now) {
     Duration silence = settings.requestWaitTime().dividedBy(SILENCE_FRACTION);
-    active.reassignFromSilentOwners(owner -> owner.wasAskedBefore(silence, now));
+    active.reassignFromSilentOwners(
+        (owner, name) -> owner.wasAskedBefore(silence, now) && !mediator.isInTransit(name, now));
     if (mayRequest(active, now)) {
       assign(active, now);
       timers.schedule(silence, new PullTimer.RetryDue(active.number()));
@@ -300,8 +312,13 @@ final class PullInitiator {
   private void assign(PullRound active, Now now) {
     active
         .assignMissing(quota(), owners -> randomness.nextInt(owners.size()), now)
-        .forEach((owner, names) ->
-            send(owner, new Content.DataRequest(owner.nonce(), names, topic.type()), now));
+        .forEach((owner, names) -> request(owner, names, now));
+  }
+
+  private void request(Asked owner, List<Bytes> names, Now now) {
+    exchanges.add(new Exchange(owner.address().peer(), owner.nonce()));
+    mediator.onRequest(owner.address().peer(), names, now);
+    send(owner, new Content.DataRequest(owner.nonce(), names, topic.type()), now);
   }
 
   private Quota quota() {

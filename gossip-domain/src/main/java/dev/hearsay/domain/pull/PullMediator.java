@@ -67,6 +67,23 @@ public interface PullMediator {
    */
   default void onDigest(ConnectionInfo owner, List<Bytes> names, Now now) {}
 
+  /** Items were requested from a peer. */
+  default void onRequest(PkiId owner, List<Bytes> names, Now now) {}
+
+  /** Whether a requested item may still be in transit, although its owner seems silent. */
+  default boolean isInTransit(Bytes digest, Now now) {
+    return false;
+  }
+
+  /**
+   * Handles an update that arrives after the end of the round in which it was requested.
+   *
+   * @return whether it is still useful; if not, it is rejected
+   */
+  default boolean takeLate(List<Envelope> items, ConnectionInfo from, Now now) {
+    return false;
+  }
+
   /** Decodes an item. Empty if its bytes are known, or it is invalid: that is reported here. */
   Optional<PullItem> open(Envelope envelope, ConnectionInfo from, Now now);
 

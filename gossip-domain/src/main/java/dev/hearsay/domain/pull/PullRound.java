@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -304,10 +304,10 @@ final class PullRound {
   }
 
   /** Items that a silent owner did not deliver are missing again, if there is another owner. */
-  void reassignFromSilentOwners(Predicate<Asked> silent) {
+  void reassignFromSilentOwners(BiPredicate<Asked, Bytes> silent) {
     wanted.forEach((digest, item) -> {
       Asked owner = item.requestedFrom;
-      if (owner != null && !item.arrived && !item.untried.isEmpty() && silent.test(owner)) {
+      if (owner != null && !item.arrived && !item.untried.isEmpty() && silent.test(owner, digest)) {
         makeMissing(digest, item);
       }
     });

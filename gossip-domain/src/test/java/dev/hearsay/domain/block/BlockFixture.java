@@ -6,6 +6,7 @@ import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
+import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
@@ -35,10 +36,13 @@ import dev.hearsay.domain.trust.VerifiedBlock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Nodes with the blocks of one channel, in memory and in virtual time. */
@@ -56,6 +60,10 @@ final class BlockFixture {
   final List<Sent> sent = new ArrayList<>();
   Duration latency = Duration.ofMillis(10);
   Predicate<Sent> lost = message -> false;
+
+  /** How long a message takes in addition to the latency. */
+  Function<Sent, Duration> delay = message -> Duration.ZERO;
+
   private int messages;
   private final Map<PkiId, Node> nodes = new LinkedHashMap<>();
 
@@ -165,6 +173,10 @@ final class BlockFixture {
     Duration checkDuration = Duration.ofMillis(1);
     Duration readDuration = Duration.ofMillis(1);
     boolean overloaded;
+
+    /** The blocks that are still being sent to every peer. */
+    final Set<Long> sending = new LinkedHashSet<>();
+
     long unsentBytes;
     int checks;
 
@@ -357,6 +369,11 @@ final class BlockFixture {
     }
 
     @Override
+    public boolean isSending(PkiId peer, BlockId block) {
+      return sending.contains(block.number());
+    }
+
+    @Override
     public void send(PeerAddress target, GossipMessage message, Now now) {
       transmit(this, target.peer(), message);
     }
@@ -377,7 +394,9 @@ final class BlockFixture {
     sent.add(copy);
     Optional<Node> target = Optional.ofNullable(nodes.get(to));
     if (target.isPresent() && !lost.test(copy)) {
-      time.after(latency, now -> target.get().receive(from.identity, message, now));
+      time.after(
+          latency.plus(delay.apply(copy)),
+          now -> target.get().receive(from.identity, message, now));
     }
   }
 }

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.block;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.domain.block.BlockFixture.Node;
+import dev.hearsay.domain.block.BlockFixture.Sent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Content.DataDigest;
+import dev.hearsay.domain.message.Content.DataRequest;
+import dev.hearsay.domain.message.Content.DataUpdate;
+import dev.hearsay.domain.message.Content.RemoteStateRequest;
+import dev.hearsay.domain.message.Content.RemoteStateResponse;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.PullType;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.Tag;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Whole blocks that take seconds to transfer. */
+final class SlowTransfersTest {
+
+  private static final int MIB = 1 << 20;
+
+  private final BlockFixture fixture = new BlockFixture();
+  private final Node source = fixture.node("source").started();
+  private final Node node = fixture.node("node").knows(source).started();
+
+  private void responsesTake(Duration time) {
+    fixture.delay = sent -> carriesBlocks(sent) ? time : Duration.ZERO;
+  }
+
+  private static boolean carriesBlocks(Sent sent) {
+    return sent.content() instanceof DataUpdate || sent.content() instanceof RemoteStateResponse;
+  }
+
+  private void publish(Node owner, SignedMessage block) {
+    owner.publish(block);
+    long height = ((Content.DataMessage) block.content()).payload().number() + 1;
+    node.statedHeights.put(owner, height);
+    node.blocks.heightClaimed(height, fixture.time.now());
+  }
+
+  private List<Node> owners(int count, SignedMessage block) {
+    List<Node> owners = IntStream.range(0, count).mapToObj(i -> fixture.node("owner" + i)).toList();
+    node.known.clear();
+    owners.forEach(owner -> {
+      node.knows(owner);
+      publish(owner, block);
+    });
+    return owners;
+  }
+
+  /** The peers to which requests for blocks were sent, by any way of fetching. */
+  private List<String> asked() {
+    return fixture.sent.stream()
+        .filter(sent ->
+            sent.content() instanceof DataRequest || sent.content() instanceof RemoteStateRequest)
+        .map(Sent::to)
+        .toList();
+  }
+
+  private void fetchFirstBlockOf(int bytes, Duration took) {
+    responsesTake(took);
+    publish(source, fixture.block(0, bytes));
+    fixture.advance(took.plusSeconds(1));
+    assertThat(node.delivered).containsExactly(0L);
+    fixture.sent.clear();
+  }
+
+  // ---- late responses
+
+  @Test
+  void pulledBlockIsAcceptedLongAfterItsRound() {
+    fixture.lost = sent -> sent.content() instanceof RemoteStateRequest;
+    responsesTake(Duration.ofSeconds(90));
+    publish(source, fixture.block(0, MIB));
+
+    fixture.advance(Duration.ofSeconds(91));
+
+    assertThat(node.delivered).containsExactly(0L);
+    assertThat(node.rejections()).doesNotContain(Rejection.UNSOLICITED);
+  }
+
+  @Test
+  void rangeIsAcceptedLongAfterItsTimeout() {
+    fixture.lost = sent -> sent.content() instanceof DataDigest;
+    responsesTake(Duration.ofSeconds(90));
+    publish(source, fixture.block(0, MIB));
+
+    fixture.advance(Duration.ofSeconds(100));
+
+    assertThat(node.delivered).containsExactly(0L);
+    assertThat(node.rejections()).doesNotContain(Rejection.UNSOLICITED);
+  }
+
+  @Test
+  void lateUpdateCountsOnlyFromThePeerThatWasAskedAndOnlyOnce() {
+    fixture.lost = SlowTransfersTest::carriesBlocks;
+    publish(source, fixture.block(0));
+    fixture.advance(Duration.ofSeconds(3));
+    long nonce = fixture.sent(DataRequest.class).getFirst().nonce();
+    DataUpdate forged =
+        new DataUpdate(nonce, List.of(fixture.forged(0).envelope()), PullType.BLOCK);
+    fixture.lost = sent -> true;
+    fixture.advance(Duration.ofSeconds(10));
+
+    node.receive(fixture.node("stranger"), forged);
+    node.receive(source, forged);
+    node.receive(source, forged);
+    fixture.advanceMillis(10);
+
+    assertThat(node.rejections())
+        .containsExactly(Rejection.UNSOLICITED, Rejection.UNSOLICITED, Rejection.BAD_BLOCK);
+  }
+
+  // ---- timeouts
+
+  @Test
+  void largeBlockIsRequestedOnceIfItTakesAsLongAsTheOneBefore() {
+    fetchFirstBlockOf(4 * MIB, Duration.ofSeconds(8));
+    owners(5, fixture.block(1, 4 * MIB));
+
+    fixture.advance(Duration.ofSeconds(20));
+
+    assertThat(node.delivered).containsExactly(0L, 1L);
+    assertThat(asked()).hasSize(1);
+  }
+
+  @Test
+  void anotherPeerIsAskedForALargeBlockWhenTheTimeoutExpires() {
+    fetchFirstBlockOf(MIB, Duration.ofMillis(100));
+    owners(2, fixture.block(1, MIB));
+    fixture.lost = sent -> carriesBlocks(sent) && sent.from().equals(asked().getFirst());
+
+    fixture.advance(Duration.ofSeconds(6));
+
+    assertThat(node.delivered).containsExactly(0L, 1L);
+    assertThat(asked()).hasSize(2).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void requestsForAFirstLargeBlockBackOffInsteadOfReachingEveryPeer() {
+    responsesTake(Duration.ofSeconds(60));
+    owners(50, fixture.block(0, MIB));
+
+    fixture.advance(Duration.ofSeconds(59));
+
+    assertThat(asked().stream().distinct()).hasSizeBetween(6, 16);
+  }
+
+  // ---- pushes
+
+  @Test
+  void largeBlockIsNotFetchedWhileItsPushMayBeOnItsWay() {
+    node.push(fixture.block(0, 4 * MIB));
+    SignedMessage block = fixture.block(1, 4 * MIB);
+    publish(source, block);
+
+    fixture.advance(Duration.ofSeconds(5));
+    node.push(block);
+    fixture.advanceMillis(10);
+
+    assertThat(node.delivered).containsExactly(0L, 1L);
+    assertThat(asked()).isEmpty();
+  }
+
+  @Test
+  void waitForLargePushesGrowsWhenTheyArriveAfterTheFetch() {
+    for (long number = 0; number < 12; number++) {
+      fixture.sent.clear();
+      SignedMessage block = fixture.block(number, 4 * MIB);
+      publish(source, block);
+      fixture.advance(Duration.ofSeconds(20));
+      node.push(block);
+      fixture.advanceMillis(10);
+    }
+
+    assertThat(asked()).as("requests for the last block").isEmpty();
+  }
+
+  @Test
+  void missedLargeBlockIsFetchedPromptlyWherePushesAreFast() {
+    for (long number = 0; number < 30; number++) {
+      node.push(fixture.block(number, MIB));
+      fixture.advanceMillis(10);
+    }
+    publish(source, fixture.block(30, MIB));
+
+    fixture.advance(Duration.ofSeconds(1));
+
+    assertThat(node.delivered).contains(30L);
+  }
+
+  // ---- responses
+
+  @Test
+  void pullResponseOmitsBlocksThatAreStillBeingSent() {
+    source.has(0, 1).sending.add(0L);
+    List<Bytes> both = List.of(BlockName.of(0), BlockName.of(1));
+    source.receive(node, new Content.GossipHello(7, Bytes.EMPTY, PullType.BLOCK));
+
+    source.receive(node, new DataRequest(7, both, PullType.BLOCK));
+
+    assertThat(fixture.sent(DataUpdate.class).getFirst().data())
+        .extracting(block -> (Content.DataMessage) fixture.codec.messageOf(block).content())
+        .extracting(data -> data.payload().number())
+        .containsExactly(1L);
+  }
+
+  @Test
+  void rangeEndsBeforeABlockThatIsStillBeingSent() {
+    source.has(0, 1, 2).sending.add(1L);
+
+    requestRange(0, 2);
+
+    assertThat(fixture.sent(RemoteStateResponse.class).getFirst().payloads())
+        .extracting(Content.Payload::number)
+        .containsExactly(0L);
+  }
+
+  @Test
+  void rangeThatBeginsWithABlockThatIsStillBeingSentGetsNoEmptyResponse() {
+    source.has(0, 1).sending.add(0L);
+
+    requestRange(0, 1);
+
+    assertThat(fixture.sent(RemoteStateResponse.class)).isEmpty();
+  }
+
+  private void requestRange(long first, long last) {
+    Content request = new RemoteStateRequest(first, last);
+    GossipMessage message = new GossipMessage(1, BlockFixture.CHANNEL, Tag.CHAN_OR_ORG, request);
+    source.receive(node.identity, message, fixture.time.now());
+    fixture.advanceMillis(5);
+  }
+}
