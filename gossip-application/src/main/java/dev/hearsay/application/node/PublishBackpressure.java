@@ -2,6 +2,7 @@
 package dev.hearsay.application.node;
 
 import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -13,7 +14,8 @@ import java.util.function.Supplier;
  * wait to be pushed. The number of waiting publishers is limited; further ones are rejected.
  *
  * <p>Slow peers slow publishers down, but peers that read nothing do not stop them: blocks that
- * have not moved for a while do not count until they move again. Owned by the node loop.
+ * have not moved for a while do not count until they move again. A large block moves only when all
+ * of it is sent, so it gets more time. Owned by the node loop.
  */
 final class PublishBackpressure {
 
@@ -82,7 +84,8 @@ final class PublishBackpressure {
     }
     seen = current;
     stuck = stuck.isWithin(current) ? stuck : current;
-    if (now.get().hasPassed(STUCK_AFTER, movedNanos)) {
+    Duration sending = SlowLink.timeFor(current.bytes() / Math.max(1, current.items()));
+    if (now.get().hasPassed(STUCK_AFTER.plus(sending), movedNanos)) {
       stuck = current;
     }
   }
