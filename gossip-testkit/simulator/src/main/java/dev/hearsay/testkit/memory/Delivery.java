@@ -21,8 +21,8 @@ public interface Delivery {
   void deliver(Transit transit, Runnable action);
 
   /**
-   * The present time, or {@link #ON_ITS_OWN}. What is written to a link several times at one moment
-   * travels together, in one action.
+   * The present time in nanoseconds, or {@link #ON_ITS_OWN}. What is written to a link several
+   * times at one moment travels together, in one action.
    */
   default long moment() {
     return ON_ITS_OWN;

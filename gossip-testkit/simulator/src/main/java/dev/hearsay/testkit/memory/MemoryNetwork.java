@@ -9,6 +9,7 @@ import dev.hearsay.domain.port.LinkInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,6 +49,7 @@ public final class MemoryNetwork {
   private final Set<Endpoint> unreachable = new TreeSet<>();
   private final Certificates certificates = new Certificates();
   private final LinkDirections directions = new LinkDirections(this);
+  private final Map<String, Uplink> uplinks = new TreeMap<>();
   private volatile int largestMessage = DEFAULT_LARGEST_MESSAGE;
   private WireListener listener = (from, to) -> envelope -> {};
 
@@ -125,6 +127,26 @@ public final class MemoryNetwork {
   /** The largest message that a node accepts, in bytes without framing. */
   public int largestMessage() {
     return largestMessage;
+  }
+
+  /**
+   * Limits what a node sends on all of its links together, from now on and across restarts. Links
+   * with something to send share the rate equally. Envelopes count with their {@link WireSize}, and
+   * conditions apply to an envelope when its last byte has been sent.
+   *
+   * @throws IllegalArgumentException if the rate is not positive
+   * @throws IllegalStateException if the network's {@link Delivery} has no clock
+   */
+  public void limitUplink(String name, long bytesPerSecond) {
+    if (bytesPerSecond < 1) {
+      throw new IllegalArgumentException(
+          "uplink of " + bytesPerSecond + " bytes per second; it must be positive");
+    }
+    if (moment() == Delivery.ON_ITS_OWN) {
+      throw new IllegalStateException("an uplink needs a clock: implement Delivery.moment()");
+    }
+    exclusively(() ->
+        uplinks.computeIfAbsent(name, node -> new Uplink(this, node)).setRate(bytesPerSecond));
   }
 
   /**
@@ -259,6 +281,10 @@ public final class MemoryNetwork {
 
   LinkDirection direction(String from, String to) {
     return directions.get(from, to);
+  }
+
+  Optional<Uplink> uplink(String name) {
+    return Optional.ofNullable(uplinks.get(name));
   }
 
   long moment() {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>States: dialling (outbound links only), up, down. What the other side sends is in {@code
  * inTransit} until the {@link Delivery} runs it, then a message is in {@code unread} until the node
- * requests it.
+ * requests it. If the writer's {@link Uplink} is limited, a message first waits in the writer's
+ * {@code flow}.
  */
 final class MemorySide {
 
@@ -83,6 +84,9 @@ final class MemorySide {
 
   private @Nullable LinkDirection direction;
   private State state = State.DIALLING;
+
+  /** What this side has written and not sent yet; null unless the node's uplink is limited. */
+  private Uplink.@Nullable Flow flow;
 
   /** How many messages the node has requested and not received yet. */
   private long requested;
@@ -199,19 +203,36 @@ final class MemorySide {
       breakOff(RESET);
       return false;
     }
-    to.receive(way.pass(envelope), cost, ownerName());
+    send(envelope, () -> to.receive(way.pass(envelope), cost, ownerName()));
     if (linkBreak == LinkBreak.WRITER) {
-      abandon(LinkEnd.FAILED, RESET);
+      drainAndEnd(LinkEnd.FAILED, RESET);
       reportLater(LinkEnd.FAILED, RESET);
     }
     return !stalled && state == State.UP;
+  }
+
+  private void send(Envelope envelope, Runnable onSent) {
+    if (flow == null) {
+      flow = owner.network().uplink(ownerName()).map(Uplink::newFlow).orElse(null);
+    }
+    if (flow == null) {
+      onSent.run();
+    } else {
+      flow.send(WireSize.of(envelope), onSent);
+    }
+  }
+
+  private void discardUnsent() {
+    if (flow != null) {
+      flow.discard();
+    }
   }
 
   private boolean isWindowFull(MemorySide reader) {
     return writtenBytes - reader.readBytes >= windowBytes;
   }
 
-  /** Ends the link from here; the other side reads what was written, then learns the cause. */
+  /** Ends the link from here; the other side reads what was sent, then learns the cause. */
   void end(LinkEnd cause, String detail) {
     if (state != State.DOWN) {
       abandon(cause, detail);
@@ -219,16 +240,32 @@ final class MemorySide {
     }
   }
 
-  /** Ends the link from here without a report to this node. */
+  /**
+   * Ends the link from here without a report to this node. Only a completed link still sends what
+   * is waiting for the uplink.
+   */
   void abandon(LinkEnd cause, String detail) {
-    shut();
-    signal(new Signal.Ended(cause, detail));
+    if (cause != LinkEnd.COMPLETED) {
+      discardUnsent();
+    }
+    drainAndEnd(cause, detail);
+  }
+
+  private void drainAndEnd(LinkEnd cause, String detail) {
+    stopReading();
+    Signal ended = new Signal.Ended(cause, detail);
+    if (flow == null) {
+      signal(ended);
+    } else {
+      flow.whenDrained(() -> signal(ended));
+    }
   }
 
   // ---- faults
 
   /** The link breaks: both sides report it. */
   void breakOff(String detail) {
+    discardUnsent();
     if (state == State.DOWN) {
       return;
     }
@@ -330,6 +367,9 @@ final class MemorySide {
 
   private void handle(Signal signal) {
     if (state == State.DOWN) {
+      if (signal instanceof Signal.Ended) {
+        discardUnsent();
+      }
       answerWithReset(signal);
       return;
     }
@@ -414,6 +454,11 @@ final class MemorySide {
   }
 
   private void shut() {
+    discardUnsent();
+    stopReading();
+  }
+
+  private void stopReading() {
     state = State.DOWN;
     unread.clear();
     owner.remove(id);

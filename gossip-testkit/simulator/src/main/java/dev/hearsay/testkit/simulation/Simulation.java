@@ -112,6 +112,16 @@ public final class Simulation {
         new Input.Command.Connect(new Seed.Anchor(other.self().externalEndpoint(), other.org())));
   }
 
+  /**
+   * Limits what a node sends on all of its links together, from now on and across restarts.
+   *
+   * @param bytesPerSecond at least 1; 20 Mbit/s is 2,500,000
+   * @see MemoryNetwork#limitUplink
+   */
+  public void limitUplink(SimulatedNode node, long bytesPerSecond) {
+    network.limitUplink(node.name(), bytesPerSecond);
+  }
+
   /** All nodes, in the order in which they were added. */
   public List<SimulatedNode> nodes() {
     return List.copyOf(nodes.values());

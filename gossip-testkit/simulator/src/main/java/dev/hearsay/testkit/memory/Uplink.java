@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.memory;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.TreeSet;
+
+/**
+ * The bottleneck that all links of one node share, as TCP connections share an access line: every
+ * link with something to send gets an equal part of the rate, and sends its messages in order.
+ *
+ * <p>This is fair queuing in virtual time. All busy flows advance at the same speed, so one
+ * counter, {@link #served}, tracks them all, and a message is complete when the counter reaches the
+ * message's finish tag. The cost per message is logarithmic in the number of busy flows.
+ *
+ * <p>The windows of the links bound what is queued here. Owned by the {@link MemoryNetwork} and
+ * used only under its lock.
+ */
+final class Uplink {
+
+  private static final double NANOS_PER_SECOND = 1e9;
+  private static final double ROUNDING_BYTES = 1e-3;
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final MemoryNetwork network;
+  private final String node;
+
+  /** The flows with something to send, ordered by when their first message is complete. */
+  private final TreeSet<Flow> busy = new TreeSet<>();
+
+  private long bytesPerSecond;
+  private long flows;
+
+  /** The bytes that a flow would have sent if it had been busy since the uplink was last idle. */
+  private double served;
+
+  private long servedAtNanos;
+  private long timerAtNanos = NEVER;
+
+  private record Queued(int bytes, Runnable onSent) {}
+
+  Uplink(MemoryNetwork network, String node) {
+    this.network = network;
+    this.node = node;
+  }
+
+  /** Changes the rate, also for the rest of the messages that are being sent. */
+  void setRate(long otherBytesPerSecond) {
+    advance();
+    bytesPerSecond = otherBytesPerSecond;
+    setTimer();
+  }
+
+  /** Creates the send queue of one link. */
+  Flow newFlow() {
+    return new Flow(flows++);
+  }
+
+  private void advance() {
+    long now = network.moment();
+    served = busy.isEmpty() ? 0 : served + (now - servedAtNanos) * bytesPerNanoAndFlow();
+    servedAtNanos = now;
+  }
+
+  private double bytesPerNanoAndFlow() {
+    return bytesPerSecond / NANOS_PER_SECOND / busy.size();
+  }
+
+  /** Timers cannot be canceled, so an earlier timer is kept and sets the next one when it fires. */
+  private void setTimer() {
+    if (busy.isEmpty()) {
+      return;
+    }
+    double missing = Math.max(0, busy.first().finishTag - served);
+    long delay = (long) Math.ceil(missing / bytesPerNanoAndFlow());
+    long due = servedAtNanos + delay;
+    if (due < timerAtNanos) {
+      timerAtNanos = due;
+      network.deliver(new Transit(node, node, 0, Duration.ofNanos(delay)), () -> timerFired(due));
+    }
+  }
+
+  private void timerFired(long due) {
+    if (due != timerAtNanos) {
+      return;
+    }
+    timerAtNanos = NEVER;
+    advance();
+    while (!busy.isEmpty() && busy.first().finishTag <= served + ROUNDING_BYTES) {
+      busy.first().completeFirst();
+    }
+    setTimer();
+  }
+
+  /** What one link has written and the uplink has not sent yet. */
+  final class Flow implements Comparable<Flow> {
+
+    private final long id;
+    private final Queue<Queued> queue = new ArrayDeque<>();
+
+    /** The value of {@link #served} at which the first message in the queue is complete. */
+    private double finishTag;
+
+    private Flow(long id) {
+      this.id = id;
+    }
+
+    /** Queues a message, and runs {@code onSent} when its last byte has left. */
+    void send(int bytes, Runnable onSent) {
+      queue.add(new Queued(bytes, onSent));
+      if (queue.size() == 1) {
+        advance();
+        finishTag = served + bytes;
+        busy.add(this);
+        setTimer();
+      }
+    }
+
+    /** Runs {@code action} as soon as everything queued so far has been sent or discarded. */
+    void whenDrained(Runnable action) {
+      if (queue.isEmpty()) {
+        action.run();
+      } else {
+        queue.add(new Queued(0, action));
+      }
+    }
+
+    /** Discards the queued messages, which frees this flow's share for the other flows. */
+    void discard() {
+      advance();
+      busy.remove(this);
+      for (Queued next = queue.poll(); next != null; next = queue.poll()) {
+        if (next.bytes() == 0) {
+          next.onSent().run();
+        }
+      }
+      setTimer();
+    }
+
+    private void completeFirst() {
+      busy.remove(this);
+      Queued sent = queue.remove();
+      Queued next = queue.peek();
+      if (next != null) {
+        finishTag += next.bytes();
+        busy.add(this);
+      }
+      sent.onSent().run();
+    }
+
+    @Override
+    public int compareTo(Flow other) {
+      int byTag = Double.compare(finishTag, other.finishTag);
+      return byTag == 0 ? Long.compare(id, other.id) : byTag;
+    }
+  }
+}
