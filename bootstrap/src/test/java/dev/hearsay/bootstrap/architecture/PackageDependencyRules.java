@@ -72,6 +72,7 @@ final class PackageDependencyRules {
         "pull",
         "time",
         "trust");
+    allow("parts", "connection", "event", "id", "message", "msgstore", "port", "time", "trust");
     allow(
         "block",
         "connection",
@@ -79,6 +80,7 @@ final class PackageDependencyRules {
         "id",
         "message",
         "msgstore",
+        "parts",
         "port",
         "pull",
         "time",
@@ -93,6 +95,7 @@ final class PackageDependencyRules {
         "id",
         "message",
         "msgstore",
+        "parts",
         "port",
         "pull",
         "routing",

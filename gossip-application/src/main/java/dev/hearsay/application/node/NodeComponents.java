@@ -19,6 +19,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.identity.CertStore;
 import dev.hearsay.domain.identity.IdentityMapper;
 import dev.hearsay.domain.message.Lane;
+import dev.hearsay.domain.parts.PartPeers;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Randomness;
@@ -81,7 +82,8 @@ final class NodeComponents {
             rejections,
             environment.timers().mapping(Input.SubscriberDue::new),
             commands::admissionChanged);
-    backpressure = new PublishBackpressure(settings.service(), this::unpushed, now, outputs);
+    backpressure =
+        new PublishBackpressure(settings.service(), this::unpushed, this::unsplit, now, outputs);
 
     identities =
         new IdentityMapper(
@@ -139,7 +141,8 @@ final class NodeComponents {
                 identities,
                 verifications,
                 signatures,
-                events),
+                events,
+                push.strategy().splitsLargeBlocks() ? PartPeers.HEARTBEAT_NONCE : 0),
             created);
     certStore =
         new CertStore(
@@ -184,6 +187,10 @@ final class NodeComponents {
   private Load unpushed() {
     return new Load(push.pendingBlocks(), push.pendingBlockBytes())
         .plus(new Load(connections.backlogCount(Lane.BLOCKS), connections.backlog(Lane.BLOCKS)));
+  }
+
+  private Load unsplit() {
+    return new Load(0, channels.unsplitBytes());
   }
 
   /** With the missing blocks that are accepted after that, before the lowest one comes. */

@@ -23,6 +23,7 @@ final class PublishBackpressure {
 
   private final ServiceSettings settings;
   private final Supplier<Load> unpushed;
+  private final Supplier<Load> unsplit;
   private final Supplier<Now> now;
   private final Consumer<Output> outputs;
   private final Queue<Long> waiting = new ArrayDeque<>();
@@ -32,15 +33,18 @@ final class PublishBackpressure {
 
   /**
    * @param unpushed the blocks that wait in the push buffer and in the send queues
+   * @param unsplit the blocks that wait to be sent in parts; they have timeouts of their own
    * @param now the time of the current step
    */
   PublishBackpressure(
       ServiceSettings settings,
       Supplier<Load> unpushed,
+      Supplier<Load> unsplit,
       Supplier<Now> now,
       Consumer<Output> outputs) {
     this.settings = settings;
     this.unpushed = unpushed;
+    this.unsplit = unsplit;
     this.now = now;
     this.outputs = outputs;
   }
@@ -73,7 +77,8 @@ final class PublishBackpressure {
     if (!waiting.isEmpty()) {
       detectStuckBlocks(unpushed.get());
     }
-    while (!waiting.isEmpty() && unpushed.get().minus(stuck).isWithin(settings.unpushed())) {
+    while (!waiting.isEmpty()
+        && unpushed.get().minus(stuck).plus(unsplit.get()).isWithin(settings.unpushed())) {
       outputs.accept(new Output.Replied(waiting.remove(), new Reply.Done()));
     }
   }

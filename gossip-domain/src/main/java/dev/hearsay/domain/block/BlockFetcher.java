@@ -51,7 +51,10 @@ final class BlockFetcher {
     Optional<Rejection> admit(SignedMessage block, PkiId from, Now now);
 
     /** Whether a block is on its way from this node to a peer. */
-    boolean isSending(PkiId peer, long number);
+    boolean isSending(PkiId peer, long number, Now now);
+
+    /** Whether a block is arriving in parts. */
+    boolean comesInParts(long number);
 
     /** The missing blocks below this number will not come. */
     void giveUpBelow(long bound, Now now);
@@ -93,7 +96,9 @@ final class BlockFetcher {
     this.delivered = delivered;
     this.gate = gate;
     this.receiver = receiver;
-    this.missing = new MissingBlocks(delivered, pending, this::gapPatience, services.timers());
+    this.missing =
+        new MissingBlocks(
+            delivered, pending, receiver::comesInParts, this::gapPatience, services.timers());
     TransferPeers ranges = new TransferPeers(peers, services.randomness());
     this.lost = new LostBlocks(delivered, peers, ranges, settings);
     this.largePushes = new LargePushes(delivered);
@@ -137,7 +142,8 @@ final class BlockFetcher {
   }
 
   private boolean isInTransit(long number, Now now) {
-    return requests.timeLeft(number, now).isPositive()
+    return receiver.comesInParts(number)
+        || requests.timeLeft(number, now).isPositive()
         || (largePushes.await(number, now) && !missing.isLowestGapLong());
   }
 
@@ -246,7 +252,10 @@ final class BlockFetcher {
     lost.onPushFrom(peer);
   }
 
-  /** The gate accepts more than before: what it has rejected meanwhile is fetched. */
+  /**
+   * The gate accepts more than before, or a block will not arrive in parts: fetches what is
+   * missing.
+   */
   void resume(Now now) {
     if (gate.mayPull()) {
       pull.startRoundUrgently(now);
@@ -278,6 +287,7 @@ final class BlockFetcher {
   void timer(BlockTimer timer, Now now) {
     switch (timer) {
       case BlockTimer.Pull(var pullTimer) -> pull.timer(pullTimer, now);
+      case BlockTimer.Parts parts -> throw new IllegalArgumentException("not a timer of fetching");
       case BlockTimer.GapDue over -> fetchWhatIsOverdue(now);
       case BlockTimer.DigestDue over -> lazyPush.digestDue(now);
       case BlockTimer.QuestionDue over -> lazyPush.questionDue(now);
@@ -321,8 +331,8 @@ final class BlockFetcher {
     }
 
     @Override
-    public boolean isSending(PkiId peer, long number) {
-      return receiver.isSending(peer, number);
+    public boolean isSending(PkiId peer, long number, Now now) {
+      return receiver.isSending(peer, number, now);
     }
 
     @Override

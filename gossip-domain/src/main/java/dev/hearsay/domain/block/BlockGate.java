@@ -52,13 +52,14 @@ final class BlockGate {
   }
 
   /**
-   * Admits a block to verification.
+   * Admits a block to verification. An assembled block is admitted even if it is known, because the
+   * result tells whether its source has really spread the block.
    *
    * @return why it is rejected; empty if it is admitted
    */
   Optional<Rejection> admit(PendingBlocks.Copy copy, Now now) {
     Optional<Rejection> rejection = rejectionOf(copy.number());
-    if (rejection.isPresent()) {
+    if (rejection.isPresent() && !(copy.isAssembled() && delivered.isPast(copy.number()))) {
       return rejection;
     }
     if (copy.envelope().weight() > maxBlockBytes) {

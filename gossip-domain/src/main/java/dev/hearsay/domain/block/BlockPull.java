@@ -42,7 +42,7 @@ final class BlockPull implements PullMediator {
     boolean wants(long number, Now now);
 
     /** Whether a block is on its way from this node to a peer. */
-    boolean isSending(PkiId peer, long number);
+    boolean isSending(PkiId peer, long number, Now now);
 
     /** Whether a block was delivered, is in the ledger, or was given up. */
     boolean isPast(long number);
@@ -270,7 +270,7 @@ final class BlockPull implements PullMediator {
   @Override
   public Predicate<Bytes> disclosedTo(ConnectionInfo requester, Now now) {
     PkiId peer = requester.peer().pkiId();
-    return name -> BlockName.parse(name).stream().noneMatch(n -> receiver.isSending(peer, n));
+    return name -> BlockName.parse(name).stream().noneMatch(n -> receiver.isSending(peer, n, now));
   }
 
   @Override

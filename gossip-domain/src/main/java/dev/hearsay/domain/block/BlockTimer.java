@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.domain.pull.PullTimer;
 
 /** The timers of the blocks of a channel. */
@@ -8,6 +9,9 @@ public sealed interface BlockTimer {
 
   /** A timer of the pull. */
   record Pull(PullTimer timer) implements BlockTimer {}
+
+  /** The timer of blocks that travel in parts. */
+  record Parts(BlockParts.Tick tick) implements BlockTimer {}
 
   /** Old blocks are removed from the store, and a gap that has not moved is noticed. */
   record Sweep() implements BlockTimer {}

@@ -4,6 +4,7 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.block.PendingBlocks.Copy;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
+import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
@@ -18,6 +19,8 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.parts.BlockParts;
+import dev.hearsay.domain.parts.PartPeers;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
@@ -28,7 +31,9 @@ import dev.hearsay.domain.trust.VerifiedBlock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * The blocks that a node has of one channel: verifies them, delivers each once, and stores them for
@@ -39,6 +44,9 @@ import java.util.function.BiConsumer;
  *            ├→ BlockGate: new? room? → verified → new? ──┼→ delivered to subscribers
  *   fetched ─┘                                            └→ pushed on, if it was pushed
  * </pre>
+ *
+ * <p>A large block is pushed in parts: {@link BlockParts} splits it at the node where it enters the
+ * prefix tree, and reassembles it at the others.
  *
  * <p>Blocks arrive in any order, and each number is delivered once. A block that fails
  * verification, or does not belong to the chain ({@link HashChain}), marks nothing, since another
@@ -67,6 +75,8 @@ public final class ChannelBlocks {
   private final HashChain chain;
   private final BlockGate gate;
   private final BlockFetcher fetcher;
+  private final BlockPeers peers;
+  private final BlockParts parts;
   private final FurtherCopies furtherCopies = new FurtherCopies();
   private boolean stopped;
 
@@ -74,6 +84,7 @@ public final class ChannelBlocks {
    * A channel without known blocks.
    *
    * @param peers the peers from which blocks may be fetched
+   * @param partPeers the peers that accept large blocks in parts
    * @param responder answers requests for ranges of blocks
    * @param memory limits what all channels of the node store
    * @param listener is told what happens to blocks, maybe from within a call of this class
@@ -83,6 +94,7 @@ public final class ChannelBlocks {
       BlockSettings settings,
       NodeServices<BlockTimer> services,
       BlockPeers peers,
+      PartPeers partPeers,
       BlockVerificationQueue verifications,
       StateTransferResponder responder,
       BlockMemory memory,
@@ -102,6 +114,15 @@ public final class ChannelBlocks {
     memory.add(store);
     this.chain = new HashChain(delivered);
     this.gate = new BlockGate(settings.checks().maxBlockBytes(), delivered, pending, store);
+    this.peers = peers;
+    this.parts =
+        new BlockParts(
+            channel,
+            settings.checks().maxBlockBytes(),
+            settings.checks().maxBytes(),
+            services.withTimers(BlockTimer.Parts::new),
+            partPeers,
+            new Assembled());
     this.fetcher =
         new BlockFetcher(
             channel, settings, services, peers, delivered, pending, store, gate, new Fetched());
@@ -117,6 +138,7 @@ public final class ChannelBlocks {
   public void stop() {
     stopped = true;
     fetcher.stop();
+    parts.stop();
     memory.remove(store);
     store.remove(new BlockRange(0, BlockNumbers.HIGHEST));
   }
@@ -126,12 +148,14 @@ public final class ChannelBlocks {
     if (stopped) {
       return;
     }
-    if (timer instanceof BlockTimer.Sweep) {
-      store.expire(now);
-      fetcher.timer(timer, now);
-      timers.schedule(sweepInterval, timer);
-    } else {
-      fetcher.timer(timer, now);
+    switch (timer) {
+      case BlockTimer.Parts ignored -> parts.tick(now);
+      case BlockTimer.Sweep ignored -> {
+        store.expire(now);
+        fetcher.timer(timer, now);
+        timers.schedule(sweepInterval, timer);
+      }
+      default -> fetcher.timer(timer, now);
     }
   }
 
@@ -172,7 +196,10 @@ public final class ChannelBlocks {
     Optional<String> problem = chain.problemWith(number, link);
     if (problem.isPresent()) {
       reports.forked("the embedder", named(number, problem.get()));
-    } else if (delivered.isPast(number)) {
+      return problem;
+    }
+    parts.offer(message, number, PkiId.NONE, peers.inTree().size(), now);
+    if (delivered.isPast(number)) {
       chain.remember(number, link);
       keep(number, message.envelope(), now);
     } else {
@@ -201,11 +228,10 @@ public final class ChannelBlocks {
    */
   public void receivePushed(ReceivedMessage message, Now now) {
     if (!stopped) {
-      Content.DataMessage data = dataOf(message.signed());
-      long number = data.payload().number();
+      long number = dataOf(message.signed()).payload().number();
       PkiId from = message.from().peer().pkiId();
       fetcher.pushed(number, from, now);
-      admit(message.signed(), data, from, BlockRoute.PUSHED, now)
+      admit(copyOf(message.signed(), from, BlockRoute.PUSHED, false), message.signed(), now)
           .ifPresent(reason -> {
             reports.rejected(reason, from, number);
             pushedAgain(number, message.signed(), from, now);
@@ -224,13 +250,22 @@ public final class ChannelBlocks {
     if (fetcher.hasOnlyPulled(number)
         && store.get(number).filter(message.envelope()::equals).isPresent()) {
       fetcher.pushedLate(number);
-      messenger.gossip(message, from, now);
+      pushOn(message, number, from, now);
     }
+  }
+
+  /** A block from a peer outside of the prefix tree starts here, like a published one. */
+  private void pushOn(SignedMessage block, long number, PkiId from, Now now) {
+    List<Reachable> tree = peers.inTree();
+    if (tree.stream().noneMatch(member -> member.pkiId().equals(from))) {
+      parts.offer(block, number, from, tree.size(), now);
+    }
+    messenger.gossip(block, from, now);
   }
 
   /** Handles a pull message of an eligible peer of the own organization, with a legal tag. */
   public void receivePull(ReceivedMessage message, Now now) {
-    if (!stopped) {
+    if (!stopped && !parts.receive(message, now)) {
       fetcher.receivePull(message, now);
     }
   }
@@ -246,7 +281,8 @@ public final class ChannelBlocks {
     long nonce = message.signed().message().nonce();
     switch (message.content()) {
       case Content.RemoteStateRequest range ->
-          responder.answer(message.from(), () -> rangeOf(message.from(), nonce, range), now);
+          responder.answer(
+              message.from(), later -> rangeOf(message.from(), nonce, range, later), now);
       case Content.RemoteStateResponse response ->
           fetcher.receiveRange(nonce, response.payloads(), message.from().peer().pkiId(), now);
       default -> throw new IllegalArgumentException("no state transfer: " + message);
@@ -255,18 +291,19 @@ public final class ChannelBlocks {
 
   /** The request up to the first block that is on its way to the peer; empty if that is all. */
   private Optional<RangeReader.Request> rangeOf(
-      ConnectionInfo from, long nonce, Content.RemoteStateRequest range) {
+      ConnectionInfo from, long nonce, Content.RemoteStateRequest range, Now now) {
     List<Long> all = RangeReader.numbersOf(range);
     List<Long> unsent =
-        all.stream().takeWhile(number -> !isSending(from.peer().pkiId(), number)).toList();
+        all.stream().takeWhile(number -> !isSending(from.peer().pkiId(), number, now)).toList();
     if (unsent.isEmpty() && !all.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(new RangeReader.Request(from, channel, nonce, unsent, store.get(unsent)));
   }
 
-  private boolean isSending(PkiId peer, long number) {
-    return messenger.isSending(peer, new BlockId(number, channel));
+  private boolean isSending(PkiId peer, long number, Now now) {
+    return messenger.isSending(peer, new BlockId(number, channel))
+        || parts.isSending(peer, number, now);
   }
 
   /**
@@ -302,19 +339,21 @@ public final class ChannelBlocks {
    *
    * @return why it is rejected without one; empty if it is being verified
    */
-  private Optional<Rejection> admit(
-      SignedMessage message, Content.DataMessage data, PkiId from, BlockRoute route, Now now) {
-    Copy copy =
-        new Copy(data.payload().number(), message.envelope(), message.weight(), from, route);
+  private Optional<Rejection> admit(Copy copy, SignedMessage message, Now now) {
     Optional<Rejection> rejection = gate.admit(copy, now);
     if (rejection.isEmpty()) {
       verifications.verify(
-          new BlockCheck(channel, message, data, route, delivered.floor()),
-          from,
+          new BlockCheck(channel, message, dataOf(message), copy.route(), delivered.floor()),
+          copy.from(),
           now,
           (result, later) -> verified(copy, result, later));
     }
     return rejection;
+  }
+
+  private Copy copyOf(SignedMessage block, PkiId from, BlockRoute route, boolean isAssembled) {
+    long number = dataOf(block).payload().number();
+    return new Copy(number, block.envelope(), block.weight(), from, route, isAssembled);
   }
 
   private void verified(Copy copy, VerificationResult<VerifiedBlock> result, Now now) {
@@ -335,6 +374,9 @@ public final class ChannelBlocks {
 
   private void passed(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
     long number = block.number();
+    if (copy.isAssembled()) {
+      parts.valid(number, copy.from());
+    }
     if (delivered.isPast(number)) {
       reports.rejected(gate.rejectionOfKnown(number), copy.from(), number);
       fetcher.superfluous(number, now);
@@ -350,6 +392,9 @@ public final class ChannelBlocks {
 
   private void failed(Copy copy, Rejection reason, String detail, Now now) {
     reports.rejected(reason, copy.from(), named(copy.number(), detail));
+    if (copy.isAssembled() && reason == Rejection.BAD_BLOCK) {
+      parts.invalid(copy.from(), now);
+    }
     fetcher.rejected(copy, reason, now);
   }
 
@@ -362,11 +407,13 @@ public final class ChannelBlocks {
     reports.delivered(number, block.block(), copy.route(), copy.from(), sinceArrival);
     listener.accept(new BlockEvent.Delivered(block), now);
     Optional<PkiId> pusher = fetcher.delivered(number, copy.route(), now);
-    if (copy.isPushed()) {
+    if (copy.isPushed() && !copy.isAssembled()) {
       fetcher.pushedWhole(number, copy.envelope().weight(), now);
-      messenger.gossip(block.message(), copy.from(), now);
+    }
+    if (copy.isPushed()) {
+      pushOn(block.message(), number, copy.from(), now);
     } else {
-      pusher.ifPresent(peer -> messenger.gossip(block.message(), peer, now));
+      pusher.ifPresent(peer -> pushOn(block.message(), number, peer, now));
     }
     fetcher.announce(now);
   }
@@ -432,9 +479,19 @@ public final class ChannelBlocks {
     return store.bytes();
   }
 
-  /** How full the store of blocks is. */
+  /** The members that get a block in parts; empty if the block travels whole. */
+  public Set<PkiId> recipientsOfParts(long number) {
+    return parts.recipientsOf(number);
+  }
+
+  /** The bytes of the blocks that wait to be sent in parts, counted once for each member. */
+  public long unsplitBytes() {
+    return parts.backlogBytes();
+  }
+
+  /** How full the store of blocks and the buffers for parts are. */
   public List<Fill> fills(Now now) {
-    return store.fills(now);
+    return Stream.concat(store.fills(now).stream(), parts.fills().stream()).toList();
   }
 
   private Content.DataMessage dataOf(SignedMessage message) {
@@ -449,17 +506,42 @@ public final class ChannelBlocks {
     return Long.toUnsignedString(number) + ": " + detail;
   }
 
+  /** Takes the blocks that arrive in parts. */
+  private final class Assembled implements BlockParts.Owner {
+
+    @Override
+    public boolean isPast(long number) {
+      return delivered.isPast(number);
+    }
+
+    @Override
+    public void assembled(SignedMessage block, PkiId source, Now now) {
+      Copy copy = copyOf(block, source, BlockRoute.PUSHED, true);
+      admit(copy, block, now).ifPresent(reason -> reports.rejected(reason, source, copy.number()));
+    }
+
+    @Override
+    public void abandoned(Now now) {
+      fetcher.resume(now);
+    }
+  }
+
   /** Takes what the fetcher brings, or finds lost. */
   private final class Fetched implements BlockFetcher.Receiver {
 
     @Override
     public Optional<Rejection> admit(SignedMessage block, PkiId from, Now now) {
-      return ChannelBlocks.this.admit(block, dataOf(block), from, BlockRoute.PULLED, now);
+      return ChannelBlocks.this.admit(copyOf(block, from, BlockRoute.PULLED, false), block, now);
     }
 
     @Override
-    public boolean isSending(PkiId peer, long number) {
-      return ChannelBlocks.this.isSending(peer, number);
+    public boolean isSending(PkiId peer, long number, Now now) {
+      return ChannelBlocks.this.isSending(peer, number, now);
+    }
+
+    @Override
+    public boolean comesInParts(long number) {
+      return parts.isInTransit(number);
     }
 
     @Override

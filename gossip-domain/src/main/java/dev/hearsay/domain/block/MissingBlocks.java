@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.domain.port.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ final class MissingBlocks {
 
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
+  private final LongPredicate comesInParts;
   private final Supplier<Duration> patience;
   private final Scheduler<BlockTimer> timers;
 
@@ -71,16 +73,19 @@ final class MissingBlocks {
   /**
    * Nothing is missing yet.
    *
+   * @param comesInParts whether a block is arriving in parts, which counts like being verified
    * @param patience how long a push may take
    * @param timers bring {@link BlockTimer.GapDue} back to {@link #gapDue}
    */
   MissingBlocks(
       DeliveredBlocks delivered,
       PendingBlocks pending,
+      LongPredicate comesInParts,
       Supplier<Duration> patience,
       Scheduler<BlockTimer> timers) {
     this.delivered = delivered;
     this.pending = pending;
+    this.comesInParts = comesInParts;
     this.patience = patience;
     this.timers = timers;
   }
@@ -192,7 +197,7 @@ final class MissingBlocks {
   /** The lowest number that is neither delivered nor being verified, if it is below a bound. */
   private long firstMissingFrom(long from, long bound) {
     long number = delivered.firstMissingFrom(from);
-    while (isBelow(number, bound) && pending.contains(number)) {
+    while (isBelow(number, bound) && (pending.contains(number) || comesInParts.test(number))) {
       number = delivered.firstMissingFrom(number + 1);
     }
     return number;

@@ -35,8 +35,15 @@ final class PendingBlocks {
    * @param weight the memory of the decoded message, which its verification holds
    * @param from the peer that sent it
    * @param route whether it was pushed or requested
+   * @param isAssembled whether it was pushed in parts; {@code from} is then their source
    */
-  record Copy(long number, Envelope envelope, int weight, PkiId from, BlockRoute route) {
+  record Copy(
+      long number,
+      Envelope envelope,
+      int weight,
+      PkiId from,
+      BlockRoute route,
+      boolean isAssembled) {
 
     boolean isPushed() {
       return route == BlockRoute.PUSHED;

@@ -341,6 +341,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
     return views;
   }
 
+  /** The bytes of the blocks that wait to be sent in parts, counted once for each member. */
+  public long unsplitBytes() {
+    return directory.all().stream().mapToLong(GossipChannel::unsplitBytes).sum();
+  }
+
   /** How full the stores of all channels are. */
   public List<Fill> fills(Now now) {
     List<Fill> fills = new ArrayList<>(List.of(unjoined.fill()));

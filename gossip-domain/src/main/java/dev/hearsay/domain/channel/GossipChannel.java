@@ -28,6 +28,7 @@ import dev.hearsay.domain.time.Now;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +111,7 @@ final class GossipChannel implements ChannelAudience {
         node.settings().blocks(),
         joining.blockServices(),
         peers,
+        new ChannelPartPeers(joining, peers),
         node.blockVerifications(),
         node.transferResponder(),
         memory,
@@ -388,6 +390,15 @@ final class GossipChannel implements ChannelAudience {
   @Override
   public boolean getsManyCopies() {
     return blocks.getsManyCopies();
+  }
+
+  @Override
+  public Set<PkiId> recipientsOfParts(long number) {
+    return blocks.recipientsOfParts(number);
+  }
+
+  long unsplitBytes() {
+    return blocks.unsplitBytes();
   }
 
   private List<ChannelPeer> peers() {

@@ -209,6 +209,15 @@ public final class Connections {
         .isPresent();
   }
 
+  /** Whether the queue of blocks for a peer is less than half full. */
+  public boolean hasRoomForBlocks(PkiId peer) {
+    return context
+        .links()
+        .findPeer(peer)
+        .map(to -> to.sendQueues().hasRoomForBlocks())
+        .orElse(true);
+  }
+
   /** The number of open links. */
   public int links() {
     return context.links().openLinks();

@@ -27,11 +27,17 @@ public interface Messenger {
   /** Sends an unsigned message to one peer, dialling it if necessary. */
   void send(PeerAddress target, GossipMessage message, Now now);
 
+  /** Sends a message that is encoded already to one peer, dialing it if necessary. */
+  void send(PeerAddress target, SignedMessage encoded, Now now);
+
   /** Sends an unsigned response on the link on which the request came. */
   void respond(ConnectionInfo to, GossipMessage message, Now now);
 
   /** Sends a response that is encoded already on the link on which the request came. */
   void respond(ConnectionInfo to, SignedMessage encoded, Now now);
+
+  /** Whether the queue of blocks for a peer is less than half full. */
+  boolean hasRoomForBlocks(PkiId peer);
 
   /** Whether a block is queued for a peer, or a link to the peer is busy with the block. */
   boolean isSending(PkiId peer, BlockId block);

@@ -111,6 +111,16 @@ final class SendQueues {
         || totals.bytes(Lane.BLOCKS) < (long) MAX_FULL_QUEUES * limits.blockBytes();
   }
 
+  /** Whether the queue of pushed blocks is less than half full, as are all queues together. */
+  boolean hasRoomForBlocks() {
+    Queue queue = queues.get(Slot.PUSHED_BLOCKS);
+    return queue == null
+        || queue.messages.isEmpty()
+        || (2 * queue.messages.size() < limits.messages()
+            && 2 * queue.bytes < limits.blockBytes()
+            && 2 * totals.bytes(Lane.BLOCKS) < (long) MAX_FULL_QUEUES * limits.blockBytes());
+  }
+
   /** Whether a block waits in one of the queues. */
   boolean holds(BlockId block) {
     return queues.values().stream()

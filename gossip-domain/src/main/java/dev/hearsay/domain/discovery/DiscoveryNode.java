@@ -19,6 +19,7 @@ import dev.hearsay.domain.trust.SigningQueue;
  * @param signatures signs own alive messages
  * @param listener gets changes that other components need at once
  * @param policy says who may learn of whom
+ * @param heartbeatNonce the outer nonce of this node's heartbeats, which advertises features
  */
 public record DiscoveryNode(
     SelfDescription self,
@@ -28,7 +29,8 @@ public record DiscoveryNode(
     MessageVerificationQueue verifications,
     SigningQueue signatures,
     DiscoveryListener listener,
-    DisclosurePolicy policy) {
+    DisclosurePolicy policy,
+    long heartbeatNonce) {
 
   /** A node that tells others of members as {@link DisclosurePolicy} permits. */
   public DiscoveryNode(
@@ -38,7 +40,8 @@ public record DiscoveryNode(
       IdentityStore identities,
       MessageVerificationQueue verifications,
       SigningQueue signatures,
-      DiscoveryListener listener) {
+      DiscoveryListener listener,
+      long heartbeatNonce) {
     this(
         self,
         settings,
@@ -47,7 +50,8 @@ public record DiscoveryNode(
         verifications,
         signatures,
         listener,
-        new DisclosurePolicy(self.org()));
+        new DisclosurePolicy(self.org()),
+        heartbeatNonce);
   }
 
   DiscoveryLimits limits() {

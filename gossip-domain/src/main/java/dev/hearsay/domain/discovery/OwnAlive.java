@@ -191,6 +191,7 @@ final class OwnAlive {
     Member membership = new Member(self.externalEndpoint(), metadata, self.pkiId());
     GossipMessage draft =
         GossipMessage.of(
+            node.heartbeatNonce(),
             new AliveMessage(membership, new PeerTime(incarnation, sequence), identityAt(now)));
     node.signatures()
         .sign(

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,17 @@ public final class Bytes implements Comparable<Bytes> {
    */
   public static Bytes hex(String hex) {
     return wrap(HexFormat.of().parseHex(hex));
+  }
+
+  /** The given byte strings, one after the other, in a new array. */
+  public static Bytes concat(Collection<Bytes> pieces) {
+    byte[] whole = new byte[pieces.stream().mapToInt(Bytes::length).reduce(0, Math::addExact)];
+    int at = 0;
+    for (Bytes piece : pieces) {
+      System.arraycopy(piece.array, piece.offset, whole, at, piece.length);
+      at += piece.length;
+    }
+    return wrap(whole);
   }
 
   /** The number of bytes. */

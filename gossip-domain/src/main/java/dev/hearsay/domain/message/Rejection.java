@@ -50,6 +50,10 @@ public enum Rejection {
   MEMBERSHIP_FULL,
   /** A block that is already known. */
   KNOWN_BLOCK,
+  /**
+   * A part of a block that this node already has, or that belongs to a block it is not collecting.
+   */
+  UNNEEDED_PART,
   /** A block below the ledger height, or further behind than this node keeps track of. */
   OLD_BLOCK,
   /**
@@ -101,6 +105,12 @@ public enum Rejection {
   BAD_COLLECTION,
   /** The block is invalid: hashes, number, channel or signatures. */
   BAD_BLOCK,
+  /** A part of a block is malformed, or does not match the manifest that its source signed. */
+  BAD_PART,
+  /** A source announced a block, but its parts stopped arriving. The block is fetched whole. */
+  INCOMPLETE_BLOCK,
+  /** Members missed most of the parts that a peer was to forward. It gets no share for a while. */
+  PARTS_NOT_RELAYED,
   /** The block does not continue the one before it: it belongs to a fork of the channel. */
   WRONG_PREVIOUS_HASH,
   /** The signature of the secret is missing or invalid. */

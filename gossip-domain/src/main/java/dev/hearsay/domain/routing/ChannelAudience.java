@@ -6,6 +6,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Who may get the messages of one channel that this node has joined. {@code GossipChannel}
@@ -30,6 +31,11 @@ public interface ChannelAudience {
    */
   default boolean getsManyCopies() {
     return false;
+  }
+
+  /** The members that get a block in parts; empty if the block travels whole. */
+  default Set<PkiId> recipientsOfParts(long number) {
+    return Set.of();
   }
 
   /** Finds the audience of a channel that was joined, and maybe left since. */

@@ -35,6 +35,15 @@ public interface DisseminationStrategy {
   }
 
   /**
+   * Whether this node sends and accepts large blocks in parts, which requires {@link
+   * #isPrefixTree}. {@link #selectTargets} still sees these blocks, and should then select only
+   * members that are not among {@link PushingNode#recipientsOfParts}.
+   */
+  default boolean splitsLargeBlocks() {
+    return false;
+  }
+
+  /**
    * Selects who gets a copy.
    *
    * @param blocks new blocks of one channel, oldest first; never empty

@@ -36,6 +36,11 @@ public final class GossipMessenger implements Messenger {
   }
 
   @Override
+  public void send(PeerAddress target, SignedMessage encoded, Now now) {
+    connections.send(target, encoded.envelope(), Lane.of(encoded.content()), now);
+  }
+
+  @Override
   public void respond(ConnectionInfo to, GossipMessage message, Now now) {
     connections.respond(to, message, now);
   }
@@ -43,6 +48,11 @@ public final class GossipMessenger implements Messenger {
   @Override
   public void respond(ConnectionInfo to, SignedMessage encoded, Now now) {
     connections.respond(to, encoded.envelope(), Lane.of(encoded.content()), now);
+  }
+
+  @Override
+  public boolean hasRoomForBlocks(PkiId peer) {
+    return connections.hasRoomForBlocks(peer);
   }
 
   @Override

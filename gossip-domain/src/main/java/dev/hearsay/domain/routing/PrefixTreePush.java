@@ -4,6 +4,7 @@ package dev.hearsay.domain.routing;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.emitter.EmitterSettings;
 import dev.hearsay.domain.id.BlockId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.Recent;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.Randomness;
@@ -13,7 +14,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Sends each block to everybody in about one copy, along the {@link PrefixTree}.
+ * Sends each block along the {@link PrefixTree}, so that each member receives about one copy.
+ *
+ * <p>The publisher sends up to ten of these copies itself, which is too slow for a large block. So
+ * a large block travels in parts instead (see {@code BlockParts}), and is pushed whole only to the
+ * peers that do not accept parts.
  *
  * <p>Peers that do not take part, such as Fabric's, are served by their neighbours: the nodes of
  * the tree and the others stand in one circle, ordered by their PKI-IDs, and each node of the tree
@@ -33,20 +38,34 @@ public final class PrefixTreePush implements DisseminationStrategy {
   /** The name of this strategy. */
   public static final String NAME = "prefix-tree";
 
+  /** The name of the variant that does not split large blocks. */
+  public static final String WHOLE_BLOCKS_NAME = "prefix-tree-whole";
+
   private static final int MOST_SERVED = 6;
 
   private static final int MOST_REMEMBERED = 1_024;
 
   private final PushingNode node;
   private final EmitterSettings batching;
+  private final boolean splits;
 
   /** The last blocks that peers have pushed here. */
   private final Set<BlockId> pushed = Recent.set(MOST_REMEMBERED);
 
   /** The strategy of one node. Pushing is off if it is off in the settings of the node. */
   public PrefixTreePush(PushingNode node) {
+    this(node, true);
+  }
+
+  private PrefixTreePush(PushingNode node, boolean splits) {
     this.node = node;
     this.batching = node.settings().emitter().unbatched();
+    this.splits = splits;
+  }
+
+  /** The variant that sends large blocks along the tree too. */
+  static PrefixTreePush withWholeBlocks(PushingNode node) {
+    return new PrefixTreePush(node, false);
   }
 
   /** Each block goes on at once: what a hop waits, all behind it wait as well. */
@@ -58,6 +77,11 @@ public final class PrefixTreePush implements DisseminationStrategy {
   @Override
   public boolean isPrefixTree() {
     return batching.iterations() > 0 && node.settings().propagatePeerNum() > 0;
+  }
+
+  @Override
+  public boolean splitsLargeBlocks() {
+    return splits && isPrefixTree();
   }
 
   @Override
@@ -83,10 +107,17 @@ public final class PrefixTreePush implements DisseminationStrategy {
 
   private List<NetworkMember> targetsOf(
       OutgoingMessage block, List<NetworkMember> eligible, Randomness randomness) {
+    Set<PkiId> getParts = node.recipientsOfParts(block.channel(), numberOf(block));
     List<NetworkMember> inTree = new ArrayList<>();
     List<NetworkMember> others = new ArrayList<>();
     for (NetworkMember member : eligible) {
-      (node.isInTree(block.channel(), member.pkiId()) ? inTree : others).add(member);
+      PkiId id = member.pkiId();
+      boolean takesPart =
+          getParts.isEmpty() ? node.isInTree(block.channel(), id) : getParts.contains(id);
+      (takesPart ? inTree : others).add(member);
+    }
+    if (!getParts.isEmpty()) {
+      return served(inTree, others);
     }
     boolean isRoot =
         block.isOwn() || others.stream().anyMatch(other -> other.pkiId().equals(block.from()));

@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -153,6 +154,11 @@ public final class PushGossip {
     @Override
     public boolean getsManyCopies(ChannelId channel) {
       return audience(channel).filter(ChannelAudience::getsManyCopies).isPresent();
+    }
+
+    @Override
+    public Set<PkiId> recipientsOfParts(ChannelId channel, long number) {
+      return audience(channel).map(known -> known.recipientsOfParts(number)).orElse(Set.of());
     }
 
     private Optional<ChannelAudience> audience(ChannelId channel) {

@@ -3,6 +3,7 @@ package dev.hearsay.domain.routing;
 
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import java.util.Set;
 
 /**
  * What a {@link DisseminationStrategy} can know of its node when it is created. Only Hearsay
@@ -27,4 +28,13 @@ public interface PushingNode {
    * push the same blocks as well.
    */
   boolean getsManyCopies(ChannelId channel);
+
+  /**
+   * The members that get a block in parts, and so need no copy of it. Empty if the block travels
+   * whole, and always unless the strategy {@linkplain DisseminationStrategy#splitsLargeBlocks
+   * splits large blocks}.
+   */
+  default Set<PkiId> recipientsOfParts(ChannelId channel, long number) {
+    return Set.of();
+  }
 }

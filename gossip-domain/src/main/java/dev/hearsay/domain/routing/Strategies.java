@@ -11,6 +11,7 @@ final class Strategies {
   private static final List<BuiltIn> ALL =
       List.of(
           new BuiltIn(PrefixTreePush.NAME, PrefixTreePush::new),
+          new BuiltIn(PrefixTreePush.WHOLE_BLOCKS_NAME, PrefixTreePush::withWholeBlocks),
           new BuiltIn(
               FabricPush.NAME,
               node ->

@@ -19,6 +19,7 @@ import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.parts.PartPeers;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.testing.FakeCodec;
 import dev.hearsay.domain.testing.FakeCrypto;
@@ -211,6 +212,7 @@ final class BlockFixture {
               settings,
               services,
               this,
+              PartPeers.NONE,
               FakeQueues.blockVerifications(this::verify),
               responder,
               new BlockMemory(),

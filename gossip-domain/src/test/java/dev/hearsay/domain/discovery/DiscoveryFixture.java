@@ -101,7 +101,8 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
         this,
         FakeQueues.verifications(this::verify),
         FakeQueues.signatures(this::sign),
-        this);
+        this,
+        0);
   }
 
   private final class Events implements GossipMetrics {

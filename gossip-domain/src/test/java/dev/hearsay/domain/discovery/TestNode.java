@@ -70,7 +70,8 @@ final class TestNode extends PartialMessenger implements IdentityStore, Discover
         this,
         FakeQueues.verifications(this::verify),
         FakeQueues.signatures(this::sign),
-        this);
+        this,
+        0);
   }
 
   Discovery discovery() {

@@ -25,6 +25,11 @@ public abstract class PartialMessenger implements Messenger {
   }
 
   @Override
+  public void send(PeerAddress target, SignedMessage encoded, Now now) {
+    throw unexpected("send");
+  }
+
+  @Override
   public void respond(ConnectionInfo to, GossipMessage message, Now now) {
     throw unexpected("respond");
   }
@@ -32,6 +37,11 @@ public abstract class PartialMessenger implements Messenger {
   @Override
   public void respond(ConnectionInfo to, SignedMessage encoded, Now now) {
     throw unexpected("respond");
+  }
+
+  @Override
+  public boolean hasRoomForBlocks(PkiId peer) {
+    return true;
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.parts.PartPeers;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.RateLimiter;
 import dev.hearsay.domain.trust.BlockVerificationQueue;
@@ -107,6 +108,7 @@ public class DuplicateBlockBenchmark {
         BlockSettings.defaults(),
         BenchmarkData.services(events),
         new Nobody(),
+        PartPeers.NONE,
         verifications,
         BenchmarkData.idleResponder(crypto),
         new BlockMemory(),

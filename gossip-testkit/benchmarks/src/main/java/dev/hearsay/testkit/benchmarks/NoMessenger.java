@@ -21,10 +21,18 @@ final class NoMessenger implements Messenger {
   public void send(PeerAddress target, GossipMessage message, Now now) {}
 
   @Override
+  public void send(PeerAddress target, SignedMessage encoded, Now now) {}
+
+  @Override
   public void respond(ConnectionInfo to, GossipMessage message, Now now) {}
 
   @Override
   public void respond(ConnectionInfo to, SignedMessage encoded, Now now) {}
+
+  @Override
+  public boolean hasRoomForBlocks(PkiId peer) {
+    return true;
+  }
 
   @Override
   public boolean isSending(PkiId peer, BlockId block) {

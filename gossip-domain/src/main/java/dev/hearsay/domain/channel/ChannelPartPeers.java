@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.channel;
+
+import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.message.Decoded;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.parts.PartPeers;
+import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.trust.MessageCheck;
+import dev.hearsay.domain.trust.VerificationResult;
+import dev.hearsay.domain.trust.VerifiedMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** The members of a channel's prefix tree whose heartbeats say that they accept parts of blocks. */
+final class ChannelPartPeers implements PartPeers {
+
+  private final Joining joining;
+  private final ChannelNode node;
+  private final ChannelPeers peers;
+
+  ChannelPartPeers(Joining joining, ChannelPeers peers) {
+    this.joining = joining;
+    this.node = joining.node();
+    this.peers = peers;
+  }
+
+  @Override
+  public PkiId self() {
+    return node.self().pkiId();
+  }
+
+  /** Reads the latest heartbeats, because a member may have restarted with another version. */
+  @Override
+  public List<Reachable> members() {
+    return acceptsParts(self())
+        ? peers.inTree().stream().filter(member -> acceptsParts(member.pkiId())).toList()
+        : List.of();
+  }
+
+  private boolean acceptsParts(PkiId peer) {
+    return node.members()
+        .lookup(peer)
+        .map(member -> node.services().codec().decode(member.envelope()))
+        .filter(decoded ->
+            decoded instanceof Decoded.Value<SignedMessage>(SignedMessage heartbeat)
+                && (heartbeat.message().nonce() & HEARTBEAT_NONCE) != 0)
+        .isPresent();
+  }
+
+  @Override
+  public void sign(
+      GossipMessage draft,
+      BiConsumer<SignedMessage, Now> onSigned,
+      BiConsumer<String, Now> onFailed) {
+    joining.sign(draft, onSigned, onFailed);
+  }
+
+  @Override
+  public void verify(
+      SignedMessage message,
+      PkiId author,
+      PkiId from,
+      Now now,
+      BiConsumer<VerificationResult<VerifiedMessage>, Now> callback) {
+    Optional<ValidatedIdentity> identity = node.identities().get(author, now);
+    if (identity.isEmpty()) {
+      callback.accept(new VerificationResult.Failed<>(Rejection.UNKNOWN_IDENTITY, ""), now);
+      return;
+    }
+    MessageCheck check =
+        new MessageCheck(message, author, new MessageCheck.Signer.Known(identity.get()));
+    joining.verifyWhileJoined(check, from, now, callback);
+  }
+}

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.parts;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.msgstore.FairShares;
+import dev.hearsay.domain.parts.PartMessage.Announcement;
+import dev.hearsay.domain.parts.PartMessage.Part;
+import dev.hearsay.domain.time.Now;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+
+/**
+ * The member's side: holds an {@link Assembly} for each announced block that this node needs.
+ *
+ * <p>A node relays only blocks that it also assembles, so a source that sends garbage is always
+ * found out. If the parts exceed the memory limit, the source that uses the most loses its newest
+ * block, so one source cannot crowd out another.
+ */
+final class Assembler {
+
+  private static final int MAX_OPEN = 2_048;
+  private static final int MAX_OPEN_PER_SOURCE = 512;
+  private static final int MAX_ANNOUNCEMENT_BYTES = 16 << 20;
+  private static final int MAX_FINISHED = 128;
+
+  private final PartServices services;
+  private final BlockParts.Owner owner;
+  private final LongPredicate isNeeded;
+  private final Reputation reputation;
+  private final long maxBytes;
+  private final Map<PkiId, NavigableMap<Long, Assembly>> open = new LinkedHashMap<>();
+  private final FairShares<PkiId> shares =
+      new FairShares<>(MAX_OPEN, MAX_OPEN_PER_SOURCE, MAX_ANNOUNCEMENT_BYTES);
+
+  /** Kept to forward parts that are dealt again, and to recognize late parts. */
+  private final Map<Manifest, Assembly> finished = Recent.map(MAX_FINISHED);
+
+  /** Complete blocks that are being verified. */
+  private final Map<Long, Assembly> unverified = Recent.map(MAX_FINISHED);
+
+  private final Set<Manifest> unneeded = Recent.set(MAX_FINISHED);
+  private long bytes;
+
+  Assembler(
+      PartServices services,
+      BlockParts.Owner owner,
+      LongPredicate isNeeded,
+      Reputation reputation,
+      long maxBytes) {
+    this.services = services;
+    this.owner = owner;
+    this.isNeeded = isNeeded;
+    this.reputation = reputation;
+    this.maxBytes = maxBytes;
+  }
+
+  /** Whether the signature of a manifest was verified before. */
+  boolean knows(Manifest manifest) {
+    return find(manifest).isPresent() || unneeded.contains(manifest);
+  }
+
+  private Optional<Assembly> find(Manifest manifest) {
+    return Optional.ofNullable(of(manifest.source()).get(manifest.number()))
+        .filter(assembly -> assembly.manifest().equals(manifest))
+        .or(() -> Optional.ofNullable(finished.get(manifest)));
+  }
+
+  private NavigableMap<Long, Assembly> of(PkiId source) {
+    NavigableMap<Long, Assembly> known = open.get(source);
+    return known != null ? known : new TreeMap<>(BlockNumbers.ORDER);
+  }
+
+  // ---- authenticated messages
+
+  /** Opens an assembly for a new manifest, or acknowledges a block that this node has. */
+  void begin(Announcement announcement, Reachable source, List<Reachable> others, Now now) {
+    Manifest manifest = announcement.manifest();
+    Assembly assembly = new Assembly(services, announcement, source, others, now);
+    if (!isNeeded.test(manifest.number())) {
+      unneeded.add(manifest);
+      assembly.finish(now);
+    } else if (of(source.pkiId()).containsKey(manifest.number())) {
+      reject(Rejection.BAD_PART, manifest, "announced again with other contents");
+    } else if (!shares.permits(source.pkiId(), 1, assembly.weight())) {
+      reject(Rejection.OVERLOADED, manifest, "too many announced blocks");
+    } else {
+      shares.add(source.pkiId(), assembly.weight());
+      open.computeIfAbsent(source.pkiId(), this::of).put(manifest.number(), assembly);
+    }
+  }
+
+  void receive(Part part, PkiId from, Now now) {
+    Manifest manifest = part.announcement().manifest();
+    Assembly assembly = find(manifest).orElse(null);
+    if (assembly != null
+        && part.isDealt()
+        && from.equals(manifest.source())
+        && reputation.mayRelayFor(from, now)) {
+      assembly.forward(part, now);
+    }
+    if (assembly == null || !assembly.add(part, now)) {
+      services.rejections().add(Rejection.UNNEEDED_PART, from, manifest.block());
+      return;
+    }
+    bytes += part.bytes().length();
+    for (Assembly waiting : of(manifest.source()).tailMap(manifest.number(), true).values()) {
+      waiting.progressed(assembly, part.bytes().length(), now);
+    }
+    if (assembly.isComplete()) {
+      complete(assembly, now);
+    }
+    while (bytes > maxBytes) {
+      evict(now);
+    }
+  }
+
+  private void complete(Assembly assembly, Now now) {
+    Manifest manifest = assembly.manifest();
+    Optional<SignedMessage> block = services.codec().block(manifest, assembly.whole());
+    finish(assembly, now);
+    if (block.isPresent()) {
+      unverified.put(manifest.number(), assembly);
+      owner.assembled(block.get(), manifest.source(), now);
+    } else {
+      reject(Rejection.BAD_BLOCK, manifest, "the parts do not form this block");
+      reputation.sentInvalidBlock(manifest.source(), now);
+      owner.abandoned(now);
+    }
+  }
+
+  private void evict(Now now) {
+    Assembly victim =
+        open.values().stream()
+            .max(
+                Comparator.comparingLong(
+                    all -> all.values().stream().mapToLong(Assembly::bytes).sum()))
+            .flatMap(
+                all -> all.descendingMap().values().stream().filter(Assembly::hasParts).findFirst())
+            .orElseThrow();
+    reject(Rejection.OVERLOADED, victim.manifest(), "too many bytes of incomplete blocks");
+    finish(victim, now);
+    owner.abandoned(now);
+  }
+
+  // ---- deadlines
+
+  /** Requests late parts, and closes assemblies that have expired or are no longer needed. */
+  void check(Now now) {
+    for (Assembly assembly :
+        open.values().stream().flatMap(all -> all.values().stream()).toList()) {
+      if (!isNeeded.test(assembly.manifest().number())) {
+        finish(assembly, now);
+      } else if (assembly.hasExpired(now)) {
+        abandon(assembly, now);
+      } else {
+        assembly.requestIfLate(now);
+      }
+    }
+  }
+
+  /** A source that has yielded to another source is not to blame. */
+  private void abandon(Assembly assembly, Now now) {
+    Manifest manifest = assembly.manifest();
+    close(assembly);
+    if (assembly.hasParts() || reliableAssembliesOf(manifest.number(), now).findAny().isEmpty()) {
+      reject(Rejection.INCOMPLETE_BLOCK, manifest, "its parts have stopped arriving");
+      reputation.stalled(manifest.source(), now);
+      owner.abandoned(now);
+    }
+  }
+
+  private void finish(Assembly assembly, Now now) {
+    close(assembly);
+    assembly.finish(now);
+    finished.put(assembly.manifest(), assembly);
+  }
+
+  private void close(Assembly assembly) {
+    PkiId source = assembly.manifest().source();
+    of(source).remove(assembly.manifest().number());
+    open.values().removeIf(Map::isEmpty);
+    shares.remove(source, assembly.weight());
+    bytes -= assembly.bytes();
+  }
+
+  private void reject(Rejection reason, Manifest manifest, String detail) {
+    services.rejections().add(reason, manifest.source(), manifest.block() + ": " + detail);
+  }
+
+  void stop() {
+    open.clear();
+    bytes = 0;
+  }
+
+  // ---- queries
+
+  boolean isIdle() {
+    return open.isEmpty();
+  }
+
+  /** Whether the parts of a block are expected from a reliable source. */
+  boolean expects(long number) {
+    return open.entrySet().stream()
+        .anyMatch(
+            each -> each.getValue().containsKey(number) && reputation.isReliable(each.getKey()));
+  }
+
+  /** The open or just completed assemblies of a block, from reliable sources. */
+  Stream<Assembly> reliableAssembliesOf(long number, Now now) {
+    return Stream.concat(open.values().stream(), Stream.of(unverified))
+        .filter(all -> all.containsKey(number))
+        .map(all -> requireNonNull(all.get(number)))
+        .filter(each -> !each.hasExpired(now) && reputation.isReliable(each.manifest().source()));
+  }
+
+  Fill fill() {
+    return new Fill("bytes of parts of blocks", bytes, maxBytes);
+  }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.parts;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.time.SlowLink;
+import java.time.Duration;
+
+/**
+ * How a block is split: into parts of almost equal length, which are dealt into shares like cards.
+ *
+ * @param size the bytes of the message that contains the block
+ * @param shares how many relays forward parts
+ * @param rounds how many parts each share has
+ */
+record Layout(int size, int shares, int rounds) {
+
+  static final int MIN_PART_BYTES = 4 * 1024;
+  static final int MAX_PART_BYTES = 32 * 1024;
+
+  /** A relay starts after one round, so a block takes 1 + 1/rounds times as long as one copy. */
+  private static final int PREFERRED_ROUNDS = 4;
+
+  private static final Duration JITTER = Duration.ofMillis(500);
+
+  /** The layout for so many members. If the parts would be too small, only some members relay. */
+  static Layout of(int size, int members) {
+    int shares = Math.clamp(size / MIN_PART_BYTES, 1, members);
+    int shareBytes = (size - 1) / shares + 1;
+    int needed = (shareBytes - 1) / MAX_PART_BYTES + 1;
+    int preferred = Math.min(PREFERRED_ROUNDS, shareBytes / (2 * MIN_PART_BYTES));
+    return new Layout(size, shares, Math.max(needed, preferred));
+  }
+
+  /** Whether the parts have a permitted length. The other methods require that. */
+  boolean isValid() {
+    long parts = (long) shares * rounds;
+    return shares > 0
+        && rounds > 0
+        && size / parts >= MIN_PART_BYTES
+        && (size - 1) / parts < MAX_PART_BYTES;
+  }
+
+  int parts() {
+    return shares * rounds;
+  }
+
+  int shareOf(int index) {
+    return index % shares;
+  }
+
+  int offsetOf(int index) {
+    return (int) ((long) size * index / parts());
+  }
+
+  int lengthOf(int index) {
+    return offsetOf(index + 1) - offsetOf(index);
+  }
+
+  Bytes cut(Bytes whole, int index) {
+    return whole.slice(offsetOf(index), lengthOf(index));
+  }
+
+  /** The longest normal pause between two parts: the time for one round on a slow link. */
+  Duration longestPause() {
+    return JITTER.plus(SlowLink.timeFor(size / rounds));
+  }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.parts;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Decoded;
+import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.PullType;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.TagRules;
+import dev.hearsay.domain.parts.PartMessage.Announcement;
+import dev.hearsay.domain.parts.PartMessage.Part;
+import dev.hearsay.domain.parts.PartMessage.Status;
+import dev.hearsay.domain.port.MessageCodec;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Carries a {@link PartMessage} in a pull message, so that every codec and transport can send it.
+ * The outer nonce, which is 0 in a real pull, tells the kinds apart.
+ */
+final class PartCodec {
+
+  private static final long ANNOUNCEMENT = 1;
+  private static final long DEALT_PART = 2;
+  private static final long PART = 3;
+  private static final long STATUS = 4;
+
+  private static final int LAYOUT_BYTES = 3 * Integer.BYTES;
+
+  /** More than the fields of a manifest need, with the longest channel name. */
+  private static final int MAX_MANIFEST_BYTES = 512;
+
+  private final ChannelId channel;
+  private final MessageCodec codec;
+  private final int maxBlockBytes;
+
+  PartCodec(ChannelId channel, MessageCodec codec, int maxBlockBytes) {
+    this.channel = channel;
+    this.codec = codec;
+    this.maxBlockBytes = maxBlockBytes;
+  }
+
+  static boolean isPartMessage(GossipMessage pull) {
+    return pull.nonce() >= ANNOUNCEMENT && pull.nonce() <= STATUS;
+  }
+
+  // ---- encoding
+
+  /** The message that the source signs. */
+  GossipMessage draft(Manifest manifest) {
+    Layout layout = manifest.layout();
+    ByteBuffer numbers = ByteBuffer.allocate(LAYOUT_BYTES);
+    numbers.putInt(layout.size()).putInt(layout.shares()).putInt(layout.rounds());
+    List<Bytes> fields =
+        List.of(manifest.source().value(), manifest.root(), Bytes.wrap(numbers.array()));
+    return message(ANNOUNCEMENT, new Content.DataDigest(manifest.number(), fields, PullType.BLOCK));
+  }
+
+  SignedMessage encode(Part part) {
+    List<Envelope> fields =
+        List.of(
+            part.announcement().signed().envelope(), Envelope.signed(part.bytes(), part.proof()));
+    Content content = new Content.DataUpdate(part.index(), fields, PullType.BLOCK);
+    return encode(message(part.isDealt() ? DEALT_PART : PART, content));
+  }
+
+  SignedMessage encode(Status status) {
+    List<Bytes> fields = List.of(status.root(), Bytes.wrap(status.missing().toByteArray()));
+    return encode(
+        message(STATUS, new Content.DataRequest(status.number(), fields, PullType.BLOCK)));
+  }
+
+  private SignedMessage encode(GossipMessage message) {
+    return new SignedMessage(Envelope.unsigned(codec.encode(message)), message);
+  }
+
+  private GossipMessage message(long kind, Content content) {
+    return new GossipMessage(kind, channel, TagRules.tagFor(content), content);
+  }
+
+  // ---- decoding
+
+  /** Empty if the message is malformed, or announces a block that is too large. */
+  Optional<? extends PartMessage> decode(SignedMessage signed) {
+    long kind = signed.message().nonce();
+    return switch (signed.content()) {
+      case Content.DataUpdate update when kind == DEALT_PART || kind == PART ->
+          part(update, kind == DEALT_PART);
+      case Content.DataRequest request when kind == STATUS -> status(request);
+      default -> announcement(signed.envelope());
+    };
+  }
+
+  private Optional<Part> part(Content.DataUpdate update, boolean isDealt) {
+    int index = (int) update.nonce();
+    if (update.data().size() != 2 || index != update.nonce()) {
+      return Optional.empty();
+    }
+    Envelope body = update.data().getLast();
+    return announcement(update.data().getFirst())
+        .map(announced -> new Part(announced, index, body.payload(), body.signature(), isDealt));
+  }
+
+  private Optional<Status> status(Content.DataRequest request) {
+    List<Bytes> fields = request.digests();
+    int maxBitmapBytes = maxBlockBytes / Layout.MIN_PART_BYTES / Byte.SIZE + 1;
+    if (fields.size() != 2 || fields.getLast().length() > maxBitmapBytes) {
+      return Optional.empty();
+    }
+    BitSet missing = BitSet.valueOf(fields.getLast().toArray());
+    return Optional.of(new Status(request.nonce(), fields.getFirst(), missing));
+  }
+
+  /** Decodes a copy, so that a stored announcement does not keep a part in memory. */
+  private Optional<Announcement> announcement(Envelope envelope) {
+    if (envelope.payload().length() > MAX_MANIFEST_BYTES
+        || envelope.signature().length() > PeerIdentity.MAX_MESSAGE_BYTES
+        || !(codec.decode(envelope.withoutSecret().compact())
+            instanceof Decoded.Value<SignedMessage>(SignedMessage signed))) {
+      return Optional.empty();
+    }
+    return manifest(signed.message()).map(manifest -> new Announcement(manifest, signed));
+  }
+
+  private Optional<Manifest> manifest(GossipMessage message) {
+    if (message.nonce() != ANNOUNCEMENT
+        || !message.channel().equals(channel)
+        || !(message.content() instanceof Content.DataDigest(long number, var fields, var ignored))
+        || fields.size() != 3
+        || fields.get(2).length() != LAYOUT_BYTES) {
+      return Optional.empty();
+    }
+    ByteBuffer numbers = fields.get(2).asByteBuffer();
+    Layout layout = new Layout(numbers.getInt(), numbers.getInt(), numbers.getInt());
+    return layout.isValid() && layout.size() <= maxBlockBytes
+        ? Optional.of(new Manifest(number, new PkiId(fields.get(0)), fields.get(1), layout))
+        : Optional.empty();
+  }
+
+  /** Decodes a reassembled message; empty unless it is the block that was announced. */
+  Optional<SignedMessage> block(Manifest manifest, Bytes whole) {
+    return codec.decode(Envelope.unsigned(whole)) instanceof Decoded.Value<SignedMessage>(var block)
+            && block.content() instanceof Content.DataMessage data
+            && data.payload().number() == manifest.number()
+            && block.message().channel().equals(channel)
+            && TagRules.isLegal(block.message())
+        ? Optional.of(block)
+        : Optional.empty();
+  }
+}

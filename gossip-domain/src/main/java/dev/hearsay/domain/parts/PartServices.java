@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.parts;
+
+import dev.hearsay.domain.connection.Messenger;
+import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.connection.Rejections;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.time.Now;
+
+/** What the classes of this package use to reach the other members. */
+record PartServices(
+    ChannelId channel,
+    PartPeers peers,
+    PartCodec codec,
+    Messenger messenger,
+    GossipMetrics metrics) {
+
+  Rejections rejections() {
+    return new Rejections(metrics);
+  }
+
+  void send(Reachable member, SignedMessage message, Now now) {
+    messenger.send(member.address(), message, now);
+  }
+
+  /** Reports a node's contribution to a block, in whole copies. */
+  void reportCopies(long number, int copies) {
+    metrics.on(new GossipEvent.BlockPushed(channel, number, copies));
+  }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.parts;
+
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * Remembers the sources whose blocks did not arrive or were invalid, until they spread a valid
+ * block.
+ *
+ * <p>After one offense, this node no longer relies on the source's announcements: it fetches or
+ * deals the block as if there were none. After two offenses or one invalid block, it also stops
+ * relaying for the source. It always assembles, so that a source can recover.
+ */
+final class Reputation {
+
+  private static final int MAX_SOURCES = 1_024;
+  private static final int NOT_RELAYED_FROM = 2;
+
+  /** All blocks of a source expire together when it fails once. */
+  private static final Duration SAME_INCIDENT = Duration.ofSeconds(30);
+
+  private record Offenses(int count, long lastNanos) {}
+
+  private final Map<PkiId, Offenses> sources = Recent.map(MAX_SOURCES);
+
+  void stalled(PkiId source, Now now) {
+    Offenses before = sources.get(source);
+    if (before == null || now.hasPassed(SAME_INCIDENT, before.lastNanos())) {
+      sources.put(source, new Offenses(before == null ? 1 : NOT_RELAYED_FROM, now.elapsedNanos()));
+    }
+  }
+
+  void sentInvalidBlock(PkiId source, Now now) {
+    sources.put(source, new Offenses(NOT_RELAYED_FROM, now.elapsedNanos()));
+  }
+
+  void sentValidBlock(PkiId source) {
+    sources.remove(source);
+  }
+
+  boolean isReliable(PkiId source) {
+    return !sources.containsKey(source);
+  }
+
+  /** Relaying resumes after ten minutes without an offense. */
+  boolean mayRelayFor(PkiId source, Now now) {
+    Offenses offenses = sources.get(source);
+    return offenses == null
+        || offenses.count() < NOT_RELAYED_FROM
+        || now.hasPassed(Duration.ofMinutes(10), offenses.lastNanos());
+  }
+}

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Spreads a large block in parts, so that every uplink carries about one copy of it.
+ *
+ * <pre>
+ *              ┌─ a ─→ A ─ a ─→ B, C
+ *   source ────┼─ b ─→ B ─ b ─→ A, C
+ *   [a b c]    └─ c ─→ C ─ c ─→ A, B
+ * </pre>
+ *
+ * <p>The <em>source</em> splits the block into <em>parts</em> and deals one <em>share</em> of them
+ * to each member. Each member is the <em>relay</em> for its share, and forwards it to all others. A
+ * signed <em>manifest</em> authenticates every part. Members ask the source for parts that are
+ * late.
+ *
+ * <p>Read in this order:
+ *
+ * <ol>
+ *   <li>What is sent: {@code Layout}, {@code Manifest} with {@code MerkleTree}, and {@code
+ *       PartMessage}.
+ *   <li>The source: {@code Deal} sends and repairs one block, and {@code Dealer} decides when.
+ *   <li>A member: {@code Assembly} collects and forwards one block, and {@code Assembler} limits
+ *       all of them. {@code Authenticator} checks what arrives, and {@code Reputation} remembers
+ *       bad sources.
+ *   <li>{@link dev.hearsay.domain.parts.BlockParts} connects both sides to the channel.
+ * </ol>
+ */
+@NullMarked
+package dev.hearsay.domain.parts;
+
+import org.jspecify.annotations.NullMarked;
