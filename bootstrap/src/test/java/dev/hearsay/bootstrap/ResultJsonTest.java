@@ -78,6 +78,7 @@ class ResultJsonTest {
         "--warmup=50ms",
         "--idle=50ms");
     addKeysOf("simulate", "--nodes=4", "--duration=1m", "--loss=100%");
+    addKeysOf("simulate", "--nodes=4", "--uplink=20", "--blocks=2");
     addKeysOf("simulate", "--seeds=1..1", "--nodes=4", "--duration=1m");
     addKeysOf("replay", record().toString());
 

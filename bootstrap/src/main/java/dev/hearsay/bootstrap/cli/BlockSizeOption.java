@@ -10,10 +10,12 @@ public final class BlockSizeOption {
   @Option(
       names = "--block-size",
       paramLabel = "BYTES",
-      description = "the payload of each block (default: ${DEFAULT-VALUE})")
+      converter = ByteSizeConverter.class,
+      description =
+          "the payload of each block, such as 1024, 100KB or 2MiB (default: ${DEFAULT-VALUE})")
   private int bytes = 1024;
 
-  /** The value as it was typed. */
+  /** The size in bytes; its range is not checked. */
   public int bytes() {
     return bytes;
   }

@@ -4,16 +4,21 @@ package dev.hearsay.bootstrap.lab.simulate;
 
 import dev.hearsay.bootstrap.configuration.GoDuration;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The latency and loss of simulated links. */
+/** The latency, loss and bandwidth of simulated links. */
 final class LinkOptions {
   private static final Duration LONGEST_LATENCY = Duration.ofMinutes(1);
   private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})(?:\\.(\\d))?%");
   private static final int ALL = 1_000;
+  private static final Pattern MEGABITS = Pattern.compile("\\d{1,6}(?:\\.\\d{1,3})?");
+  private static final int SLOWEST_KILOBITS = 100;
+  private static final int FASTEST_KILOBITS = 100_000_000;
 
   @Option(
       names = "--loss",
@@ -26,6 +31,14 @@ final class LinkOptions {
       paramLabel = "TIME..TIME",
       description = "latency of links (default: ${DEFAULT-VALUE})")
   private String latency = "20ms..80ms";
+
+  @Option(
+      names = "--uplink",
+      paramLabel = "MBIT",
+      description =
+          "bandwidth in Mbit/s that all links of a node share for sending, such as 20 or 0.5"
+              + " (default: unlimited)")
+  private @Nullable String uplink;
 
   /**
    * The settings of all links.
@@ -42,7 +55,22 @@ final class LinkOptions {
       throw new IllegalArgumentException(
           "--latency " + latency + " is not a range such as 20ms..80ms, up to a minute");
     }
-    return new Links(shortest, longest, lossPerMille());
+    return new Links(shortest, longest, lossPerMille(), uplinkKilobits());
+  }
+
+  private int uplinkKilobits() {
+    if (uplink == null) {
+      return 0;
+    }
+    int kilobits =
+        MEGABITS.matcher(uplink).matches()
+            ? new BigDecimal(uplink).movePointRight(3).intValue()
+            : 0;
+    if (kilobits < SLOWEST_KILOBITS || kilobits > FASTEST_KILOBITS) {
+      throw new IllegalArgumentException(
+          "--uplink " + uplink + " is not a number of Mbit/s from 0.1 to 100000, such as 20");
+    }
+    return kilobits;
   }
 
   private Duration time(String text) {

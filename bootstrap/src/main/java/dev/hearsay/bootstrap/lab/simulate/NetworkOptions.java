@@ -2,20 +2,16 @@
 
 package dev.hearsay.bootstrap.lab.simulate;
 
-import dev.hearsay.bootstrap.cli.BlockSizeOption;
 import dev.hearsay.bootstrap.cli.UsageCheck;
 import dev.hearsay.bootstrap.plugin.StrategyOption;
-import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Nodes;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The nodes of a simulation, and their blocks. */
+/** The nodes of a simulation. */
 final class NetworkOptions {
   private static final int MAX_NODES = 2_000;
-  private static final int MAX_BLOCKS = 100_000;
-  private static final long MAX_BLOCK_BYTES = 256L << 20;
 
   @Option(
       names = "--nodes",
@@ -46,27 +42,12 @@ final class NetworkOptions {
   private int insiders;
 
   @Option(
-      names = "--blocks",
-      paramLabel = "N",
-      description = "blocks of each channel, at regular intervals (default: ${DEFAULT-VALUE})")
-  private int blocks = 50;
-
-  @Mixin private BlockSizeOption blockSize = new BlockSizeOption();
-
-  @Option(
-      names = "--publishers",
+      names = "--late",
       paramLabel = "N",
       description =
-          "members of each organization that publish each block, as if they all got it from the"
-              + " orderers (default: ${DEFAULT-VALUE})")
-  private int publishers = 1;
-
-  @Option(
-      names = "--warmup-blocks",
-      paramLabel = "N",
-      description =
-          "first blocks whose latencies and copies do not count (default: ${DEFAULT-VALUE})")
-  private int warmupBlocks;
+          "nodes of each organization that start after the last block and must catch up (default:"
+              + " ${DEFAULT-VALUE})")
+  private int late;
 
   @Mixin private StrategyOption strategy = new StrategyOption();
 
@@ -92,14 +73,6 @@ final class NetworkOptions {
     if (nodes > MAX_NODES) {
       throw new IllegalArgumentException("--nodes " + nodes + " is more than " + MAX_NODES);
     }
-    if (blocks > MAX_BLOCKS) {
-      throw new IllegalArgumentException("--blocks " + blocks + " is more than " + MAX_BLOCKS);
-    }
-    if ((long) blocks * blockSize.bytes() > MAX_BLOCK_BYTES) {
-      throw new IllegalArgumentException(
-          "--blocks %s --block-size %s: more than %s MiB in all"
-              .formatted(blocks, blockSize.bytes(), MAX_BLOCK_BYTES >> 20));
-    }
   }
 
   Size size() {
@@ -109,18 +82,8 @@ final class NetworkOptions {
     }
     UsageCheck.requireRange("--invisible", invisible, 0, nodes / orgs - 1);
     UsageCheck.requireRange("--insiders", insiders, 0, nodes / orgs);
-    return new Size(nodes, orgs, invisible, insiders);
-  }
-
-  Blocks blocks() {
-    if (blocks < 0 || blockSize.bytes() < 0) {
-      throw new IllegalArgumentException(
-          "--blocks %s --block-size %s: neither can be negative"
-              .formatted(blocks, blockSize.bytes()));
-    }
-    UsageCheck.requireRange("--publishers", publishers, 1, nodes / orgs);
-    UsageCheck.requireRange("--warmup-blocks", warmupBlocks, 0, blocks);
-    return new Blocks(blocks, blockSize.bytes(), publishers, warmupBlocks);
+    UsageCheck.requireRange("--late", late, 0, nodes / orgs - 1);
+    return new Size(nodes, orgs, invisible, insiders, late);
   }
 
   Nodes nodes() {

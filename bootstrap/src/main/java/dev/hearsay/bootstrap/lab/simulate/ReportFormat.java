@@ -36,6 +36,11 @@ final class ReportFormat {
     return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
   }
 
+  /** With two decimal places. */
+  static String ratio(double value) {
+    return String.format(Locale.ROOT, "%,.2f", value);
+  }
+
   static String count(long value) {
     return String.format(Locale.ROOT, "%,d", value);
   }

@@ -28,6 +28,7 @@ final class ReportText {
     text.schedule();
     text.members();
     text.blocks();
+    report.uplink().ifPresent(text::uplink);
     text.counts();
     text.end(wallSeconds);
     return text.lines;
@@ -97,6 +98,32 @@ final class ReportText {
     entry(
         "copies",
         ReportFormat.number(blocks.copiesPerBlock()) + " of each block in an organization");
+  }
+
+  private void uplink(ScenarioReport.UplinkUse use) {
+    entry("uplink", "T = " + ReportFormat.time(use.copyTime()) + " to send one copy of a block");
+    if (use.lastNode().max().isPositive()) {
+      entry(
+          "",
+          "last node after %s T (median), %s T (max)"
+              .formatted(
+                  ReportFormat.ratio(use.inT(use.lastNode().p50())),
+                  ReportFormat.ratio(use.inT(use.lastNode().max()))));
+    }
+    entry(
+        "",
+        "%s copies sent per node, %s by the busiest node, counted in bytes"
+            .formatted(
+                ReportFormat.ratio(use.copiesPerNode()),
+                ReportFormat.ratio(use.copiesOfBusiestNode())));
+    if (report.settings().blocks().isStream()) {
+      entry(
+          "",
+          "the stream carried %s%% of the uplink; %s%% was offered"
+              .formatted(
+                  ReportFormat.number(FULL_PERCENT * use.carried()),
+                  report.settings().blocks().loadPercent()));
+    }
   }
 
   private static String within(LatencySummary times, long count) {

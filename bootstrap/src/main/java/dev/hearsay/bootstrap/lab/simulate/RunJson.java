@@ -8,6 +8,7 @@ import dev.hearsay.testkit.invariant.Violation;
 import dev.hearsay.testkit.scenario.LatencySummary;
 import dev.hearsay.testkit.scenario.ScenarioReport;
 import dev.hearsay.testkit.scenario.ScenarioReport.Propagation;
+import dev.hearsay.testkit.scenario.ScenarioSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -39,6 +40,7 @@ final class RunJson {
     json.put("violations", report.violations().stream().map(RunJson::violation).toList());
     putMembers(json, report.members());
     putBlocks(json, report.blocks());
+    report.uplink().ifPresent(use -> json.put("uplink", uplink(use, report.settings())));
     putCounts(json, report);
     json.put("command", report.settings().command());
     return json;
@@ -68,6 +70,21 @@ final class RunJson {
     json.put("latencyMillis", percentiles(blocks.latency(), any));
     json.put("lastNodeMillis", percentiles(blocks.lastNode(), anyEverywhere));
     json.put("copiesPerBlock", hundredths(blocks.copiesPerBlock()));
+  }
+
+  private static Map<String, @Nullable Object> uplink(
+      ScenarioReport.UplinkUse use, ScenarioSettings settings) {
+    boolean any = use.lastNode().max().isPositive();
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("megabitsPerSecond", settings.links().uplinkKilobits() / 1_000.0);
+    json.put("copyMillis", millis(use.copyTime()));
+    json.put("lastNodeMedianT", any ? hundredths(use.inT(use.lastNode().p50())) : null);
+    json.put("lastNodeMaxT", any ? hundredths(use.inT(use.lastNode().max())) : null);
+    json.put("copiesPerNode", hundredths(use.copiesPerNode()));
+    json.put("copiesOfBusiestNode", hundredths(use.copiesOfBusiestNode()));
+    json.put(
+        "carriedPercent", settings.blocks().isStream() ? hundredths(100 * use.carried()) : null);
+    return json;
   }
 
   private static Map<String, @Nullable Double> percentiles(LatencySummary times, boolean any) {

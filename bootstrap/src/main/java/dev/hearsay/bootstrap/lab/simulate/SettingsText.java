@@ -32,7 +32,8 @@ final class SettingsText {
             .formatted(
                 ReportFormat.count(scenario.size().nodes(), "node"),
                 ReportFormat.count(scenario.size().orgs(), "organization"),
-                ReportFormat.time(scenario.duration()),
+                (scenario.links().areLimited() ? "at least " : "")
+                    + ReportFormat.time(scenario.duration()),
                 seeds));
     lines.add("  links   " + links(scenario.links()));
     lines.add(
@@ -55,7 +56,8 @@ final class SettingsText {
         + ReportFormat.time(links.shortestLatency())
         + " to "
         + ReportFormat.time(links.longestLatency())
-        + loss;
+        + loss
+        + (links.areLimited() ? ", uplink " + links.uplinkMegabits() + " Mbit/s" : "");
   }
 
   private static String faults(Faults faults) {
@@ -73,6 +75,12 @@ final class SettingsText {
     Size size = scenario.size();
     Nodes nodes = scenario.nodes();
     List<String> extras = new ArrayList<>();
+    if (scenario.blocks().isStream()) {
+      extras.add("a stream at " + scenario.blocks().loadPercent() + "% of the uplink");
+    }
+    if (scenario.blocks().smallPercent() > 0) {
+      extras.add(scenario.blocks().smallPercent() + "% small blocks");
+    }
     if (scenario.blocks().publishers() > 1) {
       extras.add(scenario.blocks().publishers() + " publishers in each organization");
     }
@@ -85,6 +93,9 @@ final class SettingsText {
     }
     if (size.insiders() > 0) {
       extras.add("a second channel with " + ReportFormat.count(size.insiders(), "node"));
+    }
+    if (size.late() > 0) {
+      extras.add(ReportFormat.count(size.late(), "late node") + " in each organization");
     }
     if (nodes.faster() > 1) {
       extras.add("all intervals divided by " + nodes.faster());

@@ -28,11 +28,15 @@ final class SimulateOptions {
   private static final Duration SHORTEST = Duration.ofSeconds(1);
   private static final Duration LONGEST = Duration.ofDays(10);
 
+  /** The default for a measurement on limited uplinks, which long idle times would distort. */
+  private static final Duration MEASUREMENT = Duration.ofMinutes(1);
+
   /** The endings of formats that a plot is not written in. */
   private static final Pattern OTHER_FORMAT =
       Pattern.compile("(?i).*\\.(png|jpe?g|gif|webp|bmp|tiff?|pdf|e?ps)");
 
   @Mixin private NetworkOptions network = new NetworkOptions();
+  @Mixin private BlockOptions blocks = new BlockOptions();
   @Mixin private FaultOptions faults = new FaultOptions();
   @Mixin private LinkOptions links = new LinkOptions();
 
@@ -41,7 +45,9 @@ final class SimulateOptions {
       paramLabel = "TIME",
       converter = DurationConverter.class,
       defaultValue = "10m",
-      description = "simulated time (default: ${DEFAULT-VALUE})")
+      description =
+          "simulated time; with --uplink, the run lasts longer if its blocks need more time"
+              + " (default: ${DEFAULT-VALUE}, or 1m with --uplink and no faults)")
   private Duration duration = Duration.ofMinutes(10);
 
   @Option(
@@ -114,6 +120,7 @@ final class SimulateOptions {
     scenario();
     boolean single = seeds() instanceof SeedSelection.One;
     network.checkLimits();
+    blocks.checkLimits();
     UsageCheck.require(single || plot == null, "--plot shows a single run; use --seed");
     UsageCheck.require(single || !map, "--map shows a single run; use --seed");
     UsageCheck.require(single || web == null, "--web shows a single run; use --seed");
@@ -129,13 +136,14 @@ final class SimulateOptions {
 
   /** The network and its faults; its seed is used for a single run only. */
   ScenarioSettings scenario() {
+    boolean isMeasurement = links.links().areLimited() && faults.faults().count() == 0;
     return new ScenarioSettings(
         seedOrOne(),
         network.size(),
-        duration(),
+        isMeasurement && !isGiven("--duration") ? MEASUREMENT : duration(),
         faults.faults(),
         links.links(),
-        network.blocks(),
+        blocks.blocks(network.size(), links.links()),
         network.nodes());
   }
 
@@ -179,6 +187,10 @@ final class SimulateOptions {
    */
   boolean areVaried() {
     return seeds != null && has(List.of("--seeds", "--json"));
+  }
+
+  private boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
   }
 
   /** Whether no other options are given than these. */

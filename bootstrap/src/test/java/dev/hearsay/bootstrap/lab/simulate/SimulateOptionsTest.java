@@ -68,6 +68,10 @@ class SimulateOptionsTest {
         usual.withFaults(new Faults(List.of(FaultKind.PAUSE), 2, true)),
         usual.withBlocks(new Blocks(200, 10, 5, 100)),
         usual.withDuration(Duration.ofMillis(90_500)),
+        usual.withSize(new Size(2, 1, 0, 0, 1)).withLinks(usual.links().withUplink(20_000)),
+        usual
+            .withLinks(usual.links().withUplink(1_050))
+            .withBlocks(new Blocks(20, 2_000_000, 1, 0, 30, 150)),
         usual
             .withLinks(new Links(Duration.ofNanos(1_500), Duration.ofMillis(1), 5))
             .withBlocks(new Blocks(0, 0)),
@@ -90,6 +94,22 @@ class SimulateOptionsTest {
 
     assertThat(parse(words.subList(2, words.size()).toArray(String[]::new)).scenario())
         .isEqualTo(scenario);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1500, 1500", "100KB, 100000", "2MB, 2000000", "0.5mb, 500000", "2MiB, 2097152"})
+  void blockSizeMayHaveAUnit(String size, int bytes) {
+    assertThat(parse("--block-size", size).scenario().blocks().bytes()).isEqualTo(bytes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--uplink 20, PT1M",
+    "--uplink 20 --duration 10m, PT10M",
+    "--uplink 20 --faults all, PT10M"
+  })
+  void measurementOnLimitedUplinksIsShortByDefault(String words, Duration duration) {
+    assertThat(parse(words.split(" ", -1)).scenario().duration()).isEqualTo(duration);
   }
 
   @Test
@@ -163,6 +183,16 @@ class SimulateOptionsTest {
           --blocks -1                          | --blocks -1
           --blocks 1000000                     | --blocks 1000000 is more than 100000
           --blocks 10000 --block-size 1000000  | more than 256 MiB in all
+          --block-size 2GB                     | '2GB' is not a size such as 1024, 100KB, 2MB
+          --block-size 1.5                     | '1.5' is not a whole number of bytes
+          --block-size 3000MB                  | '3000MB' is not a whole number of bytes below 2 GiB
+          --uplink 0                           | --uplink 0 is not a number of Mbit/s from 0.1
+          --uplink 20Mbit                      | --uplink 20Mbit is not a number of Mbit/s
+          --load 50%                           | --load is a share of the uplink; add one
+          --uplink 20 --load 0.8               | --load 0.8 is not a whole percentage from 1% to 1000%
+          --small-blocks 101%                  | --small-blocks 101% is not a whole percentage
+          --late 50                            | --late 50 is not from 0 to 49
+          --late 49 --publishers 2             | --publishers 2 is not from 1 to 1
           --publishers 0                       | --publishers 0 is not from 1 to 50
           --publishers 51                      | --publishers 51 is not from 1 to 50
           --warmup-blocks 51                   | --warmup-blocks 51 is not from 0 to 50

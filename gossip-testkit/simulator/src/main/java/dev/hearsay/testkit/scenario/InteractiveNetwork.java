@@ -89,7 +89,7 @@ public final class InteractiveNetwork {
     this.links = new VariableLinks(simulation.randomness("links"));
     simulation.network().imposeEverywhere(() -> links, () -> {});
     this.nodes = new ScenarioNodes(simulation);
-    this.channel = new ScenarioChannel(simulation, CHANNEL, 1, List.of(), BLOCK_BYTES, 0);
+    this.channel = new ScenarioChannel(simulation, CHANNEL, 1, List.of(), 0, false);
     simulation.listen(channel);
     addNodes();
   }
@@ -225,7 +225,7 @@ public final class InteractiveNetwork {
         receivers.putIfAbsent(node.org(), node);
       }
     }
-    channel.createBlock(List.copyOf(receivers.values()));
+    channel.createBlock(BLOCK_BYTES, List.copyOf(receivers.values()));
   }
 
   private boolean isCutOff(SimulatedNode node) {

@@ -23,6 +23,15 @@ public record LatencySummary(Duration p50, Duration p90, Duration p99, Duration 
         percentile(sorted, 100));
   }
 
+  /** Summarizes the times to the last node, for the blocks that reached every node. */
+  static LatencySummary ofLastNodes(List<ScenarioReport.Propagation> blocks) {
+    return of(
+        blocks.stream()
+            .filter(block -> block.isComplete() && !block.arrivals().isEmpty())
+            .map(ScenarioReport.Propagation::lastArrival)
+            .toList());
+  }
+
   private static Duration percentile(List<Duration> sorted, int percent) {
     int rank = Math.ceilDiv(sorted.size() * percent, 100);
     return sorted.isEmpty() ? Duration.ZERO : sorted.get(rank - 1);

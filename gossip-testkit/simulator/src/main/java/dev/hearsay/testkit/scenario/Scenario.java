@@ -18,18 +18,22 @@ import dev.hearsay.testkit.memory.Traffic;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * One run of a network with channels, blocks and faults, from the start of its nodes to a report.
  *
  * <p>First all nodes start and find each other. Then faults are injected, and the same blocks are
- * published in each organization. After the last fault the network has {@link #recovery()} to reach
- * everything that {@link Liveness} requires. All invariants are checked from start to end.
+ * published in each organization. After the last fault, late nodes start, and the network has
+ * {@link #recovery()}, plus the time that limited uplinks need, to reach everything that {@link
+ * Liveness} requires. All invariants are checked from start to end.
  */
 public final class Scenario {
 
@@ -42,6 +46,9 @@ public final class Scenario {
   private final Simulation simulation;
   private final ScenarioNodes nodes;
   private final Map<ChannelId, ScenarioChannel> channels = new LinkedHashMap<>();
+  private final List<SimulatedNode> late;
+  private final BlockPlan plan;
+  private final UplinkMeter meter;
   private final FaultInjector injector;
   private final Invariants invariants;
   private final Liveness liveness;
@@ -69,6 +76,9 @@ public final class Scenario {
         new Simulation(settings.simulation(), codec, ScenarioNodes.orgs(settings.size().orgs()));
     simulation.keepNoHistory();
     this.nodes = new ScenarioNodes(settings.size(), simulation);
+    this.late = nodes.last(settings.size().late());
+    this.plan = new BlockPlan(settings, simulation.randomness("block sizes"));
+    this.meter = new UplinkMeter(simulation, settings, plan);
     addChannel(MAIN_CHANNEL, simulation.nodes());
     if (settings.size().insiders() > 0) {
       addChannel(INSIDER_CHANNEL, nodes.insiders(settings.size().insiders()));
@@ -85,9 +95,7 @@ public final class Scenario {
     this.membership = new MembershipTimeline(simulation::elapsed, resolution);
     this.propagation =
         new BlockPropagation(
-            simulation::elapsed,
-            (name, org) -> channel(name).members(org),
-            () -> activeFaults.nodes());
+            simulation::elapsed, (name, org) -> channel(name).members(org), this::absentOrFaulty);
 
     List.of(membership, counters, propagation, recoverable).forEach(simulation::listen);
     channels.values().forEach(simulation::listen);
@@ -104,13 +112,17 @@ public final class Scenario {
             name,
             subscription,
             members,
-            settings.blocks().bytes(),
-            settings.blocks().publishers()));
+            settings.blocks().publishers(),
+            settings.links().areLimited()));
   }
 
   private void configureNetwork() {
     if (settings.nodes().tight()) {
       simulation.network().limitMessages(TightSettings.largestMessage(settings.blocks().bytes()));
+    }
+    if (settings.links().areLimited()) {
+      long rate = settings.links().uplinkBytesPerSecond();
+      simulation.nodes().forEach(node -> simulation.limitUplink(node, rate));
     }
     if (settings.links().areLossy()) {
       Probability probability =
@@ -142,20 +154,36 @@ public final class Scenario {
    * @throws ScenarioTooShortException if there is no time for the faults
    */
   public ScenarioReport run() {
-    simulation.nodes().forEach(this::start);
+    punctualNodes().forEach(this::start);
     boolean hasFormed = awaitMembership();
+    if (hasFormed && settings.links().areLimited()) {
+      // A block that is published earlier is pulled, which would distort the measurement.
+      pollUntil(() -> channels.values().stream().allMatch(ScenarioChannel::isFormed), recovery());
+    }
     Duration formed = simulation.elapsed();
-    Duration active = activeTime();
+    Duration active = plan.length(activeTime());
     schedule = drawFaults(active);
     scheduleBegin = formed;
     activeFaults = new ActiveFaults(simulation, schedule, formed, aftermath());
     injector.inject(schedule);
     planBlocks(active);
     simulation.run(active);
-    Duration healed = awaitRecovery();
+    late.forEach(this::start);
+    Duration healed = awaitRecovery(recovery().plus(plan.drainTime(active)));
+    meter.stop();
     simulation.run(nonNegative(settings.duration().minus(simulation.elapsed())));
     invariants.checkAtRest();
     return report(hasFormed, formed, healed);
+  }
+
+  private List<SimulatedNode> punctualNodes() {
+    return simulation.nodes().stream().filter(node -> !late.contains(node)).toList();
+  }
+
+  private Set<String> absentOrFaulty() {
+    Set<String> names = new HashSet<>(activeFaults.nodes());
+    late.forEach(node -> names.add(node.name()));
+    return names;
   }
 
   private void start(SimulatedNode node) {
@@ -187,11 +215,11 @@ public final class Scenario {
           simulation.randomness("faults"),
           count,
           settings.faults().kinds(),
-          simulation.nodes().stream()
+          punctualNodes().stream()
               .filter(node -> channels.values().stream().noneMatch(c -> c.isPublisher(node)))
               .map(SimulatedNode::name)
               .toList(),
-          timeOfBlock(settings.blocks().warmup(), within),
+          plan.timeOf(settings.blocks().warmup(), within),
           within);
     }
     if (count > 0 && within.compareTo(FaultSchedule.SHORTEST_TIME) < 0) {
@@ -207,7 +235,7 @@ public final class Scenario {
         simulation.randomness("faults"),
         count,
         settings.faults().kinds(),
-        simulation.nodes().stream().map(SimulatedNode::name).toList(),
+        punctualNodes().stream().map(SimulatedNode::name).toList(),
         within);
   }
 
@@ -218,33 +246,40 @@ public final class Scenario {
   }
 
   private void planBlocks(Duration within) {
-    int count = settings.blocks().count();
-    for (int i = 0; i < count; i++) {
-      simulation.plan(
-          timeOfBlock(i, within), () -> channels.values().forEach(ScenarioChannel::createBlock));
+    for (int i = 0; i < settings.blocks().count(); i++) {
+      int number = i + 1;
+      simulation.plan(plan.timeOf(i, within), () -> createBlock(number));
     }
   }
 
-  private Duration timeOfBlock(int index, Duration within) {
-    return within.multipliedBy(index).dividedBy(Math.max(1, settings.blocks().count()));
+  private void createBlock(int number) {
+    if (number == settings.blocks().warmup() + 1) {
+      meter.start();
+    }
+    channels.values().forEach(channel -> channel.createBlock(plan.bytes(number)));
   }
 
   /** Waits for recovery. What is not reached in time is a violation. */
-  private Duration awaitRecovery() {
+  private Duration awaitRecovery(Duration limit) {
     Duration begin = simulation.elapsed();
-    Duration end = begin.plus(recovery());
-    boolean isReached = liveness.isReached();
-    while (!isReached && simulation.elapsed().compareTo(end) < 0) {
-      simulation.run(LIVENESS_INTERVAL);
-      isReached = liveness.isReached();
-    }
-    if (!isReached) {
+    if (!pollUntil(liveness::isReached, limit)) {
       liveness
           .gaps()
           .forEach(
               gap -> invariants.violated(gap.rule(), gap.node() + " " + gap.detail(), gap.node()));
     }
     return simulation.elapsed().minus(begin);
+  }
+
+  /** Lets time pass until an expensive condition holds, and returns whether it did in time. */
+  private boolean pollUntil(BooleanSupplier condition, Duration limit) {
+    Duration end = simulation.elapsed().plus(limit);
+    boolean holds = condition.getAsBoolean();
+    while (!holds && simulation.elapsed().compareTo(end) < 0) {
+      simulation.run(LIVENESS_INTERVAL);
+      holds = condition.getAsBoolean();
+    }
+    return holds;
   }
 
   private static Duration nonNegative(Duration time) {
@@ -255,6 +290,9 @@ public final class Scenario {
 
   private ScenarioReport report(boolean hasFormed, Duration formed, Duration healed) {
     List<Traffic> traffic = simulation.network().traffic();
+    List<ScenarioReport.Propagation> propagations = propagation.propagations();
+    List<ScenarioReport.Propagation> measured =
+        propagations.stream().filter(each -> each.number() > settings.blocks().warmup()).toList();
     return new ScenarioReport(
         settings,
         schedule,
@@ -262,27 +300,24 @@ public final class Scenario {
         invariants.violations(),
         new ScenarioReport.Members(
             hasFormed, formed, healed, invariants.falseDeaths(), membership.samples()),
-        blocks(),
+        blocks(propagations, measured),
         new ScenarioReport.Counts(
             traffic.stream().mapToLong(Traffic::bytes).sum(),
             (double) traffic.stream().filter(way -> way.messages() > 0).count()
                 / simulation.nodes().size(),
             counters.messagesLost(),
             injector.counts(),
-            counters.rejections()));
+            counters.rejections()),
+        settings.links().areLimited()
+            ? Optional.of(meter.result(measured, MAIN_CHANNEL))
+            : Optional.empty());
   }
 
-  private ScenarioReport.Blocks blocks() {
-    List<ScenarioReport.Propagation> propagations = propagation.propagations();
-    List<ScenarioReport.Propagation> measured =
-        propagations.stream().filter(each -> each.number() > settings.blocks().warmup()).toList();
+  private ScenarioReport.Blocks blocks(
+      List<ScenarioReport.Propagation> propagations, List<ScenarioReport.Propagation> measured) {
     return new ScenarioReport.Blocks(
         LatencySummary.of(measured.stream().flatMap(each -> each.arrivals().stream()).toList()),
-        LatencySummary.of(
-            measured.stream()
-                .filter(each -> each.isComplete() && !each.arrivals().isEmpty())
-                .map(ScenarioReport.Propagation::lastArrival)
-                .toList()),
+        LatencySummary.ofLastNodes(measured),
         propagation.latencies(),
         (double) counters.blockCopies() / Math.max(1, measured.size()),
         propagations);

@@ -5,6 +5,7 @@ import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.application.node.Interest;
 import dev.hearsay.application.node.Load;
+import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.event.GossipEvent;
@@ -12,6 +13,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
@@ -22,10 +24,13 @@ import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -40,8 +45,11 @@ final class ScenarioChannel implements SimulationListener {
   private final Simulation simulation;
   private final ChannelId name;
   private final long subscription;
-  private final Bytes blockData;
   private final int publishersOfOrg;
+  private final boolean awaitsReplies;
+
+  /** The ticket of the block that each publisher has gossiped and its node has not confirmed. */
+  private final Map<String, Long> unconfirmed = new HashMap<>();
 
   /** The blocks of the orderers, from number 1. */
   private final List<Bytes> blocks = new ArrayList<>();
@@ -81,20 +89,21 @@ final class ScenarioChannel implements SimulationListener {
    *
    * @param subscription by which members subscribe to blocks; another one for each channel
    * @param admitted the nodes that may join
-   * @param blockBytes the size of the data in each block
    * @param publishersOfOrg how many members of each organization publish blocks by themselves
+   * @param awaitsReplies whether a publisher gossips the next block only after its node has replied
+   *     to the previous one, as a real leader does, so that slow links hold the publisher back
    */
   ScenarioChannel(
       Simulation simulation,
       ChannelId name,
       long subscription,
       List<SimulatedNode> admitted,
-      int blockBytes,
-      int publishersOfOrg) {
+      int publishersOfOrg,
+      boolean awaitsReplies) {
     this.simulation = simulation;
     this.name = name;
     this.subscription = subscription;
-    this.blockData = Bytes.wrap(new byte[blockBytes]);
+    this.awaitsReplies = awaitsReplies;
     this.publishersOfOrg = publishersOfOrg;
     admitted.forEach(this::admit);
     this.config = config(1);
@@ -168,6 +177,21 @@ final class ScenarioChannel implements SimulationListener {
     }
   }
 
+  /** Whether each running member knows that all others of its organization are in the channel. */
+  boolean isFormed() {
+    return members.values().stream()
+        .map(all -> all.stream().filter(SimulatedNode::isRunning).toList())
+        .allMatch(running -> running.stream().allMatch(node -> knowsAll(node, running)));
+  }
+
+  private boolean knowsAll(SimulatedNode node, List<SimulatedNode> running) {
+    Set<PkiId> known = new HashSet<>();
+    node.view()
+        .channel(name)
+        .ifPresent(view -> view.peers().forEach(peer -> known.add(peer.member().pkiId())));
+    return running.stream().allMatch(other -> other.equals(node) || known.contains(other.pkiId()));
+  }
+
   // ---- blocks
 
   /** The number of the newest block; 0 before the first. */
@@ -182,25 +206,28 @@ final class ScenarioChannel implements SimulationListener {
         : Optional.empty();
   }
 
-  /** Creates the next block, and publishes it in each organization. */
-  void createBlock() {
-    createBlock(members.keySet().stream().flatMap(org -> publishers(org).stream()).toList());
+  /** Creates the next block with so many bytes of data, and publishes it in each organization. */
+  void createBlock(int bytes) {
+    createBlock(bytes, members.keySet().stream().flatMap(org -> publishers(org).stream()).toList());
   }
 
   /** Creates the next block, and publishes it at these nodes. */
-  void createBlock(List<SimulatedNode> at) {
-    blocks.add(simulation.authority().newBlock(name, newest() + 1, blockData));
+  void createBlock(int bytes, List<SimulatedNode> at) {
+    blocks.add(simulation.authority().newBlock(name, newest() + 1, Bytes.wrap(new byte[bytes])));
     at.forEach(this::publish);
   }
 
-  /** Gossips all blocks that the publisher's ledger lacks. */
+  /** Gossips the blocks that the publisher's ledger lacks, until it must wait for a reply. */
   private void publish(SimulatedNode publisher) {
     if (!publisher.isRunning() || publisher.view().channel(name).isEmpty()) {
       return;
     }
     Ledger ledger = ledger(publisher);
-    while (ledger.height <= newest()) {
-      publisher.command(new Command.Gossip(message(ledger.height)));
+    while (ledger.height <= newest() && !unconfirmed.containsKey(publisher.name())) {
+      long ticket = publisher.command(new Command.Gossip(message(ledger.height)));
+      if (awaitsReplies) {
+        unconfirmed.put(publisher.name(), ticket);
+      }
       ledger.add(ledger.height);
     }
     reportHeight(publisher);
@@ -254,6 +281,21 @@ final class ScenarioChannel implements SimulationListener {
   }
 
   @Override
+  public void told(SimulatedNode node, Output output) {
+    SimulationListener.super.told(node, output);
+    if (awaitsReplies && output instanceof Output.Replied replied && isPublisher(node)) {
+      // Deferred, because a node may reply before command() has returned the ticket.
+      simulation.plan(Duration.ZERO, () -> replied(node, replied.ticket()));
+    }
+  }
+
+  private void replied(SimulatedNode publisher, long ticket) {
+    if (unconfirmed.remove(publisher.name(), ticket)) {
+      publish(publisher);
+    }
+  }
+
+  @Override
   public void delivered(SimulatedNode node, long to, ChannelMessage message) {
     if (to == subscription
         && message.content() instanceof Content.DataMessage(Content.Payload payload)) {
@@ -276,6 +318,7 @@ final class ScenarioChannel implements SimulationListener {
 
   @Override
   public void stopped(SimulatedNode node) {
+    unconfirmed.remove(node.name());
     if (isMember(node.name())) {
       ledger(node).uncommitted.clear();
     }

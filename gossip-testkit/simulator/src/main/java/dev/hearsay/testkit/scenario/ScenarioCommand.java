@@ -12,10 +12,12 @@ import java.util.stream.Collectors;
 /** The command line of a scenario: {@code hearsay simulate} with all options that matter. */
 final class ScenarioCommand {
 
+  private static final int DEFAULT_NODES = 100;
+
   private ScenarioCommand() {}
 
   static String of(ScenarioSettings settings) {
-    ScenarioSettings defaults = ScenarioSettings.of(settings.seed(), settings.size().nodes());
+    ScenarioSettings defaults = ScenarioSettings.of(settings.seed(), DEFAULT_NODES);
     List<String> parts = new ArrayList<>();
     parts.add("hearsay simulate");
     parts.add("--nodes " + settings.size().nodes());
@@ -34,12 +36,16 @@ final class ScenarioCommand {
             .formatted(
                 text(settings.links().shortestLatency()), text(settings.links().longestLatency())));
     add(parts, "--loss", percent(settings.links().lossPerMille()), percent(0));
+    add(parts, "--uplink", settings.links().uplinkMegabits(), "0");
     add(parts, "--blocks", settings.blocks().count(), defaults.blocks().count());
     add(parts, "--block-size", settings.blocks().bytes(), defaults.blocks().bytes());
+    add(parts, "--small-blocks", settings.blocks().smallPercent() + "%", "0%");
+    add(parts, "--load", settings.blocks().loadPercent() + "%", "0%");
     add(parts, "--publishers", settings.blocks().publishers(), defaults.blocks().publishers());
     add(parts, "--warmup-blocks", settings.blocks().warmup(), defaults.blocks().warmup());
     add(parts, "--invisible", settings.size().invisible(), 0);
     add(parts, "--insiders", settings.size().insiders(), 0);
+    add(parts, "--late", settings.size().late(), 0);
     add(parts, "--strategy", settings.nodes().strategy(), defaults.nodes().strategy());
     add(parts, "--faster", settings.nodes().faster(), 1);
     if (settings.nodes().tight()) {

@@ -86,6 +86,13 @@ final class ScenarioNodes {
     return organizations.values().iterator().next().stream().limit(count).toList();
   }
 
+  /** The last nodes of each organization. */
+  List<SimulatedNode> last(int nodesOfEach) {
+    return organizations.values().stream()
+        .flatMap(nodes -> nodes.stream().skip(nodes.size() - nodesOfEach))
+        .toList();
+  }
+
   /** Starts a node with the first other nodes of its organization as bootstrap peers. */
   void start(SimulatedNode node) {
     node.start();

@@ -10,6 +10,7 @@ import dev.hearsay.testkit.invariant.Violation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The result of a scenario.
@@ -22,6 +23,7 @@ import java.util.Map;
  * @param members how the membership developed
  * @param blocks how blocks propagated
  * @param counts totals of all nodes
+ * @param uplink how well blocks used the uplinks; empty unless these are limited
  */
 public record ScenarioReport(
     ScenarioSettings settings,
@@ -30,7 +32,8 @@ public record ScenarioReport(
     List<Violation> violations,
     Members members,
     Blocks blocks,
-    Counts counts) {
+    Counts counts,
+    Optional<UplinkUse> uplink) {
 
   /** Keeps an unmodifiable copy. */
   public ScenarioReport {
@@ -132,6 +135,29 @@ public record ScenarioReport(
     /** Whether the block reached all members of the organization. */
     public boolean isComplete() {
       return arrivals.size() == others;
+    }
+  }
+
+  /**
+   * How well the measured blocks used limited uplinks. Copies are computed from all bytes that
+   * nodes wrote from the first measured block until the network had recovered.
+   *
+   * @param copyTime T, the time to send one copy of a block: its size divided by the uplink
+   * @param lastNode the time to the last node, for blocks of full size
+   * @param copiesPerNode the copies sent for each node that needed a block; 1 is the minimum
+   * @param copiesOfBusiestNode the copies of each block that the busiest node sent
+   * @param carried the throughput of blocks that reached every node, as a share of the uplink
+   */
+  public record UplinkUse(
+      Duration copyTime,
+      LatencySummary lastNode,
+      double copiesPerNode,
+      double copiesOfBusiestNode,
+      double carried) {
+
+    /** Returns a time in units of T; 0 for empty blocks. */
+    public double inT(Duration time) {
+      return copyTime.isZero() ? 0 : (double) time.toNanos() / copyTime.toNanos();
     }
   }
 

@@ -15,9 +15,10 @@ import java.util.List;
  *
  * @param seed determines all random numbers
  * @param size the nodes and organizations
- * @param duration the virtual time of the run
+ * @param duration the virtual time of the run; a run on limited uplinks lasts longer if its blocks
+ *     need more time
  * @param faults the faults to draw
- * @param links latency and loss of all links
+ * @param links latency, loss and bandwidth of all links
  * @param blocks the blocks to publish
  * @param nodes the settings of every node
  */
@@ -39,8 +40,9 @@ public record ScenarioSettings(
    *     organizations never see them
    * @param insiders how many nodes of the first organization are also in a second channel; 0 for no
    *     second channel
+   * @param late how many nodes of each organization start only after the last block was created
    */
-  public record Size(int nodes, int orgs, int invisible, int insiders) {
+  public record Size(int nodes, int orgs, int invisible, int insiders, int late) {
 
     /** Checks the numbers. */
     public Size {
@@ -48,6 +50,16 @@ public record ScenarioSettings(
       require(
           invisible >= 0 && invisible < nodes / orgs, invisible + " invisible nodes are too many");
       require(insiders >= 0 && insiders <= nodes / orgs, insiders + " insiders are too many");
+      require(late >= 0 && late < nodes / orgs, late + " late nodes in each organization");
+    }
+
+    /** All nodes start at the beginning. */
+    public Size(int nodes, int orgs, int invisible, int insiders) {
+      this(nodes, orgs, invisible, insiders, 0);
+    }
+
+    int channels() {
+      return insiders > 0 ? 2 : 1;
     }
 
     /** How many nodes the largest organization has. */
@@ -91,19 +103,34 @@ public record ScenarioSettings(
   }
 
   /**
-   * Latency and loss of all links.
+   * Latency, loss and bandwidth of all links.
    *
    * @param shortestLatency the shortest latency between two nodes
    * @param longestLatency the longest one
    * @param lossPerMille how many of a thousand messages are lost, on all links from start to end;
    *     any loss counts as a fault that affects all nodes
+   * @param uplinkKilobits what each node can send on all of its links together, in kbit/s; 0 for no
+   *     limit
    */
-  public record Links(Duration shortestLatency, Duration longestLatency, int lossPerMille) {
+  public record Links(
+      Duration shortestLatency, Duration longestLatency, int lossPerMille, int uplinkKilobits) {
 
-    /** Checks the loss; the latencies are checked with the settings of the simulation. */
+    private static final long BYTES_PER_KILOBIT = 125;
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    /**
+     * Checks the loss and the uplink; the latencies are checked with the settings of the
+     * simulation.
+     */
     public Links {
       require(
           lossPerMille >= 0 && lossPerMille <= 1_000, "a loss of " + lossPerMille + " per mille");
+      require(uplinkKilobits >= 0, "an uplink of " + uplinkKilobits + " kbit/s");
+    }
+
+    /** Links with unlimited bandwidth. */
+    public Links(Duration shortestLatency, Duration longestLatency, int lossPerMille) {
+      this(shortestLatency, longestLatency, lossPerMille, 0);
     }
 
     /** Links without loss. */
@@ -115,28 +142,80 @@ public record ScenarioSettings(
     public boolean areLossy() {
       return lossPerMille > 0;
     }
+
+    /** Whether the uplinks of the nodes are limited. */
+    public boolean areLimited() {
+      return uplinkKilobits > 0;
+    }
+
+    /** The same links behind an uplink of so many kbit/s. */
+    public Links withUplink(int kilobits) {
+      return new Links(shortestLatency, longestLatency, lossPerMille, kilobits);
+    }
+
+    /** The uplink in Mbit/s, as an exact decimal number. */
+    public String uplinkMegabits() {
+      String fraction = String.valueOf(1_000 + uplinkKilobits % 1_000).substring(1);
+      while (fraction.endsWith("0")) {
+        fraction = fraction.substring(0, fraction.length() - 1);
+      }
+      return uplinkKilobits / 1_000 + (fraction.isEmpty() ? "" : "." + fraction);
+    }
+
+    long uplinkBytesPerSecond() {
+      return uplinkKilobits * BYTES_PER_KILOBIT;
+    }
+
+    /** How long a limited uplink needs to send so many bytes. */
+    Duration timeToSend(double bytes) {
+      return Duration.ofNanos((long) (bytes * NANOS_PER_SECOND / uplinkBytesPerSecond()));
+    }
   }
 
   /**
-   * The blocks to publish, evenly over the time before recovery.
+   * The blocks to publish.
    *
    * @param count the number of blocks in each channel
    * @param bytes the size of the data in each block
    * @param publishers how many members of each organization publish each block, at the same time
    * @param warmup how many of the first blocks are not measured
+   * @param smallPercent the share of blocks, chosen at random, that have only {@link #SMALL_BYTES}
+   * @param loadPercent the rate of a stream of blocks, as a share of the uplink that may exceed
+   *     100; 0 for single blocks, spread evenly over the time before recovery
    */
-  public record Blocks(int count, int bytes, int publishers, int warmup) {
+  public record Blocks(
+      int count, int bytes, int publishers, int warmup, int smallPercent, int loadPercent) {
+
+    /** The size of the data in a small block. */
+    public static final int SMALL_BYTES = 1_024;
 
     /** Checks the numbers. */
     public Blocks {
       require(count >= 0 && bytes >= 0, count + " blocks of " + bytes + " bytes");
       require(publishers >= 1, "blocks of " + publishers + " publishers");
       require(warmup >= 0, "a measurement after " + warmup + " blocks");
+      require(smallPercent >= 0 && smallPercent <= 100, smallPercent + "% small blocks");
+      require(loadPercent >= 0, "a load of " + loadPercent + "%");
+    }
+
+    /** Single blocks of one size. */
+    public Blocks(int count, int bytes, int publishers, int warmup) {
+      this(count, bytes, publishers, warmup, 0, 0);
     }
 
     /** All blocks are measured, and one member of each organization publishes them. */
     public Blocks(int count, int bytes) {
       this(count, bytes, 1, 0);
+    }
+
+    /** The same blocks as a stream at this share of the uplink. */
+    public Blocks withLoad(int percent) {
+      return new Blocks(count, bytes, publishers, warmup, smallPercent, percent);
+    }
+
+    /** Whether the blocks follow each other at a given load. */
+    public boolean isStream() {
+      return loadPercent > 0;
     }
   }
 
@@ -181,9 +260,10 @@ public record ScenarioSettings(
     }
   }
 
-  /** Checks the duration. */
+  /** Checks the duration, and that a stream has an uplink to refer to. */
   public ScenarioSettings {
     require(duration.isPositive(), "a duration of " + duration);
+    require(!blocks.isStream() || links.areLimited(), "a load without a limited uplink");
   }
 
   /** Two organizations, ten minutes, 50 blocks of 1 KiB, latencies of 20 to 80 ms, no faults. */
@@ -236,6 +316,11 @@ public record ScenarioSettings(
   /** The command that runs this scenario. */
   public String command() {
     return ScenarioCommand.of(this);
+  }
+
+  /** Whether all nodes run from start to end, without faults or loss. */
+  boolean isUndisturbed() {
+    return faults.count() == 0 && !links.areLossy() && size.late() == 0;
   }
 
   /** The settings of a node. */

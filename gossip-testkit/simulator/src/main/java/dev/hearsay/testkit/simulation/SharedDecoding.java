@@ -3,6 +3,7 @@ package dev.hearsay.testkit.simulation;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
@@ -17,15 +18,20 @@ import java.util.function.Function;
  * node. They also share the decoded message, so that a large network fits into memory.
  *
  * <p>Remembers the last {@value #REMEMBERED} signed messages, and as many secrets. Messages without
- * a signature go from one node to another, and are decoded each time.
+ * a signature go from one node to another, and are decoded each time. Large blocks are the
+ * exception: the last {@value #REMEMBERED_BLOCKS} are shared too, so that nodes that pull or
+ * reassemble a block do not each keep a copy of it.
  */
 final class SharedDecoding implements MessageCodec {
 
   private static final int REMEMBERED = 1 << 16;
+  private static final int REMEMBERED_BLOCKS = 32;
+  private static final int LARGE_BYTES = 64 * 1024;
 
   private final MessageCodec codec;
   private final Map<Envelope, Decoded<SignedMessage>> messages;
   private final Map<Bytes, Decoded<Secret>> secrets;
+  private final Map<Envelope, Decoded<SignedMessage>> blocks = Recent.map(REMEMBERED_BLOCKS);
 
   SharedDecoding(MessageCodec codec) {
     this(codec, REMEMBERED);
@@ -40,10 +46,22 @@ final class SharedDecoding implements MessageCodec {
   @Override
   public Decoded<SignedMessage> decode(Envelope envelope) {
     if (envelope.signature().isEmpty()) {
-      return codec.decode(envelope);
+      return envelope.weight() < LARGE_BYTES ? codec.decode(envelope) : decodeLarge(envelope);
     }
     Decoded<SignedMessage> known = messages.get(envelope);
     return known == null ? remember(messages, envelope.compact(), codec::decode) : known;
+  }
+
+  private Decoded<SignedMessage> decodeLarge(Envelope envelope) {
+    Decoded<SignedMessage> known = blocks.get(envelope);
+    if (known != null) {
+      return known;
+    }
+    Decoded<SignedMessage> decoded = codec.decode(envelope);
+    boolean isBlock =
+        decoded instanceof Decoded.Value<SignedMessage>(SignedMessage message)
+            && message.content() instanceof Content.DataMessage;
+    return isBlock ? remember(blocks, envelope.compact(), codec::decode) : decoded;
   }
 
   @Override

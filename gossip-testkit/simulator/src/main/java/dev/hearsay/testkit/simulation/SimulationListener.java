@@ -26,7 +26,8 @@ public interface SimulationListener {
 
   /**
    * Something is on its way to another node since now: the message that was sent last, or a signal
-   * of the link, which has no bytes.
+   * of the link, which has no bytes. On a limited uplink, a message departs when its last byte has
+   * been sent, so other messages may have been written in the meantime.
    *
    * @param latency after which it arrives, unless earlier messages of the link are later
    */

@@ -10,6 +10,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.wire.ProtobufCodec;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class SharedDecodingTest {
@@ -38,6 +39,18 @@ final class SharedDecodingTest {
 
     assertThat(codec.decode(signed(2))).isSameAs(second);
     assertThat(codec.decode(signed(1))).isEqualTo(first).isNotSameAs(first);
+  }
+
+  @Test
+  void copiesOfALargeBlockAreSharedAlthoughTheyAreUnsigned() {
+    assertThat(codec.decode(block(100_000))).isSameAs(codec.decode(block(100_000)));
+    assertThat(codec.decode(block(1_000))).isNotSameAs(codec.decode(block(1_000)));
+  }
+
+  private static Envelope block(int bytes) {
+    Content.Payload payload = new Content.Payload(1, Bytes.wrap(new byte[bytes]), List.of());
+    GossipMessage message = GossipMessage.of(new Content.DataMessage(payload));
+    return Envelope.unsigned(new ProtobufCodec().encode(message));
   }
 
   private static Envelope signed(long nonce) {

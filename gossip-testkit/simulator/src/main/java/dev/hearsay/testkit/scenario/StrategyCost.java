@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.scenario;
+
+import dev.hearsay.domain.routing.FabricPush;
+import dev.hearsay.domain.routing.PrefixTreePush;
+
+/**
+ * Upper limits on what a strategy needs to spread one block in one organization without faults. The
+ * limits follow from the strategy's design and include a margin for repair by pull. A custom
+ * strategy may cost as much as flooding.
+ *
+ * @param copies the copies that all members send together
+ * @param busiestCopies the copies that the busiest member sends
+ * @param spreadTime the time until the last copy has arrived, in units of T, which is the time to
+ *     send one copy
+ */
+record StrategyCost(double copies, double busiestCopies, double spreadTime) {
+
+  /** The default strategy splits blocks of at least this size into parts. */
+  private static final int SMALLEST_SPLIT_BLOCK = 64 * 1024;
+
+  private static final String WHOLE_BLOCK_TREE = "prefix-tree-whole";
+
+  /** One copy, plus the overhead of parts and the repair of some of them. */
+  private static final double SPLIT_COPIES = 1.5;
+
+  private static final int TREE_COPIES_PER_MEMBER = 2;
+  private static final int TREE_COPIES_OF_ROOT = 12;
+  private static final int PULLED_COPIES = 1;
+
+  /** The cost of a block of {@code bytes} in an organization of {@code members}. */
+  static StrategyCost of(ScenarioSettings settings, int members, int bytes) {
+    String strategy = settings.nodes().strategy();
+    int publishers = settings.blocks().publishers();
+    int fanOut = settings.node().push().propagatePeerNum();
+    int others = members - 1;
+    if (strategy.equals(PrefixTreePush.NAME) && bytes >= SMALLEST_SPLIT_BLOCK) {
+      double each = SPLIT_COPIES * publishers;
+      return new StrategyCost(each * others, each, 3 * each);
+    }
+    return switch (strategy) {
+      case PrefixTreePush.NAME, WHOLE_BLOCK_TREE ->
+          whole(members, TREE_COPIES_PER_MEMBER * publishers, TREE_COPIES_OF_ROOT);
+      case FabricPush.NAME -> whole(members, fanOut, fanOut);
+      default -> whole(members, others, others);
+    };
+  }
+
+  /** Each hop must receive a whole block before it forwards the block, so hops add up. */
+  private static StrategyCost whole(int members, int meanFanOut, int largestFanOut) {
+    int others = members - 1;
+    int hops = Integer.SIZE - Integer.numberOfLeadingZeros(others);
+    double busiest = Math.min(others, largestFanOut) + PULLED_COPIES;
+    double copies = (double) members * Math.min(others, meanFanOut) + others * PULLED_COPIES;
+    return new StrategyCost(copies, busiest, 2 * busiest + 3 * hops);
+  }
+}
