@@ -79,14 +79,15 @@ class LimitedUplinksTest {
 
   @Test
   void publisherFallsBehindAStreamAboveCapacity() {
-    ScenarioReport report = run(PAIR.withBlocks(new Blocks(400, 25_000).withLoad(1_000)));
+    ScenarioReport report =
+        run(PAIR.withSize(new Size(4, 1, 0, 0)).withBlocks(new Blocks(400, 2_500).withLoad(1_000)));
     List<Propagation> blocks = report.blocks().propagations();
 
     assertThat(blocks).hasSize(400);
     assertThat(blocks.getLast().published().minus(blocks.getFirst().published()))
-        .as("the last block was created after 399 ms")
-        .isGreaterThan(Duration.ofSeconds(1));
-    assertThat(report.uplink().orElseThrow().carried()).isBetween(0.5, 1.0);
+        .as("the last block was created after 40 ms")
+        .isGreaterThan(Duration.ofMillis(400));
+    assertThat(report.uplink().orElseThrow().carried()).isLessThan(1 / 3.0);
   }
 
   @Test
