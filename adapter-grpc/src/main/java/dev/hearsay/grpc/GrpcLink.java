@@ -17,6 +17,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 abstract sealed class GrpcLink permits InboundLink, OutboundLink {
 
+  /**
+   * A link is writable while less than this is unsent. With gRPC's default of 32 KiB, every part of
+   * a block would make the link unwritable and cost another round trip to the node loop.
+   */
+  static final int WRITABLE_BELOW_BYTES = 128 * 1024;
+
   /** Upper bound for the tags and lengths of an encoded envelope. */
   private static final int MAX_OVERHEAD_BYTES = 64;
 

@@ -42,6 +42,7 @@ final class InboundLink extends GrpcLink {
 
   /** Accepts the stream, and reports the link up. */
   ServerCall.Listener<StreamMessage> accept(LinkInfo info) {
+    call.setOnReadyThreshold(WRITABLE_BELOW_BYTES);
     sends().execute(() -> call.sendHeaders(new Metadata()));
     events().up(info);
     return new CallListener();

@@ -49,7 +49,9 @@ final class OutboundLink extends GrpcLink {
   private void openStream() {
     if (!closed) {
       ClientCall<StreamMessage, StreamMessage> opened =
-          channel.newCall(GossipMethods.STREAM, connector.callOptions());
+          channel.newCall(
+              GossipMethods.STREAM,
+              connector.callOptions().withOnReadyThreshold(WRITABLE_BELOW_BYTES));
       call = opened;
       opened.start(new CallListener(opened), new Metadata());
     }

@@ -48,12 +48,8 @@ public enum Rejection {
   UNSOLICITED,
   /** The membership table is full. */
   MEMBERSHIP_FULL,
-  /** A block that is already known. */
+  /** A block, or a part of a block, that is already known. */
   KNOWN_BLOCK,
-  /**
-   * A part of a block that this node already has, or that belongs to a block it is not collecting.
-   */
-  UNNEEDED_PART,
   /** A block below the ledger height, or further behind than this node keeps track of. */
   OLD_BLOCK,
   /**

@@ -115,7 +115,7 @@ final class Assembler {
       assembly.forward(part, now);
     }
     if (assembly == null || !assembly.add(part, now)) {
-      services.rejections().add(Rejection.UNNEEDED_PART, from, manifest.block());
+      services.rejections().add(Rejection.KNOWN_BLOCK, from, "a part of " + manifest.block());
       return;
     }
     bytes += part.bytes().length();

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 public final class BlockParts {
 
   /** How often deadlines and send queues are checked while a block is in progress. */
-  private static final Duration TICK = Duration.ofMillis(10);
+  private static final Duration TICK = Duration.ofMillis(25);
 
   private static final int REMEMBERED = 1_024;
 

@@ -4,10 +4,8 @@ package dev.hearsay.domain.parts;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
@@ -16,7 +14,6 @@ import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -28,7 +25,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source's side: decides when each block is dealt, and who relays it.
+ * The source's side: decides when each block is dealt.
  *
  * <pre>
  *   queued → announced → in flight → acknowledged by half → forgotten
@@ -39,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  *       network, blocks wait here, where they slow the publisher down, and no queue overflows.
  *   <li><b>Several sources.</b> A block waits while another source is spreading it. If two announce
  *       it at the same time, the lower PKI-ID deals.
- *   <li><b>Failed relays</b> get no share for a while. They still get all parts.
  * </ul>
  */
 final class Dealer {
@@ -54,8 +50,6 @@ final class Dealer {
 
   /** How long the announcement of another source may take to arrive. */
   private static final Duration CONTEST = Duration.ofMillis(150);
-
-  private static final Duration SUSPENSION = Duration.ofSeconds(30);
 
   /** A block that is not in flight yet. */
   private static final class Queued {
@@ -78,7 +72,7 @@ final class Dealer {
 
   private record Announced(Announcement announcement, MerkleTree tree, long atNanos) {}
 
-  private record Started(Deal deal, long atNanos) {
+  private record Started(Deal deal, long turn, long atNanos) {
 
     int size() {
       return deal.manifest().layout().size();
@@ -104,7 +98,7 @@ final class Dealer {
   private final BiConsumer<OutgoingBlock, Now> pushWhole;
   private final Map<Long, Queued> queue = new LinkedHashMap<>();
   private final List<Started> started = new ArrayList<>();
-  private final Map<PkiId, Long> suspendedNanos = Recent.map(1_024);
+  private final RelayChoice relayChoice = new RelayChoice();
   private boolean isSigning;
 
   /** Whether a source with a lower PKI-ID may announce the next block too. */
@@ -169,15 +163,15 @@ final class Dealer {
         if (status.missing().isEmpty()) {
           each.deal().acknowledge(member);
         } else {
-          each.deal().repair(member, status.missing(), now).forEach(r -> suspend(r, manifest, now));
+          each.deal().repair(member, status.missing(), now).forEach(r -> relayFailed(r, each));
         }
       }
     }
   }
 
-  private void suspend(PkiId relay, Manifest manifest, Now now) {
-    suspendedNanos.put(relay, now.elapsedNanos());
-    services.rejections().add(Rejection.PARTS_NOT_RELAYED, relay, manifest.block());
+  private void relayFailed(PkiId relay, Started in) {
+    relayChoice.failed(relay, in.turn());
+    services.rejections().add(Rejection.PARTS_NOT_RELAYED, relay, in.deal().manifest().block());
   }
 
   void stop() {
@@ -189,6 +183,9 @@ final class Dealer {
 
   /** Does everything that is possible now. */
   void advance(Now now) {
+    if (isIdle()) {
+      return;
+    }
     announceNext(now);
     while (startNext(now)) {
       forgetOld(now);
@@ -286,25 +283,13 @@ final class Dealer {
             .toList();
     if (!members.isEmpty()) {
       Bytes whole = queued.block.envelope().payload();
-      List<Reachable> relays = relaysAmong(members, queued.number, now);
+      List<Reachable> relays = relayChoice.next(members);
       Deal deal =
           new Deal(
               services, announced.announcement(), whole, announced.tree(), members, relays, now);
-      started.add(new Started(deal, now.elapsedNanos()));
+      started.add(new Started(deal, relayChoice.turn(), now.elapsedNanos()));
       services.reportCopies(queued.number, 1);
     }
-  }
-
-  /** If most members seem to have failed, the problem is elsewhere, and all of them relay. */
-  private List<Reachable> relaysAmong(List<Reachable> members, long number, Now now) {
-    suspendedNanos.values().removeIf(since -> now.hasPassed(SUSPENSION, since));
-    List<Reachable> working =
-        members.stream().filter(member -> !suspendedNanos.containsKey(member.pkiId())).toList();
-    List<Reachable> relays =
-        new ArrayList<>(2 * working.size() < members.size() ? members : working);
-    long first = Long.remainderUnsigned(BlockNumbers.scatter(number), relays.size());
-    Collections.rotate(relays, (int) first);
-    return relays;
   }
 
   private void forgetOld(Now now) {

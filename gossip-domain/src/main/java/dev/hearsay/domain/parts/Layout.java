@@ -15,7 +15,7 @@ import java.time.Duration;
 record Layout(int size, int shares, int rounds) {
 
   static final int MIN_PART_BYTES = 4 * 1024;
-  static final int MAX_PART_BYTES = 32 * 1024;
+  static final int MAX_PART_BYTES = 64 * 1024;
 
   /** A relay starts after one round, so a block takes 1 + 1/rounds times as long as one copy. */
   private static final int PREFERRED_ROUNDS = 4;

@@ -19,7 +19,8 @@
  * <ol>
  *   <li>What is sent: {@code Layout}, {@code Manifest} with {@code MerkleTree}, and {@code
  *       PartMessage}.
- *   <li>The source: {@code Deal} sends and repairs one block, and {@code Dealer} decides when.
+ *   <li>The source: {@code Deal} sends and repairs one block, {@code Dealer} decides when, and
+ *       {@code RelayChoice} through whom.
  *   <li>A member: {@code Assembly} collects and forwards one block, and {@code Assembler} limits
  *       all of them. {@code Authenticator} checks what arrives, and {@code Reputation} remembers
  *       bad sources.
