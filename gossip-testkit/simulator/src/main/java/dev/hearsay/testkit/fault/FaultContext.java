@@ -32,7 +32,8 @@ final class FaultContext {
     this.channelUpdates = new ChannelUpdates(simulation);
   }
 
-  private void start(SimulatedNode node) {
+  /** Starts a node, and gives it the channel configurations that faults have changed. */
+  void start(SimulatedNode node) {
     starter.start(node);
     channelUpdates.sendTo(node);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
+import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,6 +68,11 @@ public final class FaultInjector {
                 active.remove(fault);
               });
         });
+  }
+
+  /** Starts a node that has missed the faults so far, with the present channel configurations. */
+  public void start(SimulatedNode node) {
+    context.start(node);
   }
 
   /** The faults that have begun and not ended. */

@@ -69,7 +69,8 @@ public final class Invariants {
     return listeners;
   }
 
-  private void report(Invariant invariant, String detail, String... nodes) {
+  /** Reports a violation; the {@link ViolationReporter} of invariants that only some runs have. */
+  public void report(Invariant invariant, String detail, String... nodes) {
     violated(invariant.name(), detail, nodes);
   }
 

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.scenario;
 
+import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.discovery.DiscoverySettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultSchedule;
+import dev.hearsay.testkit.invariant.BlockTrafficIsBounded;
+import dev.hearsay.testkit.invariant.BlocksKeepArriving;
 import dev.hearsay.testkit.invariant.ExpectedState;
+import dev.hearsay.testkit.invariant.Invariant;
 import dev.hearsay.testkit.invariant.Invariants;
 import dev.hearsay.testkit.invariant.Liveness;
 import dev.hearsay.testkit.invariant.RecoverableBlocks;
@@ -87,20 +92,44 @@ public final class Scenario {
     this.activeFaults = new ActiveFaults(simulation, schedule, Duration.ZERO, Duration.ZERO);
 
     ExpectedState expected = new Expected();
-    Duration kept = simulation.settings().node().channels().blocks().store().ttl();
-    RecoverableBlocks recoverable = new RecoverableBlocks(simulation, expected, kept, recovery());
+    RecoverableBlocks recoverable = recoverableBlocks(expected);
     this.liveness = new Liveness(simulation, expected, recoverable);
     this.invariants = new Invariants(simulation, expected, this::describe, onViolation);
     Duration resolution = settings.duration().dividedBy(MEMBERSHIP_SAMPLES).plusNanos(1);
     this.membership = new MembershipTimeline(simulation::elapsed, resolution);
     this.propagation =
-        new BlockPropagation(
-            simulation::elapsed, (name, org) -> channel(name).members(org), this::absentOrFaulty);
+        new BlockPropagation(simulation::elapsed, this::members, this::absentOrFaulty);
 
     List.of(membership, counters, propagation, recoverable).forEach(simulation::listen);
     channels.values().forEach(simulation::listen);
     invariants.listeners().forEach(simulation::listen);
+    if (settings.links().areLimited()) {
+      uplinkInvariants(expected, recoverable).forEach(simulation::listen);
+    }
     configureNetwork();
+  }
+
+  private RecoverableBlocks recoverableBlocks(ExpectedState expected) {
+    BlockSettings.Store store = settings.node().channels().blocks().store();
+    return plan.mustBeLossless()
+        ? RecoverableBlocks.all(simulation, expected)
+        : new RecoverableBlocks(simulation, expected, store.ttl(), store.maxBytes(), recovery());
+  }
+
+  private List<Invariant> uplinkInvariants(ExpectedState expected, RecoverableBlocks recoverable) {
+    return List.of(
+        new BlocksKeepArriving(
+            simulation,
+            expected,
+            recoverable,
+            recovery().plus(plan.spreadTime()),
+            () -> settings.links().areLossy() || !activeFaults.nodes().isEmpty(),
+            invariants::report),
+        new BlockTrafficIsBounded(
+            simulation,
+            expected,
+            new TrafficBudget(settings, plan, this::members),
+            invariants::report));
   }
 
   private void addChannel(ChannelId name, List<SimulatedNode> members) {
@@ -168,7 +197,7 @@ public final class Scenario {
     injector.inject(schedule);
     planBlocks(active);
     simulation.run(active);
-    late.forEach(this::start);
+    late.forEach(injector::start);
     Duration healed = awaitRecovery(recovery().plus(plan.drainTime(active)));
     meter.stop();
     simulation.run(nonNegative(settings.duration().minus(simulation.elapsed())));
@@ -335,6 +364,10 @@ public final class Scenario {
       throw new IllegalArgumentException("there is no channel " + name);
     }
     return channel;
+  }
+
+  private int members(ChannelId name, OrgId org) {
+    return channel(name).members(org);
   }
 
   private final class Expected implements ExpectedState {

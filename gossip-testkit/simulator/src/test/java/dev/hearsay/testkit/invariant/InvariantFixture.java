@@ -45,6 +45,9 @@ final class InvariantFixture implements ExpectedState {
   /** The names of nodes that a fault affects. */
   final Set<String> affected = new TreeSet<>();
 
+  /** The names of members whose ledgers have the block. */
+  final Set<String> committed = new TreeSet<>();
+
   private final List<String> violations = new ArrayList<>();
 
   ViolationReporter reporter() {
@@ -125,7 +128,7 @@ final class InvariantFixture implements ExpectedState {
 
   @Override
   public boolean has(ChannelId channel, SimulatedNode member, long number) {
-    return false;
+    return committed.contains(member.name());
   }
 
   @Override

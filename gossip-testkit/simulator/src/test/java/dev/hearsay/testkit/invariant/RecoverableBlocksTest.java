@@ -23,10 +23,11 @@ class RecoverableBlocksTest {
 
   private final InvariantFixture fixture = new InvariantFixture();
   private final RecoverableBlocks blocks =
-      new RecoverableBlocks(fixture.simulation, fixture, KEPT, RECOVERY);
+      new RecoverableBlocks(fixture.simulation, fixture, KEPT, Long.MAX_VALUE, RECOVERY);
 
   @BeforeEach
   void start() {
+    fixture.committed.add(fixture.neighbour.name());
     for (SimulatedNode node : List.of(fixture.node, fixture.neighbour, fixture.foreigner)) {
       node.start();
       blocks.started(node);
@@ -39,13 +40,43 @@ class RecoverableBlocksTest {
   }
 
   private void receiveBlock(SimulatedNode node) {
-    emit(
-        node,
-        new BlockDelivered(CHANNEL, 1, BlockRoute.PUSHED, fixture.node.pkiId(), 9, Duration.ZERO));
+    emit(node, delivery());
+  }
+
+  private BlockDelivered delivery() {
+    return new BlockDelivered(
+        CHANNEL, 1, BlockRoute.PUSHED, fixture.node.pkiId(), 9, Duration.ZERO);
   }
 
   private List<Long> missing() {
     return blocks.missing(CHANNEL, fixture.node);
+  }
+
+  @Test
+  void blockThatNoMemberHasYetIsRecoverableFromTheOrderers() {
+    fixture.committed.clear();
+
+    assertThat(missing()).containsExactly(1L);
+  }
+
+  @Test
+  void blockThatDoesNotFitIntoTheStoreIsNotRecoverable() {
+    RecoverableBlocks few = new RecoverableBlocks(fixture.simulation, fixture, KEPT, 1, RECOVERY);
+
+    few.emitted(fixture.neighbour, delivery());
+
+    assertThat(few.missing(CHANNEL, fixture.node)).isEmpty();
+  }
+
+  @Test
+  void expiryAndSkippingExcuseNothingIfAllBlocksAreRequired() {
+    RecoverableBlocks all = RecoverableBlocks.all(fixture.simulation, fixture);
+
+    all.emitted(fixture.neighbour, delivery());
+    all.emitted(fixture.node, new BlocksSkipped(CHANNEL, 2, 1));
+    fixture.simulation.run(KEPT);
+
+    assertThat(all.missing(CHANNEL, fixture.node)).containsExactly(1L);
   }
 
   @Test

@@ -4,9 +4,11 @@ package dev.hearsay.testkit.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.routing.Flood;
+import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.ScenarioReport.Propagation;
 import dev.hearsay.testkit.scenario.ScenarioReport.UplinkUse;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Nodes;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
@@ -100,6 +102,17 @@ class LimitedUplinksTest {
     assertThat(blocks).hasSize(4).allMatch(Propagation::isComplete);
     assertThat(first.published().plus(first.arrivals().getFirst()))
         .isGreaterThan(blocks.getLast().published());
+  }
+
+  @Test
+  void lateNodeLearnsOfACaChangeThatItMissed() {
+    ScenarioReport report =
+        run(
+            PAIR.withSize(new Size(4, 2, 0, 0, 1))
+                .withBlocks(new Blocks(2, 1_000).withLoad(1))
+                .withFaults(new Faults(List.of(FaultKind.CA_CHANGE), 1)));
+
+    assertThat(report.violations()).isEmpty();
   }
 
   @Test

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.invariant;
+
+import dev.hearsay.application.node.Input;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.testkit.simulation.SimulatedNode;
+import dev.hearsay.testkit.simulation.Simulation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/**
+ * While no fault is active, a member that lacks {@linkplain RecoverableBlocks recoverable blocks}
+ * gets a new block at regular intervals, whatever the load. {@link Liveness} requires that the
+ * member has all of them in the end; this invariant finds a livelock before the blocks expire.
+ */
+public final class BlocksKeepArriving implements Invariant {
+
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  private final Simulation simulation;
+  private final ExpectedState expected;
+  private final RecoverableBlocks blocks;
+  private final Duration longestStall;
+  private final BooleanSupplier isFaultActive;
+  private final ViolationReporter reporter;
+
+  /** Since when each member has lacked blocks without getting one. */
+  private final Map<Member, Duration> stalledSince = new HashMap<>();
+
+  private Duration nextCheck = Duration.ZERO;
+
+  private record Member(String node, ChannelId channel) {}
+
+  /**
+   * Creates the invariant.
+   *
+   * @param longestStall how long a member may wait for its next block
+   * @param isFaultActive whether there is a fault anywhere in the network now
+   */
+  public BlocksKeepArriving(
+      Simulation simulation,
+      ExpectedState expected,
+      RecoverableBlocks blocks,
+      Duration longestStall,
+      BooleanSupplier isFaultActive,
+      ViolationReporter reporter) {
+    this.simulation = simulation;
+    this.expected = expected;
+    this.blocks = blocks;
+    this.longestStall = longestStall;
+    this.isFaultActive = isFaultActive;
+    this.reporter = reporter;
+  }
+
+  @Override
+  public String name() {
+    return "blocks keep arriving";
+  }
+
+  @Override
+  public void emitted(SimulatedNode node, GossipEvent event) {
+    if (event instanceof GossipEvent.BlockDelivered delivered) {
+      stalledSince.remove(new Member(node.name(), delivered.channel()));
+    }
+  }
+
+  @Override
+  public void stepped(SimulatedNode ignored, Input input) {
+    if (simulation.elapsed().compareTo(nextCheck) < 0) {
+      return;
+    }
+    nextCheck = simulation.elapsed().plus(CHECK_INTERVAL);
+    if (isFaultActive.getAsBoolean()) {
+      stalledSince.clear();
+      return;
+    }
+    for (ChannelId channel : expected.channels()) {
+      simulation.nodes().stream()
+          .filter(node -> expected.isMember(channel, node.name()))
+          .forEach(node -> check(node, channel));
+    }
+  }
+
+  private void check(SimulatedNode node, ChannelId channel) {
+    Member member = new Member(node.name(), channel);
+    List<Long> missing = node.isRunning() ? blocks.missing(channel, node) : List.of();
+    if (missing.isEmpty()) {
+      stalledSince.remove(member);
+      return;
+    }
+    Duration now = simulation.elapsed();
+    Duration stall = now.minus(stalledSince.computeIfAbsent(member, absent -> now));
+    if (stall.compareTo(longestStall) > 0) {
+      stalledSince.remove(member);
+      reporter.report(
+          this,
+          "%s lacks %s of %s and got no block for %s s"
+              .formatted(node.name(), missing, channel, stall.toSeconds()),
+          node.name());
+    }
+  }
+}
