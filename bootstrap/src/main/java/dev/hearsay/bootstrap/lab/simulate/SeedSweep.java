@@ -57,7 +57,10 @@ final class SeedSweep {
     String seeds = "seeds %s to %s".formatted(range.first(), range.last());
     print(
         varied
-            ? List.of(seeds + ", each a small network of its own with faults of any kind")
+            ? List.of(
+                seeds
+                    + ", each a small network of its own with faults of any kind"
+                    + (options.largeBlocks ? " and large blocks" : ""))
             : SettingsText.lines(settings, seeds));
     int processors = Runtime.getRuntime().availableProcessors();
     ExecutorService pool =
@@ -87,7 +90,10 @@ final class SeedSweep {
   }
 
   private ScenarioSettings scenario(long seed) {
-    return varied ? RandomScenarios.of(seed) : settings.withSeed(seed);
+    if (!varied) {
+      return settings.withSeed(seed);
+    }
+    return options.largeBlocks ? RandomScenarios.withLargeBlocks(seed) : RandomScenarios.of(seed);
   }
 
   private static RunOutcome outcome(ScenarioSettings scenario) {

@@ -65,6 +65,13 @@ final class SimulateOptions {
   private @Nullable String seeds;
 
   @Option(
+      names = "--large-blocks",
+      description =
+          "with --seeds alone: gives every seed large blocks and limited uplinks, instead of a"
+              + " third of the seeds")
+  boolean largeBlocks;
+
+  @Option(
       names = "--script",
       paramLabel = "SCRIPT",
       description =
@@ -121,6 +128,10 @@ final class SimulateOptions {
     boolean single = seeds() instanceof SeedSelection.One;
     network.checkLimits();
     blocks.checkLimits();
+    UsageCheck.require(
+        !largeBlocks || areVaried(),
+        "--large-blocks goes with --seeds and --json only; for a network of your own, use --uplink"
+            + " and --block-size");
     UsageCheck.require(single || plot == null, "--plot shows a single run; use --seed");
     UsageCheck.require(single || !map, "--map shows a single run; use --seed");
     UsageCheck.require(single || web == null, "--web shows a single run; use --seed");
@@ -186,7 +197,7 @@ final class SimulateOptions {
    * dev.hearsay.testkit.scenario.RandomScenarios}, since nothing else is said about the network.
    */
   boolean areVaried() {
-    return seeds != null && has(List.of("--seeds", "--json"));
+    return seeds != null && has(List.of("--seeds", "--large-blocks", "--json"));
   }
 
   private boolean isGiven(String option) {

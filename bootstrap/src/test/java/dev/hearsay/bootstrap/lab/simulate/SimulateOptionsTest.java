@@ -10,6 +10,7 @@ import dev.hearsay.bootstrap.cli.UsageCheck;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.Heartbeats;
+import dev.hearsay.testkit.scenario.RandomScenarios;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,8 +88,12 @@ class SimulateOptionsTest {
                 new Heartbeats(Duration.ofSeconds(2), Duration.ofMillis(7_500)))));
   }
 
+  static Stream<ScenarioSettings> randomScenarios() {
+    return LongStream.rangeClosed(1, 10).mapToObj(RandomScenarios::withLargeBlocks);
+  }
+
   @ParameterizedTest
-  @MethodSource("scenarios")
+  @MethodSource({"scenarios", "randomScenarios"})
   void commandOfAScenarioIsParsedToThatScenario(ScenarioSettings scenario) {
     List<String> words = List.of(scenario.command().split(" ", -1));
     assertThat(words).startsWith("hearsay", "simulate");
@@ -144,6 +150,7 @@ class SimulateOptionsTest {
   @Test
   void seedsDetermineNetworksUnlessOptionsAreGiven() {
     assertThat(parse("--seeds", "1..2", "--json", "-").areVaried()).isTrue();
+    assertThat(parse("--seeds", "1..2", "--large-blocks").areVaried()).isTrue();
     assertThat(parse("--seeds", "1..2", "--nodes", "100").areVaried()).isFalse();
     assertThat(parse("--seed", "1").areVaried()).isFalse();
   }
@@ -172,6 +179,7 @@ class SimulateOptionsTest {
           --seeds 1..9999999                   | not a range of 1 to 1000000 seeds
           --seeds 1..2 --map                   | --map shows a single run
           --seeds 1..2 --plot a.svg            | --plot shows a single run
+          --large-blocks                       | --large-blocks goes with --seeds and --json only
           --faults DROPP                       | did you mean DROP?
           --faults DROP,,CRASH                 | unknown fault ''
           --faults all --fault-count 1001      | --fault-count 1001 is not from 0 to 1000

@@ -6,10 +6,13 @@ import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.routing.FabricPush;
 import dev.hearsay.domain.routing.Flood;
 import dev.hearsay.domain.routing.PrefixTreePush;
+import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.testkit.fault.FaultKind;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Nodes;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -25,17 +28,35 @@ public final class RandomScenarios {
   private static final int SMALL_ORGANIZATIONS = 5;
   private static final Set<Long> PREFIX_TREE = Set.of(3L, 7L);
 
+  private static final int ONE_IN_LARGE = 3;
+  private static final int SMALLEST_LARGE_BLOCK = 70_000;
+  private static final int LARGEST_BLOCK = 1_000_000;
+  private static final int SLOWEST_MEGABITS = 4;
+  private static final int FASTEST_MEGABITS = 20;
+  private static final int BYTES_PER_MEGABIT = 125_000;
+  private static final int BLOCKS = 30;
+  private static final Duration DURATION_OF_SINGLES = Duration.ofMinutes(4);
+  private static final Duration DURATION_OF_STREAM = Duration.ofMinutes(1);
+
   private RandomScenarios() {}
 
   /**
-   * The scenario of a seed: seven to nine nodes of two organizations, ten minutes, and three faults
-   * of any kind. Two in ten push blocks along the prefix tree.
+   * The scenario of a seed: {@link #withLargeBlocks} for a third, else {@link #withSmallBlocks}.
+   */
+  public static ScenarioSettings of(long seed) {
+    boolean isLarge = new SeededRandomness(seed).fork("block size").nextInt(ONE_IN_LARGE) == 0;
+    return isLarge ? withLargeBlocks(seed) : withSmallBlocks(seed);
+  }
+
+  /**
+   * A scenario with blocks of 1 KiB on unlimited uplinks: seven to nine nodes of two organizations,
+   * ten minutes, and three faults of any kind. Two in ten push blocks along the prefix tree.
    *
    * <p>One in ten has twelve nodes of five organizations, where alive messages have few ways to
    * other organizations. Another has many pauses and renewals, so that nodes resume with messages
    * of peers that do not exist any more, which rarely happens otherwise.
    */
-  public static ScenarioSettings of(long seed) {
+  public static ScenarioSettings withSmallBlocks(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("scenario");
     return ScenarioSettings.of(seed, 7 + randomness.nextInt(3))
         .withSize(size(seed, randomness))
@@ -43,6 +64,56 @@ public final class RandomScenarios {
         .withNodes(
             new Nodes(
                 strategy(seed, randomness), 1 + randomness.nextInt(2), randomness.nextInt(2) == 0));
+  }
+
+  /**
+   * The network and the faults of {@link #withSmallBlocks} on uplinks of 4 to 20 Mbit/s, with
+   * blocks of 70 KB to 1 MB among small ones. Most seeds use the default strategy, and some have
+   * two publishers or a late node. Half of the seeds publish a stream that the strategy can carry.
+   */
+  public static ScenarioSettings withLargeBlocks(long seed) {
+    Randomness randomness = new SeededRandomness(seed).fork("large blocks");
+    ScenarioSettings small = withSmallBlocks(seed);
+    Nodes nodes = small.nodes();
+    Size size = small.size();
+    int bytes = blockBytes(randomness);
+    int late = size.largestOrg() > 3 && randomness.nextInt(4) == 0 ? 1 : 0;
+    int publishers = randomness.nextInt(4) == 0 ? 2 : 1;
+    ScenarioSettings singles =
+        small
+            .withDuration(DURATION_OF_SINGLES)
+            .withSize(new Size(size.nodes(), size.orgs(), size.invisible(), size.insiders(), late))
+            .withLinks(
+                small.links().withUplink(1_000 * megabits(randomness, bytes, nodes.faster())))
+            .withBlocks(new Blocks(BLOCKS, bytes, publishers, 0, 10 * randomness.nextInt(7), 0))
+            .withNodes(new Nodes(mostlyDefaultStrategy(randomness), nodes.faster(), nodes.tight()));
+    return randomness.nextInt(2) == 0 ? singles : asStream(singles, randomness);
+  }
+
+  /** Smaller sizes are more likely, because they need less time to simulate. */
+  private static int blockBytes(Randomness randomness) {
+    int range = LARGEST_BLOCK - SMALLEST_LARGE_BLOCK;
+    return SMALLEST_LARGE_BLOCK + randomness.nextInt(1 + randomness.nextInt(range));
+  }
+
+  /**
+   * A copy takes at most a fifth of a heartbeat interval, so whole blocks cause no false deaths.
+   */
+  private static int megabits(Randomness randomness, int bytes, int faster) {
+    int slowest = Math.max(SLOWEST_MEGABITS, Math.ceilDiv(bytes * faster, BYTES_PER_MEGABIT));
+    return slowest + randomness.nextInt(FASTEST_MEGABITS - slowest + 1);
+  }
+
+  private static String mostlyDefaultStrategy(Randomness randomness) {
+    List<String> all = PushSettings.strategies();
+    return randomness.nextInt(2) == 0 ? all.getFirst() : all.get(randomness.nextInt(all.size()));
+  }
+
+  private static ScenarioSettings asStream(ScenarioSettings singles, Randomness randomness) {
+    int capacity = new BlockPlan(singles, randomness).capacityPercent();
+    return singles
+        .withDuration(DURATION_OF_STREAM)
+        .withBlocks(singles.blocks().withLoad(1 + randomness.nextInt(capacity)));
   }
 
   private static String strategy(long seed, Randomness randomness) {

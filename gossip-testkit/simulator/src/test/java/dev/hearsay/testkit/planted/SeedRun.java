@@ -20,7 +20,8 @@ public final class SeedRun implements LongFunction<List<String>> {
   @Override
   public List<String> apply(long seed) {
     try {
-      new Scenario(RandomScenarios.of(seed), new ProtobufCodec(), this::violated).run();
+      new Scenario(RandomScenarios.withSmallBlocks(seed), new ProtobufCodec(), this::violated)
+          .run();
       return List.of();
     } catch (Violated end) {
       return List.of(end.violation.rule(), end.violation.detail());

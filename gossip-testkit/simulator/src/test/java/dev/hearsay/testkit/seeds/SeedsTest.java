@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.testkit.scenario.RandomScenarios;
 import dev.hearsay.testkit.scenario.Scenario;
+import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,7 @@ class SeedsTest {
       LongStream.of(
           3, 4, 7, 12, 13, 22, 51, 56, 57, 61, 97, 105, 133, 137, 142, 152, 160, 162, 164);
 
+  private static final int FEW = 12;
   private static final int MANY = 200;
   private static final int SEEDS = Integer.getInteger("simulation.seeds", 0);
   private static final Path REPORT = Path.of("target", "simulation-report.txt");
@@ -44,7 +47,9 @@ class SeedsTest {
   @Test
   void noSeedViolatesAnInvariantAndTogetherTheyCoverEverything() throws Exception {
     Map<Long, SeedsReport> seeds =
-        run((SEEDS == 0 ? SUFFICIENT : LongStream.rangeClosed(1, SEEDS)).boxed().toList());
+        run(
+            (SEEDS == 0 ? SUFFICIENT : LongStream.rangeClosed(1, SEEDS)).boxed().toList(),
+            RandomScenarios::withSmallBlocks);
     SeedsReport report = new SeedsReport();
     seeds.values().forEach(report::add);
     String text = report.text() + "\nSufficient seeds: " + SeedsReport.sufficient(seeds) + "\n";
@@ -58,12 +63,23 @@ class SeedsTest {
     }
   }
 
-  private static Map<Long, SeedsReport> run(List<Long> seeds) throws Exception {
+  @Test
+  void noSeedWithLargeBlocksViolatesAnInvariant() throws Exception {
+    List<Long> seeds = LongStream.rangeClosed(1, Math.max(SEEDS, FEW)).boxed().toList();
+    SeedsReport report = new SeedsReport();
+
+    run(seeds, RandomScenarios::withLargeBlocks).values().forEach(report::add);
+
+    assertThat(report.violations()).isEmpty();
+  }
+
+  private static Map<Long, SeedsReport> run(
+      List<Long> seeds, LongFunction<ScenarioSettings> scenarios) throws Exception {
     Map<Long, Future<SeedsReport>> running = new TreeMap<>();
     Map<Long, SeedsReport> reports = new TreeMap<>();
     try (ExecutorService executor =
         Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-      seeds.forEach(seed -> running.put(seed, executor.submit(() -> run(seed))));
+      seeds.forEach(seed -> running.put(seed, executor.submit(() -> run(scenarios.apply(seed)))));
       for (Map.Entry<Long, Future<SeedsReport>> scenario : running.entrySet()) {
         reports.put(scenario.getKey(), scenario.getValue().get());
       }
@@ -71,8 +87,8 @@ class SeedsTest {
     return reports;
   }
 
-  private static SeedsReport run(long seed) {
-    return SeedsReport.of(new Scenario(RandomScenarios.of(seed), new ProtobufCodec()).run());
+  private static SeedsReport run(ScenarioSettings settings) {
+    return SeedsReport.of(new Scenario(settings, new ProtobufCodec()).run());
   }
 
   private static void write(String text) throws IOException {
