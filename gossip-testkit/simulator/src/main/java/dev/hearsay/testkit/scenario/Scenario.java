@@ -337,9 +337,7 @@ public final class Scenario {
             counters.messagesLost(),
             injector.counts(),
             counters.rejections()),
-        settings.links().areLimited()
-            ? Optional.of(meter.result(measured, MAIN_CHANNEL))
-            : Optional.empty());
+        settings.links().areLimited() ? meter.result(measured, MAIN_CHANNEL) : null);
   }
 
   private ScenarioReport.Blocks blocks(

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a scenario.
@@ -23,7 +24,7 @@ import java.util.Optional;
  * @param members how the membership developed
  * @param blocks how blocks propagated
  * @param counts totals of all nodes
- * @param uplink how well blocks used the uplinks; empty unless these are limited
+ * @param uplinkOrNull see {@link #uplink()}
  */
 public record ScenarioReport(
     ScenarioSettings settings,
@@ -33,11 +34,16 @@ public record ScenarioReport(
     Members members,
     Blocks blocks,
     Counts counts,
-    Optional<UplinkUse> uplink) {
+    @Nullable UplinkUse uplinkOrNull) {
 
   /** Keeps an unmodifiable copy. */
   public ScenarioReport {
     violations = List.copyOf(violations);
+  }
+
+  /** How well blocks used the uplinks; empty unless the uplinks are limited. */
+  public Optional<UplinkUse> uplink() {
+    return Optional.ofNullable(uplinkOrNull);
   }
 
   /**
