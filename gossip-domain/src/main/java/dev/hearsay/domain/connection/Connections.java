@@ -200,12 +200,12 @@ public final class Connections {
     return context.links().findPeer(peer).filter(Peer::isWithinReach).isPresent();
   }
 
-  /** Whether a block is queued for a peer, or a link to the peer is busy with the block. */
+  /** See {@link Messenger#isSending}. */
   public boolean isSending(PkiId peer, BlockId block) {
     return context
         .links()
         .findPeer(peer)
-        .filter(to -> MessageSender.isSending(to, block))
+        .filter(to -> MessageSender.isSending(to, block) || to.sendQueues().isCongestedWith(block))
         .isPresent();
   }
 

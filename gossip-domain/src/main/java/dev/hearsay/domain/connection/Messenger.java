@@ -39,7 +39,11 @@ public interface Messenger {
   /** Whether the queue of blocks for a peer is less than half full. */
   boolean hasRoomForBlocks(PkiId peer);
 
-  /** Whether a block is queued for a peer, or a link to the peer is busy with the block. */
+  /**
+   * Whether a block is on its way from this node to a peer, so that another copy would only add to
+   * congestion: it is queued for the peer or being written to it, or it waits on a congested uplink
+   * for a member that will forward it.
+   */
   boolean isSending(PkiId peer, BlockId block);
 
   /**

@@ -11,9 +11,11 @@ import dev.hearsay.domain.port.GossipMetrics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Messages that wait to be written to one peer: one queue for each lane, the most urgent lane
@@ -69,6 +71,10 @@ final class SendQueues {
   private final Totals totals;
   private final GossipMetrics metrics;
   private final Map<Slot, Queue> queues = new EnumMap<>(Slot.class);
+
+  /** How many queued messages contain each block. */
+  private final Map<BlockId, Integer> blocks = new HashMap<>();
+
   private int size;
 
   SendQueues(PkiId peer, ConnectionSettings.Lanes limits, Totals totals, GossipMetrics metrics) {
@@ -93,9 +99,8 @@ final class SendQueues {
       countDrop(metrics, peer, lane, Rejection.LANE_FULL, "the lane is " + lane);
     }
     queue.messages.add(message);
+    count(message, 1);
     queue.bytes += envelope.weight();
-    totals.add(lane, 1, envelope.weight());
-    size++;
     return true;
   }
 
@@ -123,9 +128,16 @@ final class SendQueues {
 
   /** Whether a block waits in one of the queues. */
   boolean holds(BlockId block) {
-    return queues.values().stream()
-        .flatMap(queue -> queue.messages.stream())
-        .anyMatch(message -> message.blocks().contains(block));
+    return blocks.containsKey(block);
+  }
+
+  /**
+   * Whether pushes wait for this peer while a block waits for any peer. Then the uplink is the
+   * bottleneck, rather than one slow peer, and the block is still being pushed.
+   */
+  boolean isCongestedWith(BlockId block) {
+    Queue pushes = queues.get(Slot.PUSHED_BLOCKS);
+    return pushes != null && !pushes.messages.isEmpty() && totals.blocks.containsKey(block);
   }
 
   /** Removes the next message to write. */
@@ -140,11 +152,23 @@ final class SendQueues {
 
   private QueuedMessage remove(Queue queue) {
     QueuedMessage message = queue.messages.remove();
-    int weight = message.envelope().weight();
-    queue.bytes -= weight;
-    totals.add(message.lane(), -1, -weight);
-    size--;
+    count(message, -1);
+    queue.bytes -= message.envelope().weight();
     return message;
+  }
+
+  /** Accounts for a message that is added (1) or removed (-1). */
+  private void count(QueuedMessage message, int change) {
+    size += change;
+    totals.add(message.lane(), change, (long) change * message.envelope().weight());
+    for (BlockId block : message.blocks()) {
+      blocks.merge(block, change, SendQueues::sumUnlessZero);
+      totals.blocks.merge(block, change, SendQueues::sumUnlessZero);
+    }
+  }
+
+  private static @Nullable Integer sumUnlessZero(int count, int change) {
+    return count + change == 0 ? null : count + change;
   }
 
   /** Drops all messages, because the peer cannot be reached. */
@@ -190,6 +214,7 @@ final class SendQueues {
   static final class Totals {
     private final Map<Lane, Integer> messages = new EnumMap<>(Lane.class);
     private final Map<Lane, Long> bytes = new EnumMap<>(Lane.class);
+    private final Map<BlockId, Integer> blocks = new HashMap<>();
 
     private void add(Lane lane, int count, long weight) {
       messages.merge(lane, count, Integer::sum);

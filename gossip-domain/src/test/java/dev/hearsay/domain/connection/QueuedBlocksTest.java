@@ -97,6 +97,20 @@ final class QueuedBlocksTest {
   }
 
   @Test
+  void blockThatWaitsForAnotherPeerCountsOnlyIfPushesWaitForThisPeerToo() {
+    node.comm.busy.add(node.openInbound(ZOE));
+    LongStream.of(7, 8)
+        .forEach(number ->
+            node.connections.send(
+                ConnectionsFixture.addressOf(ZOE), message(pushOf(number)), node.now()));
+    assertThat(beingSent()).containsExactly(0L);
+
+    push(1);
+
+    assertThat(beingSent()).containsExactly(0L, 1L, 8L);
+  }
+
+  @Test
   void sameBlockIsNeverQueuedTwice() {
     push(0);
     push(1);

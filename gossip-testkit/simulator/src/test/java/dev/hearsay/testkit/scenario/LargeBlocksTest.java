@@ -56,6 +56,14 @@ class LargeBlocksTest {
     assertThat(report.uplink().orElseThrow().carried()).isGreaterThanOrEqualTo(0.8);
   }
 
+  /** The publisher sends three copies of each block that is too small to be split. */
+  @Test
+  void streamOfSmallBlocksAboveCapacityIsCarriedAtCapacity() {
+    ScenarioReport report = run(network(8, new Blocks(1_000, 40_000).withLoad(200)));
+
+    assertThat(report.uplink().orElseThrow().carried()).isGreaterThanOrEqualTo(0.27);
+  }
+
   @Test
   void streamOfHundredKilobyteBlocksAtFortyPercentIsCarriedInFull() {
     ScenarioReport report = run(network(8, new Blocks(100, 100_000).withLoad(40)));

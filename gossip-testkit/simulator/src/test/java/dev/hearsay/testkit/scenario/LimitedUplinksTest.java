@@ -89,7 +89,9 @@ class LimitedUplinksTest {
     assertThat(blocks.getLast().published().minus(blocks.getFirst().published()))
         .as("the last block was created after 40 ms")
         .isGreaterThan(Duration.ofMillis(400));
-    assertThat(report.uplink().orElseThrow().carried()).isLessThan(1 / 3.0);
+    assertThat(report.uplink().orElseThrow().carried())
+        .as("the publisher sends about three copies")
+        .isBetween(0.3, 0.36);
   }
 
   @Test
