@@ -51,7 +51,7 @@ final class BlockFetcher {
     Optional<Rejection> admit(SignedMessage block, PkiId from, Now now);
 
     /** Whether a block is on its way from this node to a peer. */
-    boolean isSending(PkiId peer, long number, Now now);
+    boolean isSending(PkiId peer, long number);
 
     /** Whether a block is arriving in parts. */
     boolean comesInParts(long number);
@@ -69,6 +69,7 @@ final class BlockFetcher {
   private final BlockPeers peers;
   private final BlockReports reports;
   private final DeliveredBlocks delivered;
+  private final PendingBlocks pending;
   private final BlockGate gate;
   private final Receiver receiver;
   private final MissingBlocks missing;
@@ -94,6 +95,7 @@ final class BlockFetcher {
     this.peers = peers;
     this.reports = new BlockReports(channel, services);
     this.delivered = delivered;
+    this.pending = pending;
     this.gate = gate;
     this.receiver = receiver;
     this.missing =
@@ -331,8 +333,13 @@ final class BlockFetcher {
     }
 
     @Override
-    public boolean isSending(PkiId peer, long number, Now now) {
-      return receiver.isSending(peer, number, now);
+    public boolean isSending(PkiId peer, long number) {
+      return receiver.isSending(peer, number);
+    }
+
+    @Override
+    public boolean isBeingVerified(long number) {
+      return pending.contains(number);
     }
 
     @Override

@@ -42,10 +42,13 @@ final class BlockPull implements PullMediator {
     boolean wants(long number, Now now);
 
     /** Whether a block is on its way from this node to a peer. */
-    boolean isSending(PkiId peer, long number, Now now);
+    boolean isSending(PkiId peer, long number);
 
     /** Whether a block was delivered, is in the ledger, or was given up. */
     boolean isPast(long number);
+
+    /** Whether a copy of a block is being verified. */
+    boolean isBeingVerified(long number);
 
     /** A requested block has arrived. */
     void pulled(long number, SignedMessage block, PkiId from, Now now);
@@ -185,10 +188,10 @@ final class BlockPull implements PullMediator {
 
   private void takeRequested(PullItem item, ConnectionInfo from, Now now) {
     long number = numberOf(item.digest());
-    if (receiver.isPast(number)) {
-      onUnneeded(item, from);
-    } else if (requests.wasSent(from.peer().pkiId(), number)) {
+    if (!receiver.isPast(number) && requests.wasSent(from.peer().pkiId(), number)) {
       deliver(item, from, now);
+    } else if (receiver.isPast(number) || receiver.isBeingVerified(number)) {
+      onUnneeded(item, from);
     } else {
       rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "block " + item.digest().toUtf8());
     }
@@ -270,7 +273,7 @@ final class BlockPull implements PullMediator {
   @Override
   public Predicate<Bytes> disclosedTo(ConnectionInfo requester, Now now) {
     PkiId peer = requester.peer().pkiId();
-    return name -> BlockName.parse(name).stream().noneMatch(n -> receiver.isSending(peer, n, now));
+    return name -> BlockName.parse(name).stream().noneMatch(n -> receiver.isSending(peer, n));
   }
 
   @Override

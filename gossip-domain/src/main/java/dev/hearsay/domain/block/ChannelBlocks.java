@@ -239,7 +239,9 @@ public final class ChannelBlocks {
               furtherCopies.add();
               store
                   .get(number)
-                  .ifPresent(valid -> fetcher.pushedWhole(number, valid.weight(), now));
+                  .ifPresent(valid ->
+                      fetcher.pushedWhole(
+                          number, Math.min(valid.weight(), message.signed().weight()), now));
             }
           });
     }
@@ -281,8 +283,7 @@ public final class ChannelBlocks {
     long nonce = message.signed().message().nonce();
     switch (message.content()) {
       case Content.RemoteStateRequest range ->
-          responder.answer(
-              message.from(), later -> rangeOf(message.from(), nonce, range, later), now);
+          responder.answer(message.from(), () -> rangeOf(message.from(), nonce, range), now);
       case Content.RemoteStateResponse response ->
           fetcher.receiveRange(nonce, response.payloads(), message.from().peer().pkiId(), now);
       default -> throw new IllegalArgumentException("no state transfer: " + message);
@@ -291,19 +292,18 @@ public final class ChannelBlocks {
 
   /** The request up to the first block that is on its way to the peer; empty if that is all. */
   private Optional<RangeReader.Request> rangeOf(
-      ConnectionInfo from, long nonce, Content.RemoteStateRequest range, Now now) {
+      ConnectionInfo from, long nonce, Content.RemoteStateRequest range) {
     List<Long> all = RangeReader.numbersOf(range);
     List<Long> unsent =
-        all.stream().takeWhile(number -> !isSending(from.peer().pkiId(), number, now)).toList();
+        all.stream().takeWhile(number -> !isSending(from.peer().pkiId(), number)).toList();
     if (unsent.isEmpty() && !all.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(new RangeReader.Request(from, channel, nonce, unsent, store.get(unsent)));
   }
 
-  private boolean isSending(PkiId peer, long number, Now now) {
-    return messenger.isSending(peer, new BlockId(number, channel))
-        || parts.isSending(peer, number, now);
+  private boolean isSending(PkiId peer, long number) {
+    return messenger.isSending(peer, new BlockId(number, channel)) || parts.isSending(peer, number);
   }
 
   /**
@@ -517,7 +517,11 @@ public final class ChannelBlocks {
     @Override
     public void assembled(SignedMessage block, PkiId source, Now now) {
       Copy copy = copyOf(block, source, BlockRoute.PUSHED, true);
-      admit(copy, block, now).ifPresent(reason -> reports.rejected(reason, source, copy.number()));
+      admit(copy, block, now)
+          .ifPresent(reason -> {
+            reports.rejected(reason, source, copy.number());
+            fetcher.resume(now);
+          });
     }
 
     @Override
@@ -535,8 +539,8 @@ public final class ChannelBlocks {
     }
 
     @Override
-    public boolean isSending(PkiId peer, long number, Now now) {
-      return ChannelBlocks.this.isSending(peer, number, now);
+    public boolean isSending(PkiId peer, long number) {
+      return ChannelBlocks.this.isSending(peer, number);
     }
 
     @Override

@@ -288,10 +288,20 @@ final class LazyPush {
         return false;
       }
       case DataDigest digest -> told(digest.digests(), from, now);
-      case DataRequest question -> engine.answer(question, from, now);
+      case DataRequest question -> answer(question, from, now);
       case DataUpdate answer -> pull.takeRequested(answer.data(), from, now);
     }
     return true;
+  }
+
+  /** Without an empty answer, the peer would wait as long as a large block takes. */
+  private void answer(DataRequest question, ConnectionInfo from, Now now) {
+    if (question.digests().stream().anyMatch(name -> pull.item(name).isPresent())) {
+      engine.answer(question, from, now);
+    } else {
+      messenger.respond(
+          from, topic.message(new DataUpdate(NO_HELLO, List.of(), PullType.BLOCK)), now);
+    }
   }
 
   private void told(List<Bytes> names, ConnectionInfo from, Now now) {

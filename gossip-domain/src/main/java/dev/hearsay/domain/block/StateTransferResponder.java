@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Answers requests for ranges of blocks, for all channels of a node.
@@ -67,8 +68,7 @@ public final class StateTransferResponder {
   }
 
   /** A request that waits; its blocks in memory are looked up when it is its turn. */
-  private record Waiting(
-      ConnectionInfo from, Function<Now, Optional<RangeReader.Request>> request) {
+  private record Waiting(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request) {
 
     PkiId peer() {
       return from.peer().pkiId();
@@ -106,16 +106,14 @@ public final class StateTransferResponder {
    *
    * @param request looked up when it is its turn; empty if it needs no response
    */
-  void answer(ConnectionInfo from, Function<Now, Optional<RangeReader.Request>> request, Now now) {
+  void answer(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request, Now now) {
     PkiId peer = from.peer().pkiId();
     if (mayWait(peer)) {
       waiting.add(new Waiting(from, request));
-      startReads(now);
+      startReads();
     } else {
       rejections.add(Rejection.OVERLOADED, peer, "too many requests for blocks");
-      request
-          .apply(now)
-          .ifPresent(refused -> messenger.respond(from, refused.response(List.of()), now));
+      request.get().ifPresent(refused -> messenger.respond(from, refused.response(List.of()), now));
     }
   }
 
@@ -125,13 +123,13 @@ public final class StateTransferResponder {
             < MAX_WAITING_OF_ONE_PEER;
   }
 
-  private void startReads(Now now) {
+  private void startReads() {
     Iterator<Waiting> next = waiting.iterator();
     while (reading.size() < MAX_READS && next.hasNext()) {
       Waiting candidate = next.next();
       if (!reading.containsKey(candidate.peer())) {
         next.remove();
-        candidate.request().apply(now).ifPresent(this::start);
+        candidate.request().get().ifPresent(this::start);
       }
     }
   }
@@ -162,7 +160,7 @@ public final class StateTransferResponder {
           rejections.add(
               Rejection.READERS_RULE_NOT_MET, peer, channel + ": asks for a range of blocks");
     }
-    startReads(now);
+    startReads();
   }
 
   /** The number of waiting requests, and its limit. */

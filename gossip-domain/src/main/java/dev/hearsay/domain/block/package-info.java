@@ -50,8 +50,10 @@
  *
  * <h2>Fetching</h2>
  *
- * <p>A missing block is fetched in three ways, the quickest first. Each remembers whom it has
- * asked, because the answers differ:
+ * <p>A missing block is fetched in three ways, the quickest first. None requests a block that is in
+ * transit: in a response ({@code BlockRequests}), in a slow push ({@code LargePushes}), or in
+ * {@link dev.hearsay.domain.parts parts}. Each also remembers whom it has asked, because the
+ * answers differ:
  *
  * <table>
  * <caption>Ways to fetch a missing block</caption>

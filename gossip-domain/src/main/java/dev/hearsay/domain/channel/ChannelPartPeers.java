@@ -54,6 +54,11 @@ final class ChannelPartPeers implements PartPeers {
   }
 
   @Override
+  public long heightClaimedBy(PkiId member) {
+    return peers.heightClaimedBy(member);
+  }
+
+  @Override
   public void sign(
       GossipMessage draft,
       BiConsumer<SignedMessage, Now> onSigned,

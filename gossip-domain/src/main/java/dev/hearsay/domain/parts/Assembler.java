@@ -14,9 +14,9 @@ import dev.hearsay.domain.msgstore.FairShares;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.time.Now;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -28,9 +28,17 @@ import java.util.stream.Stream;
 /**
  * The member's side: holds an {@link Assembly} for each announced block that this node needs.
  *
- * <p>A node relays only blocks that it also assembles, so a source that sends garbage is always
- * found out. If the parts exceed the memory limit, the source that uses the most loses its newest
- * block, so one source cannot crowd out another.
+ * <pre>
+ *   announced ─┬→ open ─┬─ all parts arrived ───────────┬→ finished (acknowledged)
+ *              │        ├─ the block came another way ──┤
+ *              │        ├─ evicted to free memory ──────┘
+ *              │        └─ expired → forgotten
+ *              └→ not needed (acknowledged)
+ * </pre>
+ *
+ * <p>A node relays only blocks that it also assembles. If such a block does not turn out valid,
+ * that counts against the source's {@link Reputation}. If the parts exceed the memory limit, the
+ * source that uses the most loses its newest block, so one source cannot crowd out another.
  */
 final class Assembler {
 
@@ -45,14 +53,14 @@ final class Assembler {
   private final Reputation reputation;
   private final long maxBytes;
   private final Map<PkiId, NavigableMap<Long, Assembly>> open = new LinkedHashMap<>();
-  private final FairShares<PkiId> shares =
+  private final FairShares<PkiId> quotas =
       new FairShares<>(MAX_OPEN, MAX_OPEN_PER_SOURCE, MAX_ANNOUNCEMENT_BYTES);
 
   /** Kept to forward parts that are dealt again, and to recognize late parts. */
   private final Map<Manifest, Assembly> finished = Recent.map(MAX_FINISHED);
 
-  /** Complete blocks that are being verified. */
-  private final Map<Long, Assembly> unverified = Recent.map(MAX_FINISHED);
+  /** Recently completed blocks. Another source keeps yielding while they are being verified. */
+  private final Map<Long, Assembly> completed = Recent.map(MAX_FINISHED);
 
   private final Set<Manifest> unneeded = Recent.set(MAX_FINISHED);
   private long bytes;
@@ -89,23 +97,28 @@ final class Assembler {
   // ---- authenticated messages
 
   /** Opens an assembly for a new manifest, or acknowledges a block that this node has. */
-  void begin(Announcement announcement, Reachable source, List<Reachable> others, Now now) {
+  void begin(Announcement announcement, Reachable source, Now now) {
     Manifest manifest = announcement.manifest();
-    Assembly assembly = new Assembly(services, announcement, source, others, now);
+    Assembly assembly = new Assembly(services, announcement, source, now);
     if (!isNeeded.test(manifest.number())) {
       unneeded.add(manifest);
-      assembly.finish(now);
+      services.sendStatus(source, manifest, new BitSet(), now);
     } else if (of(source.pkiId()).containsKey(manifest.number())) {
       reject(Rejection.BAD_PART, manifest, "announced again with other contents");
-    } else if (!shares.permits(source.pkiId(), 1, assembly.weight())) {
+    } else if (!quotas.permits(source.pkiId(), 1, assembly.weight())) {
       reject(Rejection.OVERLOADED, manifest, "too many announced blocks");
     } else {
-      shares.add(source.pkiId(), assembly.weight());
+      quotas.add(source.pkiId(), assembly.weight());
       open.computeIfAbsent(source.pkiId(), this::of).put(manifest.number(), assembly);
     }
   }
 
+  void receive(Announcement announcement, PkiId from) {
+    find(announcement.manifest()).ifPresent(assembly -> assembly.heardFrom(from));
+  }
+
   void receive(Part part, PkiId from, Now now) {
+    receive(part.announcement(), from);
     Manifest manifest = part.announcement().manifest();
     Assembly assembly = find(manifest).orElse(null);
     if (assembly != null
@@ -119,8 +132,8 @@ final class Assembler {
       return;
     }
     bytes += part.bytes().length();
-    for (Assembly waiting : of(manifest.source()).tailMap(manifest.number(), true).values()) {
-      waiting.progressed(assembly, part.bytes().length(), now);
+    for (Assembly later : of(manifest.source()).tailMap(manifest.number(), false).values()) {
+      later.partOfEarlierBlockArrived(assembly, part, now);
     }
     if (assembly.isComplete()) {
       complete(assembly, now);
@@ -135,7 +148,7 @@ final class Assembler {
     Optional<SignedMessage> block = services.codec().block(manifest, assembly.whole());
     finish(assembly, now);
     if (block.isPresent()) {
-      unverified.put(manifest.number(), assembly);
+      completed.put(manifest.number(), assembly);
       owner.assembled(block.get(), manifest.source(), now);
     } else {
       reject(Rejection.BAD_BLOCK, manifest, "the parts do not form this block");
@@ -150,11 +163,12 @@ final class Assembler {
             .max(
                 Comparator.comparingLong(
                     all -> all.values().stream().mapToLong(Assembly::bytes).sum()))
-            .flatMap(
-                all -> all.descendingMap().values().stream().filter(Assembly::hasParts).findFirst())
+            .flatMap(all ->
+                all.descendingMap().values().stream().filter(Assembly::hasStarted).findFirst())
             .orElseThrow();
     reject(Rejection.OVERLOADED, victim.manifest(), "too many bytes of incomplete blocks");
     finish(victim, now);
+    countAgainstSource(victim, now);
     owner.abandoned(now);
   }
 
@@ -166,22 +180,39 @@ final class Assembler {
         open.values().stream().flatMap(all -> all.values().stream()).toList()) {
       if (!isNeeded.test(assembly.manifest().number())) {
         finish(assembly, now);
+        if (assembly.hasForwarded()) {
+          countAgainstSource(assembly, now);
+        }
       } else if (assembly.hasExpired(now)) {
         abandon(assembly, now);
       } else {
-        assembly.requestIfLate(now);
+        assembly.check(isInStream(assembly.manifest()), now);
       }
     }
+  }
+
+  private boolean isInStream(Manifest manifest) {
+    Map.Entry<Long, Assembly> next = of(manifest.source()).higherEntry(manifest.number());
+    return next != null && next.getValue().hasStarted();
   }
 
   /** A source that has yielded to another source is not to blame. */
   private void abandon(Assembly assembly, Now now) {
     Manifest manifest = assembly.manifest();
     close(assembly);
-    if (assembly.hasParts() || reliableAssembliesOf(manifest.number(), now).findAny().isEmpty()) {
+    boolean hasYielded =
+        !assembly.hasStarted()
+            && reliableAssembliesOf(manifest.number(), now).findAny().isPresent();
+    if (assembly.isPromised() && !hasYielded) {
       reject(Rejection.INCOMPLETE_BLOCK, manifest, "its parts have stopped arriving");
-      reputation.stalled(manifest.source(), now);
+      countAgainstSource(assembly, now);
       owner.abandoned(now);
+    }
+  }
+
+  private void countAgainstSource(Assembly unfinished, Now now) {
+    if (unfinished.isPromised()) {
+      reputation.leftIncomplete(unfinished.manifest().source(), now);
     }
   }
 
@@ -195,7 +226,7 @@ final class Assembler {
     PkiId source = assembly.manifest().source();
     of(source).remove(assembly.manifest().number());
     open.values().removeIf(Map::isEmpty);
-    shares.remove(source, assembly.weight());
+    quotas.remove(source, assembly.weight());
     bytes -= assembly.bytes();
   }
 
@@ -216,17 +247,21 @@ final class Assembler {
 
   /** Whether the parts of a block are expected from a reliable source. */
   boolean expects(long number) {
-    return open.entrySet().stream()
-        .anyMatch(
-            each -> each.getValue().containsKey(number) && reputation.isReliable(each.getKey()));
+    return open.values().stream()
+        .map(all -> all.get(number))
+        .anyMatch(each -> each != null && isReliable(each) && !each.isOverdue());
+  }
+
+  private boolean isReliable(Assembly assembly) {
+    return assembly.isPromised() && reputation.isReliable(assembly.manifest().source());
   }
 
   /** The open or just completed assemblies of a block, from reliable sources. */
   Stream<Assembly> reliableAssembliesOf(long number, Now now) {
-    return Stream.concat(open.values().stream(), Stream.of(unverified))
+    return Stream.concat(open.values().stream(), Stream.of(completed))
         .filter(all -> all.containsKey(number))
         .map(all -> requireNonNull(all.get(number)))
-        .filter(each -> !each.hasExpired(now) && reputation.isReliable(each.manifest().source()));
+        .filter(each -> isReliable(each) && !each.hasExpired(now));
   }
 
   Fill fill() {

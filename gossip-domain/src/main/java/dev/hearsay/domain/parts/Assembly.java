@@ -3,13 +3,12 @@ package dev.hearsay.domain.parts;
 
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Part;
-import dev.hearsay.domain.parts.PartMessage.Status;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -19,65 +18,54 @@ import java.util.TreeMap;
 
 /**
  * One block that this node is receiving in parts: collects them, forwards its own share, and
- * decides when the rest is late. All parts are authenticated before they get here.
- *
- * <p>No bandwidth is configured or measured. The relays are compared with each other instead: when
- * half of the shares are complete, the others get 40% more time. Only if nothing arrives at all
- * does a timeout for a slow link apply.
+ * requests what is late by its {@link Deadlines}. All parts are authenticated before they get here.
  */
 final class Assembly {
 
-  /** Delays in scheduling and on the network make shorter deadlines meaningless. */
-  private static final long MIN_GRACE_NANOS = Duration.ofMillis(100).toNanos();
-
-  private static final int GRACE_PERCENT = 40;
-  private static final int PAUSES_BEFORE_GIVING_UP = 3;
-
-  /** A source cannot make a relay send more than so many copies of a block. */
+  /** A source cannot make a relay send more than this many copies of a block. */
   private static final int MAX_FORWARDED_COPIES = 4;
+
+  /** However large a source claims a block to be, it cannot delay fetching any longer. */
+  private static final Duration OVERDUE_AFTER = Duration.ofSeconds(20);
 
   private final PartServices services;
   private final Announcement announcement;
   private final Layout layout;
   private final Reachable source;
+
+  /** The members to which this node forwards its share. */
   private final List<Reachable> others;
+
+  private final Deadlines deadlines;
+  private final long createdNanos;
 
   private final TreeMap<Integer, Bytes> parts = new TreeMap<>();
   private final Map<Integer, Integer> partsPerShare = new HashMap<>();
   private int completeShares;
   private long bytes;
+  private boolean hasStarted;
+  private boolean isOverdue;
   private boolean isFinished;
+
+  /** Anyone can replay a signed manifest, so it counts as a promise only if the source sent it. */
+  private boolean isPromised;
 
   private final BitSet forwarded = new BitSet();
   private long forwardableBytes;
 
-  private long firstPartNanos;
-  private long graceNanos;
-  private long graceFromNanos;
-  private long pauseFromNanos;
-  private long giveUpNanos;
-  private int requests;
-
-  /**
-   * An assembly without parts.
-   *
-   * @param others the members to which this node forwards its share
-   */
-  Assembly(
-      PartServices services,
-      Announcement announcement,
-      Reachable source,
-      List<Reachable> others,
-      Now now) {
+  Assembly(PartServices services, Announcement announcement, Reachable source, Now now) {
     this.services = services;
     this.announcement = announcement;
     this.layout = announcement.manifest().layout();
     this.source = source;
-    this.others = others;
+    this.others =
+        services.membersWithout(announcement.manifest().number()).stream()
+            .filter(member -> !member.pkiId().equals(source.pkiId()))
+            .toList();
     long fairShare = Math.max(layout.size() / (others.size() + 1), 2 * Layout.MIN_PART_BYTES);
     this.forwardableBytes = MAX_FORWARDED_COPIES * fairShare;
-    this.pauseFromNanos = now.elapsedNanos();
-    this.giveUpNanos = latestGiveUpNanos(now);
+    this.createdNanos = now.elapsedNanos();
+    this.deadlines = new Deadlines(layout, now);
   }
 
   Manifest manifest() {
@@ -87,6 +75,15 @@ final class Assembly {
   /** The memory of the announcement. */
   int weight() {
     return announcement.signed().weight();
+  }
+
+  /** A message for this block has arrived from a member. */
+  void heardFrom(PkiId member) {
+    isPromised |= member.equals(source.pkiId());
+  }
+
+  boolean isPromised() {
+    return isPromised;
   }
 
   // ---- parts
@@ -119,20 +116,27 @@ final class Assembly {
     if (isFinished || parts.containsKey(part.index())) {
       return false;
     }
-    firstPartNanos = parts.isEmpty() ? now.elapsedNanos() : firstPartNanos;
+    if (!hasStarted) {
+      hasStarted = true;
+      deadlines.firstPartArrived(now);
+    }
+    deadlines.partArrived(part.bytes().length(), now);
     parts.put(part.index(), part.bytes().compact());
     bytes += part.bytes().length();
     if (partsPerShare.merge(layout.shareOf(part.index()), 1, Integer::sum) == layout.rounds()
         && ++completeShares == (layout.shares() + 1) / 2) {
-      long took = now.elapsedNanos() - firstPartNanos;
-      graceNanos = Math.max(MIN_GRACE_NANOS, took * GRACE_PERCENT / 100);
-      graceFromNanos = now.elapsedNanos();
+      deadlines.halfOfSharesArrived(now);
     }
     return true;
   }
 
-  boolean hasParts() {
-    return completeShares > 0 || !parts.isEmpty();
+  /** Whether any part has arrived, even if the parts have been released since. */
+  boolean hasStarted() {
+    return hasStarted;
+  }
+
+  boolean hasForwarded() {
+    return !forwarded.isEmpty();
   }
 
   boolean isComplete() {
@@ -153,53 +157,35 @@ final class Assembly {
   void finish(Now now) {
     isFinished = true;
     parts.clear();
+    partsPerShare.clear();
     bytes = 0;
-    sendStatus(new BitSet(), now);
+    services.sendStatus(source, manifest(), new BitSet(), now);
   }
 
   // ---- deadlines
 
-  /**
-   * A part of this block or of an earlier block of the same source has arrived. Each part earns as
-   * much time as it takes on a slow link, so a trickle cannot keep the assembly alive.
-   */
-  void progressed(Assembly of, int partBytes, Now now) {
-    pauseFromNanos = now.elapsedNanos();
-    giveUpNanos =
-        Math.min(giveUpNanos + SlowLink.timeFor(partBytes).toNanos(), latestGiveUpNanos(now));
-    // A late share may be queued behind an earlier block, or its repair may be arriving.
-    if (equals(of) ? requests > 0 : of.requests == 0) {
-      graceFromNanos = now.elapsedNanos();
-    }
+  void partOfEarlierBlockArrived(Assembly earlier, Part part, Now now) {
+    deadlines.partOfEarlierBlockArrived(earlier.deadlines, part.bytes().length(), now);
   }
 
-  private long latestGiveUpNanos(Now now) {
-    return now.elapsedNanos() + PAUSES_BEFORE_GIVING_UP * layout.longestPause().toNanos();
+  /** Whether the block has taken so long that it should be fetched too, if another peer has it. */
+  boolean isOverdue() {
+    return isOverdue;
   }
 
   boolean hasExpired(Now now) {
-    return now.elapsedNanos() >= giveUpNanos;
+    return deadlines.hasExpired(now);
   }
 
-  /**
-   * Asks the source for the missing parts if they are late. Each request waits four times longer.
-   */
-  void requestIfLate(Now now) {
-    long waitNanos = graceNanos << 2 * Math.min(requests, 4);
-    boolean isLate = graceNanos > 0 && now.elapsedNanos() - graceFromNanos >= waitNanos;
-    if (isLate || now.hasPassed(layout.longestPause(), pauseFromNanos)) {
-      requests += parts.isEmpty() ? 0 : 1;
-      graceFromNanos = now.elapsedNanos();
-      pauseFromNanos = now.elapsedNanos();
+  /** Asks the source for the missing parts if they are late. */
+  void check(boolean isInStream, Now now) {
+    isOverdue = now.hasPassed(OVERDUE_AFTER, createdNanos);
+    if (deadlines.isLate(isInStream, now)) {
+      deadlines.requested(now);
       BitSet missing = new BitSet();
       missing.set(0, layout.parts());
       parts.keySet().forEach(missing::clear);
-      sendStatus(missing, now);
+      services.sendStatus(source, manifest(), missing, now);
     }
-  }
-
-  private void sendStatus(BitSet missing, Now now) {
-    Status status = new Status(manifest().number(), manifest().root(), missing);
-    services.send(source, services.codec().encode(status), now);
   }
 }

@@ -38,7 +38,7 @@ final class Authenticator {
   private final Assembler assembler;
   private final BiConsumer<Manifest, Now> onVerified;
   private final Map<Envelope, List<Waiting>> waiting = new HashMap<>();
-  private final FairShares<PkiId> shares = new FairShares<>(MAX_WAITING, MAX_WAITING_BYTES);
+  private final FairShares<PkiId> quotas = new FairShares<>(MAX_WAITING, MAX_WAITING_BYTES);
 
   /**
    * An authenticator without pending checks.
@@ -52,7 +52,9 @@ final class Authenticator {
   }
 
   void receive(Announcement announcement, PkiId from, int weight, Now now) {
-    if (!assembler.knows(announcement.manifest())) {
+    if (assembler.knows(announcement.manifest())) {
+      assembler.receive(announcement, from);
+    } else {
       await(announcement, new Waiting(announcement, from, weight), now);
     }
   }
@@ -71,12 +73,12 @@ final class Authenticator {
 
   private void await(Announcement announcement, Waiting message, Now now) {
     Manifest manifest = announcement.manifest();
-    if (!shares.permits(message.from(), 1, message.weight())) {
+    if (!quotas.permits(message.from(), 1, message.weight())) {
       String detail = manifest.block() + ": too many parts wait for a signature check";
       services.rejections().add(Rejection.OVERLOADED, message.from(), detail);
       return;
     }
-    shares.add(message.from(), message.weight());
+    quotas.add(message.from(), message.weight());
     List<Waiting> same =
         waiting.computeIfAbsent(announcement.signed().envelope(), first -> new ArrayList<>());
     same.add(message);
@@ -87,13 +89,12 @@ final class Authenticator {
 
   private void verify(Announcement announcement, PkiId from, Now now) {
     PkiId author = announcement.manifest().source();
-    List<Reachable> others = new ArrayList<>(services.peers().members());
-    Optional<Reachable> source = others.stream().filter(m -> m.pkiId().equals(author)).findFirst();
+    Optional<Reachable> source =
+        services.peers().members().stream().filter(m -> m.pkiId().equals(author)).findFirst();
     if (source.isEmpty()) {
       reject(announcement, Rejection.NOT_ELIGIBLE, "its source is not a known member");
       return;
     }
-    others.remove(source.get());
     services
         .peers()
         .verify(
@@ -104,21 +105,22 @@ final class Authenticator {
             (result, later) -> {
               switch (result) {
                 case VerificationResult.Passed<?> ignored ->
-                    accept(announcement, source.get(), others, later);
+                    accept(announcement, source.get(), later);
                 case VerificationResult.Failed<?> failed ->
                     reject(announcement, failed.reason(), "its manifest is not accepted");
               }
             });
   }
 
-  private void accept(
-      Announcement announcement, Reachable source, List<Reachable> others, Now now) {
+  private void accept(Announcement announcement, Reachable source, Now now) {
     if (!assembler.knows(announcement.manifest())) {
-      assembler.begin(announcement, source, others, now);
+      assembler.begin(announcement, source, now);
     }
     for (Waiting each : release(announcement)) {
       if (each.message() instanceof Part part) {
         assembler.receive(part, each.from(), now);
+      } else {
+        assembler.receive(announcement, each.from());
       }
     }
     onVerified.accept(announcement.manifest(), now);
@@ -134,7 +136,7 @@ final class Authenticator {
 
   private List<Waiting> release(Announcement announcement) {
     List<Waiting> released = requireNonNull(waiting.remove(announcement.signed().envelope()));
-    released.forEach(each -> shares.remove(each.from(), each.weight()));
+    released.forEach(each -> quotas.remove(each.from(), each.weight()));
     return released;
   }
 }

@@ -7,10 +7,10 @@ import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.parts.Dealer.OutgoingBlock;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.parts.PartMessage.Status;
@@ -19,7 +19,6 @@ import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -46,7 +45,10 @@ public final class BlockParts {
     /** Whether this node has a block, or has given it up. */
     boolean isPast(long number);
 
-    /** All parts have arrived. The owner reports {@link #valid} or {@link #invalid} afterward. */
+    /**
+     * All parts have arrived. If the owner verifies the block, it reports {@link #valid} or {@link
+     * #invalid}.
+     */
     void assembled(SignedMessage block, PkiId source, Now now);
 
     /** A block that was {@linkplain #isInTransit in transit} will not arrive in parts. */
@@ -60,8 +62,11 @@ public final class BlockParts {
   private final Dealer dealer;
   private final Authenticator authenticator;
 
-  /** The blocks that travel in parts, and whether another source has spread them. */
-  private final Map<Long, Boolean> split = Recent.map(REMEMBERED);
+  /** The blocks that this node has offered or assembled. */
+  private final Set<Long> split = Recent.set(REMEMBERED);
+
+  /** The valid blocks that other sources have spread. */
+  private final Set<Long> assembled = Recent.set(REMEMBERED);
 
   private boolean isTicking;
 
@@ -96,6 +101,11 @@ public final class BlockParts {
     return dealer.isQueued(number);
   }
 
+  /** Whether a message belongs to this protocol, although its content is that of a pull. */
+  public static boolean isPartMessage(GossipMessage message) {
+    return PartCodec.isPartMessage(message);
+  }
+
   // ---- as a source
 
   /**
@@ -106,19 +116,21 @@ public final class BlockParts {
    * @param treeSize how many other members the prefix tree has
    */
   public void offer(SignedMessage block, long number, PkiId from, int treeSize, Now now) {
-    if (block.envelope().payload().length() < SlowLink.LARGE_BYTES
-        || split.getOrDefault(number, false)) {
+    if (block.envelope().payload().length() < SlowLink.LARGE_BYTES || assembled.contains(number)) {
       return;
     }
     int members = services.peers().members().size();
     if (members > 0 && 2 * (members + 1) >= treeSize + 1) {
-      split.put(number, false);
-      dealer.add(new OutgoingBlock(block, number, from), members, now);
-      advance(now);
+      split.add(number);
+      int recipients = services.membersWithout(number).size();
+      if (recipients > 0) {
+        dealer.add(new Dealer.Block(block, number, from, recipients));
+        advance(now);
+      }
     }
   }
 
-  private void pushWhole(OutgoingBlock block, Now now) {
+  private void pushWhole(Dealer.Block block, Now now) {
     split.remove(block.number());
     services.messenger().gossip(block.message(), block.from(), now);
   }
@@ -131,7 +143,7 @@ public final class BlockParts {
    * @return false if it is a real pull message
    */
   public boolean receive(ReceivedMessage received, Now now) {
-    if (!PartCodec.isPartMessage(received.signed().message())) {
+    if (!isPartMessage(received.signed().message())) {
       return false;
     }
     PkiId from = received.from().peer().pkiId();
@@ -155,7 +167,8 @@ public final class BlockParts {
 
   /** An assembled block has passed verification. */
   public void valid(long number, PkiId source) {
-    split.put(number, true);
+    split.add(number);
+    assembled.add(number);
     reputation.sentValidBlock(source);
     dealer.spreadByOther(number);
   }
@@ -194,13 +207,13 @@ public final class BlockParts {
   }
 
   /** Whether this node is about to send, or is sending, the parts of a block to a peer. */
-  public boolean isSending(PkiId peer, long number, Now now) {
-    return dealer.isDealing(number, now) && recipientsOf(number).contains(peer);
+  public boolean isSending(PkiId peer, long number) {
+    return dealer.isDealing(number) && recipientsOf(number).contains(peer);
   }
 
   /** The members that get a block in parts; empty if the block travels whole. */
   public Set<PkiId> recipientsOf(long number) {
-    return split.containsKey(number)
+    return split.contains(number)
         ? services.peers().members().stream().map(Reachable::pkiId).collect(Collectors.toSet())
         : Set.of();
   }

@@ -14,22 +14,30 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * One block that this node is dealing: sends each relay its share, and repairs what members miss.
+ * One block that this node is dealing: sends each relay its share, and repairs missing parts.
  *
- * <p>If one member misses a part, it gets the part directly. If a second member misses it too, the
- * relay has probably failed, and answering everyone would cost the source almost another copy of
- * the block. So the part is dealt again, to another relay. A member that still misses it gets it
- * directly.
+ * <p>If a relay fails, every member is missing its share, and answering each of them would cost the
+ * source almost another copy of the block. So a missing part is dealt again, to another relay. A
+ * member gets it directly only if that has not helped, or if most members already have the block.
  */
 final class Deal {
 
-  /** Requests that arrive closer together have waited in a queue, and say nothing new. */
+  /** Requests that arrive closer together have waited in a queue, and are ignored. */
   private static final Duration MIN_REQUEST_GAP = Duration.ofMillis(50);
+
+  /** One member cannot get a relay blamed. */
+  private static final int WITNESSES = 2;
+
+  /** A block whose manifest is signed. */
+  record Prepared(Announcement announcement, Bytes whole, MerkleTree tree) {}
 
   private record Outgoing(int index, boolean isDealt) {}
 
@@ -41,12 +49,10 @@ final class Deal {
 
     private final BitSet requested = new BitSet();
     private long requestedNanos;
-    private int repairs;
+    private int sentDirectly;
 
-    /** How many parts that it should have relayed were missed by others. */
-    private int failures;
-
-    private boolean hasAcknowledged;
+    /** How many parts of its share did not reach the others. */
+    private int notRelayed;
 
     Recipient(Reachable member, Now now) {
       this.member = member;
@@ -55,15 +61,16 @@ final class Deal {
   }
 
   private final PartServices services;
-  private final Announcement announcement;
+  private final Prepared block;
   private final Layout layout;
-  private final Bytes whole;
-  private final MerkleTree tree;
   private final Map<PkiId, Recipient> recipients = new LinkedHashMap<>();
   private final List<Recipient> relays;
+  private final Set<PkiId> acknowledged = new HashSet<>();
+
+  /** How many members have requested each part. */
   private final int[] requesters;
-  private int acknowledgements;
-  private int redeals;
+
+  private int nextSubstitute;
 
   /**
    * Assigns the parts. Nothing is sent before {@link #send}.
@@ -72,17 +79,13 @@ final class Deal {
    */
   Deal(
       PartServices services,
-      Announcement announcement,
-      Bytes whole,
-      MerkleTree tree,
+      Prepared block,
       List<Reachable> members,
       List<Reachable> relays,
       Now now) {
     this.services = services;
-    this.announcement = announcement;
-    this.layout = announcement.manifest().layout();
-    this.whole = whole;
-    this.tree = tree;
+    this.block = block;
+    this.layout = block.announcement().manifest().layout();
     members.forEach(member -> recipients.put(member.pkiId(), new Recipient(member, now)));
     this.relays = relays.stream().map(r -> requireNonNull(recipients.get(r.pkiId()))).toList();
     this.requesters = new int[layout.parts()];
@@ -91,7 +94,7 @@ final class Deal {
     }
   }
 
-  /** If members have dropped out since the announcement, the others divide their shares. */
+  /** If there are fewer relays than shares, all relays divide the remaining shares. */
   private Recipient relayOf(int index) {
     int share = layout.shareOf(index);
     int round = index / layout.shares();
@@ -99,73 +102,94 @@ final class Deal {
   }
 
   Manifest manifest() {
-    return announcement.manifest();
+    return block.announcement().manifest();
   }
 
-  /** Sends as many parts as the send queues have room for. */
-  void send(Now now) {
+  /** Sends as many parts as the send queues have room for; returns whether it sent any. */
+  boolean send(Now now) {
+    boolean hasSent = false;
     for (Recipient to : recipients.values()) {
       while (!to.outbox.isEmpty() && services.messenger().hasRoomForBlocks(to.member.pkiId())) {
-        Outgoing next = to.outbox.remove();
-        Bytes bytes = layout.cut(whole, next.index());
-        Bytes proof = tree.proofOf(next.index());
-        Part part = new Part(announcement, next.index(), bytes, proof, next.isDealt());
-        services.send(to.member, services.codec().encode(part), now);
+        services.send(to.member, services.codec().encode(partFor(to.outbox.remove())), now);
+        hasSent = true;
       }
     }
+    return hasSent;
   }
 
-  // ---- acknowledgements
+  private Part partFor(Outgoing outgoing) {
+    int index = outgoing.index();
+    Bytes bytes = layout.cut(block.whole(), index);
+    return new Part(
+        block.announcement(), index, bytes, block.tree().proofOf(index), outgoing.isDealt());
+  }
 
-  /** A member needs no more parts. */
-  void acknowledge(PkiId member) {
-    Recipient recipient = recipients.get(member);
-    if (recipient != null && !recipient.hasAcknowledged) {
-      recipient.hasAcknowledged = true;
-      acknowledgements++;
-    }
+  // ---- acknowledgments
+
+  /** A member needs no more parts; returns whether that is news. */
+  boolean acknowledge(PkiId member) {
+    return recipients.containsKey(member) && acknowledged.add(member);
   }
 
   boolean hasReachedHalf() {
-    return 2 * acknowledgements >= recipients.size();
+    return 2 * acknowledged.size() >= recipients.size();
   }
 
   boolean hasReachedAll() {
-    return acknowledgements == recipients.size();
+    return acknowledged.size() == recipients.size();
   }
 
   // ---- repair
 
   /**
-   * Schedules the parts that a member misses. A member gets at most one extra copy of the block.
+   * Schedules the parts that a member is missing, unless the source itself is behind with that
+   * member.
    *
-   * @return the relays of which it now turns out that they have not forwarded most of their share
+   * @param onFailedRelay called once for each relay that failed to forward most of its share
    */
-  List<PkiId> repair(PkiId member, BitSet missing, Now now) {
+  void repair(PkiId member, BitSet missing, Consumer<PkiId> onFailedRelay, Now now) {
     Recipient requester = recipients.get(member);
-    if (requester == null || !now.hasPassed(MIN_REQUEST_GAP, requester.requestedNanos)) {
-      return List.of();
+    if (requester == null
+        || !requester.outbox.isEmpty()
+        || !now.hasPassed(MIN_REQUEST_GAP, requester.requestedNanos)) {
+      return;
     }
     requester.requestedNanos = now.elapsedNanos();
     BitSet wanted = missing.get(0, layout.parts());
-    requester.outbox.forEach(unsent -> wanted.clear(unsent.index()));
     List<Recipient> substitutes = substitutesFor(wanted);
-    List<PkiId> failed = new ArrayList<>();
     for (int index = wanted.nextSetBit(0); index >= 0; index = wanted.nextSetBit(index + 1)) {
-      boolean isRepeated = requester.requested.get(index);
+      if (requester.requested.get(index) || hasReachedHalf()) {
+        sendDirectly(index, requester);
+        continue;
+      }
       requester.requested.set(index);
-      int requests = isRepeated ? 0 : ++requesters[index];
-      if (requests == 2) {
-        substitutes.get(redeals++ % substitutes.size()).outbox.add(new Outgoing(index, true));
-        Recipient relay = relayOf(index);
-        if (++relay.failures == layout.rounds() / 2 + 1) {
-          failed.add(relay.member.pkiId());
-        }
-      } else if (requests < 2 && requester.repairs++ < layout.parts()) {
-        requester.outbox.add(new Outgoing(index, false));
+      requesters[index]++;
+      if (requesters[index] == 1) {
+        dealAgain(index, substitutes);
+      } else if (requesters[index] == WITNESSES) {
+        blame(relayOf(index), onFailedRelay);
       }
     }
-    return failed;
+  }
+
+  /** A member gets at most one extra copy of the block. */
+  private void sendDirectly(int index, Recipient to) {
+    if (to.sentDirectly < layout.parts()) {
+      to.sentDirectly++;
+      to.outbox.add(new Outgoing(index, false));
+    }
+  }
+
+  private void dealAgain(int index, List<Recipient> substitutes) {
+    substitutes.get(nextSubstitute % substitutes.size()).outbox.add(new Outgoing(index, true));
+    nextSubstitute++;
+  }
+
+  private void blame(Recipient relay, Consumer<PkiId> onFailedRelay) {
+    relay.notRelayed++;
+    if (relay.notRelayed == layout.rounds() / 2 + 1) {
+      onFailedRelay.accept(relay.member.pkiId());
+    }
   }
 
   /** The relays that are not responsible for a missing part; all relays if few of them are left. */

@@ -11,101 +11,74 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Status;
 import dev.hearsay.domain.time.Now;
-import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source's side: decides when each block is dealt.
+ * The source's side: queues blocks, announces them, and starts them when the {@link DealWindow} has
+ * room. Above the capacity of the network, blocks wait here, where they slow the publisher down.
  *
- * <pre>
- *   queued → announced → in flight → acknowledged by half → forgotten
- * </pre>
- *
- * <ul>
- *   <li><b>Flow control.</b> Only a window of blocks is in flight. Above the capacity of the
- *       network, blocks wait here, where they slow the publisher down, and no queue overflows.
- *   <li><b>Several sources.</b> A block waits while another source is spreading it. If two announce
- *       it at the same time, the lower PKI-ID deals.
- * </ul>
+ * <p>Several sources may have the same block. A block yields to a source that announced it first or
+ * is already sending it. If two sources announce it at the same time, the lower PKI-ID deals.
  */
 final class Dealer {
 
   private static final int MAX_QUEUED = 256;
-  private static final int MAX_REMEMBERED = 64;
-
-  /** The window has two blocks, or more if they are too small to fill a long link. */
-  private static final int WINDOW_BYTES = 2 << 20;
-
-  private static final int MAX_WINDOW_BLOCKS = MAX_REMEMBERED / 2;
 
   /** How long the announcement of another source may take to arrive. */
   private static final Duration CONTEST = Duration.ofMillis(150);
 
-  /** A block that is not in flight yet. */
-  private static final class Queued {
-    private final SignedMessage block;
-    private final long number;
-    private final PkiId from;
-    private final Layout layout;
-    private final int members;
-    private final Set<PkiId> acknowledged = new HashSet<>();
-    private @Nullable Announced announced;
+  /** A backlog beyond any limit that a publisher may have. */
+  private static final long CONGESTED = 1L << 48;
 
-    Queued(SignedMessage block, long number, PkiId from, int members) {
-      this.block = block;
-      this.number = number;
-      this.from = from;
-      this.layout = Layout.of(block.envelope().payload().length(), members);
-      this.members = members;
+  /**
+   * A block to deal.
+   *
+   * @param from the peer that pushed it; {@link PkiId#NONE} if it was published here
+   * @param members how many members are expected to need it; at least one
+   */
+  record Block(SignedMessage message, long number, PkiId from, int members) {
+
+    Bytes whole() {
+      return message.envelope().payload();
     }
   }
 
-  private record Announced(Announcement announcement, MerkleTree tree, long atNanos) {}
+  private static final class Queued {
+    private final Block block;
 
-  private record Started(Deal deal, long turn, long atNanos) {
+    /** Members that have answered the announcement with the news that they have the block. */
+    private final Set<PkiId> acknowledged = new HashSet<>();
 
-    int size() {
-      return deal.manifest().layout().size();
-    }
+    /** Null until the block is announced. */
+    private Deal.@Nullable Prepared prepared;
 
-    /** If most members never answer, the window moves on at four times the rate of a slow link. */
-    boolean isInFlight(Now now) {
-      return !deal.hasReachedHalf() && !now.hasPassed(timeout(), atNanos);
-    }
+    private long announcedNanos;
 
-    boolean mayNeedRepair(Now now) {
-      return !deal.hasReachedAll() && !now.hasPassed(timeout().multipliedBy(4), atNanos);
-    }
-
-    private Duration timeout() {
-      return deal.manifest().layout().longestPause().plus(SlowLink.timeFor(size() / 4));
+    Queued(Block block) {
+      this.block = block;
     }
   }
 
   private final PartServices services;
   private final Assembler assembler;
-  private final long maxBytes;
-  private final BiConsumer<OutgoingBlock, Now> pushWhole;
+  private final DealWindow window;
+  private final long maxQueuedBytes;
+  private final BiConsumer<Block, Now> pushWhole;
   private final Map<Long, Queued> queue = new LinkedHashMap<>();
-  private final List<Started> started = new ArrayList<>();
-  private final RelayChoice relayChoice = new RelayChoice();
   private boolean isSigning;
 
-  /** Whether a source with a lower PKI-ID may announce the next block too. */
+  /**
+   * Whether to wait for competing announcements. That is so for the first block, when nothing is
+   * known, and after hearing from a lower PKI-ID. A sole source does not wait.
+   */
   private boolean isContested = true;
-
-  /** A block and the peer that pushed it. */
-  record OutgoingBlock(SignedMessage message, long number, PkiId from) {}
 
   /**
    * A dealer without blocks.
@@ -114,26 +87,23 @@ final class Dealer {
    * @param pushWhole takes a block whose manifest cannot be signed
    */
   Dealer(
-      PartServices services,
-      Assembler assembler,
-      long maxBytes,
-      BiConsumer<OutgoingBlock, Now> pushWhole) {
+      PartServices services, Assembler assembler, long maxBytes, BiConsumer<Block, Now> pushWhole) {
     this.services = services;
     this.assembler = assembler;
-    this.maxBytes = maxBytes;
+    this.window = new DealWindow(services, maxBytes);
+    this.maxQueuedBytes = 4 * maxBytes;
     this.pushWhole = pushWhole;
   }
 
   // ---- inputs
 
   /** Queues a block. If the queue is full, the block is dropped and members have to fetch it. */
-  void add(OutgoingBlock block, int members, Now now) {
-    if (isDealing(block.number(), now)) {
+  void add(Block block) {
+    if (isDealing(block.number())) {
       return;
     }
-    long bytes = queue.values().stream().mapToLong(queued -> queued.layout.size()).sum();
-    if (queue.size() < MAX_QUEUED && bytes < 4 * maxBytes) {
-      queue.put(block.number(), new Queued(block.message(), block.number(), block.from(), members));
+    if (queue.size() < MAX_QUEUED && queuedBytes() < maxQueuedBytes) {
+      queue.put(block.number(), new Queued(block));
     } else {
       String detail = "too many blocks wait to be split";
       services
@@ -144,7 +114,11 @@ final class Dealer {
 
   /** Another source has announced a block. */
   void announcedBy(PkiId source) {
-    isContested |= source.compareTo(services.peers().self()) < 0;
+    isContested |= precedesSelf(source);
+  }
+
+  private boolean precedesSelf(PkiId source) {
+    return source.compareTo(services.peers().self()) < 0;
   }
 
   /** Another source has spread a valid block, so this node does not need to. */
@@ -154,29 +128,15 @@ final class Dealer {
 
   void receive(Status status, PkiId member, Now now) {
     Queued queued = queue.get(status.number());
-    if (queued != null && queued.announced != null && status.missing().isEmpty()) {
+    if (queued != null && status.missing().isEmpty()) {
       queued.acknowledged.add(member);
     }
-    for (Started each : started) {
-      Manifest manifest = each.deal().manifest();
-      if (manifest.number() == status.number() && manifest.root().equals(status.root())) {
-        if (status.missing().isEmpty()) {
-          each.deal().acknowledge(member);
-        } else {
-          each.deal().repair(member, status.missing(), now).forEach(r -> relayFailed(r, each));
-        }
-      }
-    }
-  }
-
-  private void relayFailed(PkiId relay, Started in) {
-    relayChoice.failed(relay, in.turn());
-    services.rejections().add(Rejection.PARTS_NOT_RELAYED, relay, in.deal().manifest().block());
+    window.receive(status, member, now);
   }
 
   void stop() {
     queue.clear();
-    started.clear();
+    window.clear();
   }
 
   // ---- progress
@@ -186,129 +146,94 @@ final class Dealer {
     if (isIdle()) {
       return;
     }
-    announceNext(now);
-    while (startNext(now)) {
-      forgetOld(now);
+    window.advance(now);
+    for (Queued next : List.copyOf(queue.values())) {
+      if (next.prepared == null || !mayStart(next, now)) {
+        break;
+      }
+      start(next, next.prepared, now);
     }
-    forgetOld(now);
-    started.forEach(each -> each.deal().send(now));
-  }
-
-  /** Signs one manifest at a time, so that heartbeats do not wait behind many signatures. */
-  private void announceNext(Now now) {
+    // One signature at a time, so that heartbeats do not wait behind many.
     if (!isSigning) {
       queue.values().stream()
-          .filter(queued -> queued.announced == null && !yields(queued, now))
+          .filter(queued -> queued.prepared == null && !yields(queued, now))
           .findFirst()
           .ifPresent(this::sign);
     }
   }
 
   private void sign(Queued queued) {
-    Bytes whole = queued.block.envelope().payload();
-    Layout layout = queued.layout;
-    MerkleTree tree =
-        new MerkleTree(
-            IntStream.range(0, layout.parts()).mapToObj(i -> layout.cut(whole, i)).toList());
-    Manifest manifest = new Manifest(queued.number, services.peers().self(), tree.root(), layout);
+    Bytes whole = queued.block.whole();
+    Layout layout = Layout.of(whole.length(), queued.block.members());
+    MerkleTree tree = new MerkleTree(layout.split(whole));
+    Manifest manifest =
+        new Manifest(queued.block.number(), services.peers().self(), tree.root(), layout);
     isSigning = true;
     services
         .peers()
         .sign(
             services.codec().draft(manifest),
-            (signed, now) -> announce(queued, new Announcement(manifest, signed), tree, now),
-            (detail, now) -> giveUp(queued, detail, now));
+            (signed, now) ->
+                announce(
+                    queued,
+                    new Deal.Prepared(new Announcement(manifest, signed), whole, tree),
+                    now),
+            (detail, now) -> signingFailed(queued, detail, now));
   }
 
-  private void announce(Queued queued, Announcement announcement, MerkleTree tree, Now now) {
+  private void announce(Queued queued, Deal.Prepared prepared, Now now) {
     isSigning = false;
-    if (queue.containsKey(queued.number)) {
-      queued.announced = new Announced(announcement, tree, now.elapsedNanos());
-      services
-          .peers()
-          .members()
-          .forEach(member -> services.send(member, announcement.signed(), now));
+    if (isQueued(queued.block.number())) {
+      queued.prepared = prepared;
+      queued.announcedNanos = now.elapsedNanos();
+      for (Reachable member : services.membersWithout(queued.block.number())) {
+        services.send(member, prepared.announcement().signed(), now);
+      }
     }
     advance(now);
   }
 
-  private void giveUp(Queued queued, String detail, Now now) {
+  private void signingFailed(Queued queued, String detail, Now now) {
     isSigning = false;
     services.metrics().on(new GossipEvent.SigningFailed(detail));
-    if (queue.remove(queued.number, queued)) {
-      pushWhole.accept(new OutgoingBlock(queued.block, queued.number, queued.from), now);
+    if (queue.remove(queued.block.number(), queued)) {
+      pushWhole.accept(queued.block, now);
     }
+  }
+
+  private boolean mayStart(Queued queued, Now now) {
+    return (!isContested || now.hasPassed(CONTEST, queued.announcedNanos))
+        && window.hasRoomFor(queued.block.whole().length())
+        && !yields(queued, now);
   }
 
   /** Whether another source takes precedence. A much larger block cannot be the same block. */
   private boolean yields(Queued queued, Now now) {
     return assembler
-        .reliableAssembliesOf(queued.number, now)
-        .filter(other -> other.manifest().layout().size() / 2 <= queued.layout.size())
+        .reliableAssembliesOf(queued.block.number(), now)
+        .filter(other -> other.manifest().layout().size() / 2 <= queued.block.whole().length())
         .anyMatch(other ->
-            queued.announced == null
-                || other.hasParts()
-                || other.manifest().source().compareTo(services.peers().self()) < 0);
+            queued.prepared == null
+                || other.hasStarted()
+                || precedesSelf(other.manifest().source()));
   }
 
-  private boolean startNext(Now now) {
-    Queued next = queue.isEmpty() ? null : queue.values().iterator().next();
-    if (next == null
-        || next.announced == null
-        || (isContested && !now.hasPassed(CONTEST, next.announced.atNanos()))
-        || !fitsIntoWindow(next.layout.size(), now)
-        || yields(next, now)) {
-      return false;
-    }
-    queue.remove(next.number);
+  private void start(Queued queued, Deal.Prepared prepared, Now now) {
+    queue.remove(queued.block.number());
     isContested = false;
-    start(next, next.announced, now);
-    return true;
-  }
-
-  private boolean fitsIntoWindow(int size, Now now) {
-    List<Started> inFlight = started.stream().filter(each -> each.isInFlight(now)).toList();
-    long bytes = size + inFlight.stream().mapToLong(Started::size).sum();
-    return inFlight.isEmpty()
-        || (inFlight.size() < MAX_WINDOW_BLOCKS
-            && bytes <= maxBytes / 2
-            && (inFlight.size() == 1 || bytes <= WINDOW_BYTES));
-  }
-
-  /** A member that has acknowledged the announcement has the block already, and is left out. */
-  private void start(Queued queued, Announced announced, Now now) {
     List<Reachable> members =
-        services.peers().members().stream()
+        services.membersWithout(queued.block.number()).stream()
             .filter(member -> !queued.acknowledged.contains(member.pkiId()))
             .toList();
     if (!members.isEmpty()) {
-      Bytes whole = queued.block.envelope().payload();
-      List<Reachable> relays = relayChoice.next(members);
-      Deal deal =
-          new Deal(
-              services, announced.announcement(), whole, announced.tree(), members, relays, now);
-      started.add(new Started(deal, relayChoice.turn(), now.elapsedNanos()));
-      services.reportCopies(queued.number, 1);
-    }
-  }
-
-  private void forgetOld(Now now) {
-    started.removeIf(each -> !each.mayNeedRepair(now));
-    long excess = started.stream().mapToLong(Started::size).sum() - maxBytes;
-    Iterator<Started> oldestFirst = started.iterator();
-    while ((excess > 0 || started.size() > MAX_REMEMBERED) && oldestFirst.hasNext()) {
-      Started each = oldestFirst.next();
-      if (!each.isInFlight(now)) {
-        oldestFirst.remove();
-        excess -= each.size();
-      }
+      window.start(prepared, members, now);
     }
   }
 
   // ---- queries
 
   boolean isIdle() {
-    return queue.isEmpty() && started.isEmpty();
+    return queue.isEmpty() && window.isEmpty();
   }
 
   boolean isQueued(long number) {
@@ -316,17 +241,21 @@ final class Dealer {
   }
 
   /** Whether a block is queued or in flight. */
-  boolean isDealing(long number, Now now) {
-    return isQueued(number)
-        || started.stream()
-            .anyMatch(each -> each.deal().manifest().number() == number && each.isInFlight(now));
+  boolean isDealing(long number) {
+    return isQueued(number) || window.isInFlight(number);
   }
 
-  /** The bytes of the queued blocks, counted once for each member. */
+  private long queuedBytes() {
+    return queue.values().stream().mapToLong(queued -> queued.block.whole().length()).sum();
+  }
+
+  /** The bytes of the queued blocks, once for each member; huge when the queue is half full. */
   long backlogBytes() {
-    return queue.values().stream()
-        .mapToLong(each -> (long) each.layout.size() * each.members)
-        .sum();
+    return 2 * queue.size() >= MAX_QUEUED || 2 * queuedBytes() >= maxQueuedBytes
+        ? CONGESTED
+        : queue.values().stream()
+            .mapToLong(queued -> (long) queued.block.whole().length() * queued.block.members())
+            .sum();
   }
 
   Fill fill() {

@@ -4,13 +4,15 @@ package dev.hearsay.domain.parts;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * How a block is split: into parts of almost equal length, which are dealt into shares like cards.
  *
  * @param size the bytes of the message that contains the block
  * @param shares how many relays forward parts
- * @param rounds how many parts each share has
+ * @param rounds how many parts each share has; one round deals one part to each share
  */
 record Layout(int size, int shares, int rounds) {
 
@@ -21,8 +23,12 @@ record Layout(int size, int shares, int rounds) {
   private static final int PREFERRED_ROUNDS = 4;
 
   private static final Duration JITTER = Duration.ofMillis(500);
+  private static final Duration MAX_GAP = Duration.ofSeconds(5);
 
-  /** The layout for so many members. If the parts would be too small, only some members relay. */
+  /**
+   * The layout for the given number of members. If the parts would be too small, only some members
+   * relay.
+   */
   static Layout of(int size, int members) {
     int shares = Math.clamp(size / MIN_PART_BYTES, 1, members);
     int shareBytes = (size - 1) / shares + 1;
@@ -56,12 +62,17 @@ record Layout(int size, int shares, int rounds) {
     return offsetOf(index + 1) - offsetOf(index);
   }
 
+  List<Bytes> split(Bytes whole) {
+    return IntStream.range(0, parts()).mapToObj(index -> cut(whole, index)).toList();
+  }
+
   Bytes cut(Bytes whole, int index) {
     return whole.slice(offsetOf(index), lengthOf(index));
   }
 
-  /** The longest normal pause between two parts: the time for one round on a slow link. */
-  Duration longestPause() {
-    return JITTER.plus(SlowLink.timeFor(size / rounds));
+  /** The longest normal gap between two parts: the time for one round on a slow link, up to 5 s. */
+  Duration longestGap() {
+    Duration gap = JITTER.plus(SlowLink.timeFor(size / rounds));
+    return gap.compareTo(MAX_GAP) < 0 ? gap : MAX_GAP;
   }
 }

@@ -47,8 +47,11 @@ final class PartCodec {
     this.maxBlockBytes = maxBlockBytes;
   }
 
-  static boolean isPartMessage(GossipMessage pull) {
-    return pull.nonce() >= ANNOUNCEMENT && pull.nonce() <= STATUS;
+  static boolean isPartMessage(GossipMessage message) {
+    return message.nonce() >= ANNOUNCEMENT
+        && message.nonce() <= STATUS
+        && message.content() instanceof Content.Pull pull
+        && pull.type() == PullType.BLOCK;
   }
 
   // ---- encoding

@@ -34,6 +34,11 @@ public interface PartPeers {
         }
 
         @Override
+        public long heightClaimedBy(PkiId member) {
+          return 0;
+        }
+
+        @Override
         public void sign(
             GossipMessage draft,
             BiConsumer<SignedMessage, Now> onSigned,
@@ -60,6 +65,9 @@ public interface PartPeers {
    * if this node does not accept parts.
    */
   List<Reachable> members();
+
+  /** The ledger height that a member claims, unsigned. */
+  long heightClaimedBy(PkiId member);
 
   /** Signs a message of this node. {@code onFailed} gets one line for a log. */
   void sign(

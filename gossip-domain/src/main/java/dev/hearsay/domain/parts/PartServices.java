@@ -5,10 +5,13 @@ import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.time.Now;
+import java.util.BitSet;
+import java.util.List;
 
 /** What the classes of this package use to reach the other members. */
 record PartServices(
@@ -20,6 +23,20 @@ record PartServices(
 
   Rejections rejections() {
     return new Rejections(metrics);
+  }
+
+  /** The members whose ledgers do not have a block yet, as far as this node knows. */
+  List<Reachable> membersWithout(long number) {
+    return peers.members().stream()
+        .filter(member -> !BlockNumbers.isBelow(number, peers.heightClaimedBy(member.pkiId())))
+        .toList();
+  }
+
+  void sendStatus(Reachable source, Manifest manifest, BitSet missing, Now now) {
+    send(
+        source,
+        codec.encode(new PartMessage.Status(manifest.number(), manifest.root(), missing)),
+        now);
   }
 
   void send(Reachable member, SignedMessage message, Now now) {

@@ -17,16 +17,16 @@ import java.util.Map;
 final class RelayChoice {
 
   private static final int MAX_MEMBERS = 1_024;
-  private static final int FIRST_PAUSE = 2;
-  private static final int LONGEST_PAUSE = 128;
+  private static final int FIRST_SUSPENSION = 2;
+  private static final int LONGEST_SUSPENSION = 128;
 
-  /** A failure in one of so many blocks after a pause continues the earlier failure. */
+  /** A failure in one of this many blocks after a suspension continues the earlier failure. */
   private static final int PROBATION = 2;
 
   /** A relay gets no share of {@code length} blocks, up to and including the turn {@code last}. */
-  private record Pause(int length, long last) {}
+  private record Suspension(int length, long last) {}
 
-  private final Map<PkiId, Pause> pauses = Recent.map(MAX_MEMBERS);
+  private final Map<PkiId, Suspension> suspensions = Recent.map(MAX_MEMBERS);
   private long turn;
 
   /** Counts the blocks that were dealt; identifies the result of the last {@link #next}. */
@@ -37,7 +37,7 @@ final class RelayChoice {
   /** The relays for the next block. If most members have failed, the cause is elsewhere. */
   List<Reachable> next(List<Reachable> members) {
     turn++;
-    List<Reachable> working = members.stream().filter(m -> !isPaused(m.pkiId(), turn)).toList();
+    List<Reachable> working = members.stream().filter(m -> !isSuspended(m.pkiId(), turn)).toList();
     List<Reachable> relays =
         new ArrayList<>(2 * working.size() < members.size() ? members : working);
     Collections.rotate(
@@ -45,20 +45,20 @@ final class RelayChoice {
     return relays;
   }
 
-  private boolean isPaused(PkiId relay, long atTurn) {
-    Pause pause = pauses.get(relay);
-    return pause != null && atTurn <= pause.last();
+  private boolean isSuspended(PkiId relay, long atTurn) {
+    Suspension suspension = suspensions.get(relay);
+    return suspension != null && atTurn <= suspension.last();
   }
 
   /** A relay has not forwarded its share of the block that was dealt in {@code failedTurn}. */
   void failed(PkiId relay, long failedTurn) {
-    if (!isPaused(relay, failedTurn)) {
-      Pause before = pauses.get(relay);
+    if (!isSuspended(relay, failedTurn)) {
+      Suspension before = suspensions.get(relay);
       int length =
           before != null && failedTurn <= before.last() + PROBATION
-              ? Math.min(4 * before.length(), LONGEST_PAUSE)
-              : FIRST_PAUSE;
-      pauses.put(relay, new Pause(length, turn + length));
+              ? Math.min(4 * before.length(), LONGEST_SUSPENSION)
+              : FIRST_SUSPENSION;
+      suspensions.put(relay, new Suspension(length, turn + length));
     }
   }
 }

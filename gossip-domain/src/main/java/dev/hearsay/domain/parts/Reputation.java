@@ -18,24 +18,27 @@ import java.util.Map;
 final class Reputation {
 
   private static final int MAX_SOURCES = 1_024;
-  private static final int NOT_RELAYED_FROM = 2;
+  private static final int OFFENSES_BEFORE_BAN = 2;
 
   /** All blocks of a source expire together when it fails once. */
   private static final Duration SAME_INCIDENT = Duration.ofSeconds(30);
+
+  private static final Duration BAN = Duration.ofMinutes(10);
 
   private record Offenses(int count, long lastNanos) {}
 
   private final Map<PkiId, Offenses> sources = Recent.map(MAX_SOURCES);
 
-  void stalled(PkiId source, Now now) {
+  void leftIncomplete(PkiId source, Now now) {
     Offenses before = sources.get(source);
     if (before == null || now.hasPassed(SAME_INCIDENT, before.lastNanos())) {
-      sources.put(source, new Offenses(before == null ? 1 : NOT_RELAYED_FROM, now.elapsedNanos()));
+      sources.put(
+          source, new Offenses(before == null ? 1 : OFFENSES_BEFORE_BAN, now.elapsedNanos()));
     }
   }
 
   void sentInvalidBlock(PkiId source, Now now) {
-    sources.put(source, new Offenses(NOT_RELAYED_FROM, now.elapsedNanos()));
+    sources.put(source, new Offenses(OFFENSES_BEFORE_BAN, now.elapsedNanos()));
   }
 
   void sentValidBlock(PkiId source) {
@@ -46,11 +49,11 @@ final class Reputation {
     return !sources.containsKey(source);
   }
 
-  /** Relaying resumes after ten minutes without an offense. */
+  /** A ban ends after ten minutes without an offense. The source remains unreliable. */
   boolean mayRelayFor(PkiId source, Now now) {
     Offenses offenses = sources.get(source);
     return offenses == null
-        || offenses.count() < NOT_RELAYED_FROM
-        || now.hasPassed(Duration.ofMinutes(10), offenses.lastNanos());
+        || offenses.count() < OFFENSES_BEFORE_BAN
+        || now.hasPassed(BAN, offenses.lastNanos());
   }
 }

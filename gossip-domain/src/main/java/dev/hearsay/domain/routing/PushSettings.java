@@ -11,8 +11,9 @@ import java.util.List;
  * <p>What {@code propagatePeerNum} means for blocks depends on the strategy:
  *
  * <ul>
- *   <li>{@code prefix-tree}: the tree determines how many peers get a block. The number is an upper
- *       limit only while many members publish the same blocks; 0 turns the pushing of blocks off.
+ *   <li>{@code prefix-tree}, {@code prefix-tree-whole}: the tree determines how many peers get a
+ *       block. The number is an upper limit only while many members publish the same blocks; 0
+ *       turns the pushing of blocks off.
  *   <li>{@code fabric-push}: each block is pushed to that many peers.
  *   <li>{@code flood}: nothing, since each block is pushed to all peers.
  * </ul>

@@ -154,6 +154,22 @@ final class SlowTransfersTest {
     assertThat(asked().stream().distinct()).hasSizeBetween(6, 16);
   }
 
+  @Test
+  void memberThatLacksALargeBlockSaysSoAndTheNextOneIsAskedRightAway() {
+    fetchFirstBlockOf(4 * MIB, Duration.ofSeconds(8));
+    responsesTake(Duration.ZERO);
+    List<Node> tree = List.of(fixture.node("lacks"), fixture.node("has").has(1));
+    tree.forEach(member -> member.tree.add(node));
+    node.tree.addAll(tree);
+
+    DataDigest digest = new DataDigest(0, List.of(BlockName.of(1)), PullType.BLOCK);
+    tree.forEach(member -> node.receive(member, digest));
+    fixture.advanceMillis(300);
+
+    assertThat(asked()).startsWith("lacks", "has");
+    assertThat(node.delivered).contains(1L);
+  }
+
   // ---- pushes
 
   @Test

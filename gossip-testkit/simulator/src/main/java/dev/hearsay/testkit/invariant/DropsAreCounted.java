@@ -6,12 +6,15 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockDelivered;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.limit.Recent;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Decoded;
+import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.TagRules;
+import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +32,7 @@ import java.util.TreeSet;
  * <p>What is dropped from a queue is reported as a rejection in the same step. And each copy of a
  * block that a node receives is delivered, or rejected with a reason, or still being verified; at
  * rest none is being verified. The first message on a link is a handshake, whatever it is, and is
- * rejected as one.
+ * rejected as one. Parts are not blocks, but the parts of one manifest may become one block.
  */
 final class DropsAreCounted implements Invariant {
 
@@ -46,6 +49,8 @@ final class DropsAreCounted implements Invariant {
               Rejection.NOT_ELIGIBLE,
               Rejection.NOT_OWN_ORGANIZATION));
 
+  private static final int MAX_MANIFESTS = 1_024;
+
   private final ViolationReporter reporter;
   private final Map<String, Account> accounts = new LinkedHashMap<>();
 
@@ -60,6 +65,11 @@ final class DropsAreCounted implements Invariant {
 
     /** How many received copies of blocks were neither delivered nor rejected yet. */
     private long pending;
+
+    /** The manifests of which parts were received, and how many may still become a block. */
+    private final Set<Envelope> manifests = Recent.set(MAX_MANIFESTS);
+
+    private long mayAssemble;
 
     /** How many blocks were decided. A drop is a rejection, too, but not of a received block. */
     int decided() {
@@ -120,6 +130,9 @@ final class DropsAreCounted implements Invariant {
     account.pending += received;
     if (received > 0 || input instanceof Input.BlockVerified) {
       account.pending -= isWholeMessageRejected(input, account) ? received : account.decided();
+      long assembled = Math.clamp(-account.pending, 0, account.mayAssemble);
+      account.mayAssemble -= assembled;
+      account.pending += assembled;
       if (account.pending < 0) {
         reporter.report(this, node.name() + " decided more blocks than it received", node.name());
         account.pending = 0;
@@ -161,15 +174,24 @@ final class DropsAreCounted implements Invariant {
         yield 0;
       }
       case Input.Received received ->
-          account.fresh.remove(received.link()) ? 0 : blocksIn(received);
+          account.fresh.remove(received.link()) ? 0 : blocksIn(received, account);
       default -> 0;
     };
   }
 
-  private static int blocksIn(Input.Received received) {
+  private static int blocksIn(Input.Received received, Account account) {
     if (received.message() instanceof Decoded.Value<SignedMessage>(SignedMessage message)) {
       return switch (message.content()) {
         case Content.DataMessage ignored -> 1;
+        case Content.DataUpdate part when BlockParts.isPartMessage(message.message()) -> {
+          account.mayAssemble +=
+              part.data().stream()
+                  .limit(1)
+                  .map(Envelope::compact)
+                  .filter(account.manifests::add)
+                  .count();
+          yield 0;
+        }
         case Content.DataUpdate update when update.type() == PullType.BLOCK -> update.data().size();
         case Content.RemoteStateResponse response -> response.payloads().size();
         case Content ignored -> 0;

@@ -3,6 +3,7 @@ package dev.hearsay.testkit.scenario;
 
 import dev.hearsay.domain.routing.FabricPush;
 import dev.hearsay.domain.routing.PrefixTreePush;
+import dev.hearsay.domain.time.SlowLink;
 
 /**
  * Upper limits on what a strategy needs to spread one block in one organization without faults. The
@@ -15,11 +16,6 @@ import dev.hearsay.domain.routing.PrefixTreePush;
  *     send one copy
  */
 record StrategyCost(double copies, double busiestCopies, double spreadTime) {
-
-  /** The default strategy splits blocks of at least this size into parts. */
-  private static final int SMALLEST_SPLIT_BLOCK = 64 * 1024;
-
-  private static final String WHOLE_BLOCK_TREE = "prefix-tree-whole";
 
   /** One copy, plus the overhead of parts and the repair of some of them. */
   private static final double SPLIT_COPIES = 1.5;
@@ -34,12 +30,12 @@ record StrategyCost(double copies, double busiestCopies, double spreadTime) {
     int publishers = settings.blocks().publishers();
     int fanOut = settings.node().push().propagatePeerNum();
     int others = members - 1;
-    if (strategy.equals(PrefixTreePush.NAME) && bytes >= SMALLEST_SPLIT_BLOCK) {
+    if (strategy.equals(PrefixTreePush.NAME) && bytes >= SlowLink.LARGE_BYTES) {
       double each = SPLIT_COPIES * publishers;
       return new StrategyCost(each * others, each, 3 * each);
     }
     return switch (strategy) {
-      case PrefixTreePush.NAME, WHOLE_BLOCK_TREE ->
+      case PrefixTreePush.NAME, PrefixTreePush.WHOLE_BLOCKS_NAME ->
           whole(members, TREE_COPIES_PER_MEMBER * publishers, TREE_COPIES_OF_ROOT);
       case FabricPush.NAME -> whole(members, fanOut, fanOut);
       default -> whole(members, others, others);

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.parts;
+
+import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.time.SlowLink;
+import java.time.Duration;
+
+/**
+ * Decides when the missing parts of one block are late, and when to give up on the block.
+ *
+ * <p>No bandwidth is configured or measured. The relays are compared with each other instead. The
+ * baseline is the time from the first part until half of the shares are complete. After that, the
+ * other shares are late if
+ *
+ * <ul>
+ *   <li>no part arrives for 40% of the baseline, which detects a dead or lying relay; or
+ *   <li>they are not complete after 70% of it, which detects a slow relay. In a stream, links drift
+ *       further apart and a needless repair costs throughput, so they get twice as long.
+ * </ul>
+ *
+ * <p>Without a baseline, parts are late after {@link Layout#longestGap}.
+ */
+final class Deadlines {
+
+  /** Delays in scheduling and on the network make a shorter baseline meaningless. */
+  private static final long MIN_BASELINE_NANOS = Duration.ofMillis(250).toNanos();
+
+  private static final int SILENT_PERCENT = 40;
+  private static final int SLOW_PERCENT = 70;
+  private static final int BACKOFF_FACTOR = 4;
+  private static final int MAX_SILENT_PERCENT = 10_000;
+  private static final int GAPS_BEFORE_GIVING_UP = 3;
+
+  private final Duration longestGap;
+  private long firstPartNanos;
+
+  /** 0 until half of the shares are complete. */
+  private long baselineNanos;
+
+  private long slowSinceNanos;
+  private long silentSinceNanos;
+  private int silentPercent = SILENT_PERCENT;
+  private long giveUpNanos;
+
+  Deadlines(Layout layout, Now now) {
+    this.longestGap = layout.longestGap();
+    this.silentSinceNanos = now.elapsedNanos();
+    this.giveUpNanos = latestGiveUpNanos(now);
+  }
+
+  private long latestGiveUpNanos(Now now) {
+    return now.elapsedNanos() + GAPS_BEFORE_GIVING_UP * longestGap.toNanos();
+  }
+
+  // ---- progress
+
+  void firstPartArrived(Now now) {
+    firstPartNanos = now.elapsedNanos();
+  }
+
+  void halfOfSharesArrived(Now now) {
+    baselineNanos = Math.max(MIN_BASELINE_NANOS, now.elapsedNanos() - firstPartNanos);
+    slowSinceNanos = now.elapsedNanos();
+  }
+
+  void partArrived(int bytes, Now now) {
+    postponeGivingUp(bytes, now);
+    silentSinceNanos = now.elapsedNanos();
+  }
+
+  /**
+   * This block may be queued behind an earlier block of its source, so it is not late yet. The
+   * exception is an earlier block in repair: a failed relay delays all blocks in flight, and their
+   * repairs should not wait for each other.
+   */
+  void partOfEarlierBlockArrived(Deadlines earlier, int bytes, Now now) {
+    postponeGivingUp(bytes, now);
+    if (!earlier.isInRepair() || baselineNanos == 0) {
+      silentSinceNanos = now.elapsedNanos();
+      slowSinceNanos = now.elapsedNanos();
+    }
+  }
+
+  /**
+   * A part earns only the time that it takes on a slow link, so a trickle of parts is not enough.
+   */
+  private void postponeGivingUp(int bytes, Now now) {
+    giveUpNanos = Math.min(giveUpNanos + SlowLink.timeFor(bytes).toNanos(), latestGiveUpNanos(now));
+  }
+
+  /** The missing parts were requested. The next request waits longer. */
+  void requested(Now now) {
+    silentSinceNanos = now.elapsedNanos();
+    if (baselineNanos > 0) {
+      silentPercent = Math.min(BACKOFF_FACTOR * silentPercent, MAX_SILENT_PERCENT);
+    }
+  }
+
+  // ---- queries
+
+  /**
+   * Whether it is time to request the missing parts.
+   *
+   * @param isInStream whether the parts of a later block are arriving too
+   */
+  boolean isLate(boolean isInStream, Now now) {
+    int slowPercent = isInStream ? 2 * SLOW_PERCENT : SLOW_PERCENT;
+    return now.hasPassed(longestGap, silentSinceNanos)
+        || hasPassed(silentPercent, silentSinceNanos, now)
+        || (!isInRepair() && hasPassed(slowPercent, slowSinceNanos, now));
+  }
+
+  private boolean isInRepair() {
+    return silentPercent > SILENT_PERCENT;
+  }
+
+  private boolean hasPassed(int percent, long sinceNanos, Now now) {
+    return baselineNanos > 0 && now.elapsedNanos() - sinceNanos >= baselineNanos / 100 * percent;
+  }
+
+  boolean hasExpired(Now now) {
+    return now.elapsedNanos() >= giveUpNanos;
+  }
+}

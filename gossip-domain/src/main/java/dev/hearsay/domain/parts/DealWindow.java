@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.parts;
+
+import dev.hearsay.domain.connection.Reachable;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.parts.PartMessage.Status;
+import dev.hearsay.domain.time.Now;
+import dev.hearsay.domain.time.SlowLink;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The blocks that this node has started to deal, and the flow control for starting more.
+ *
+ * <p>A block is in flight until half of the members have acknowledged it, so a minority of slow or
+ * dead members does not hold up the others. After that, it is kept for a while for repairs.
+ */
+final class DealWindow {
+
+  /** The window has two blocks, or up to this many bytes if that is more. */
+  private static final int WINDOW_BYTES = 2 << 20;
+
+  private static final int MAX_IN_FLIGHT = 32;
+  private static final int MAX_KEPT = 32;
+  private static final int GAPS_KEPT = 3;
+
+  private static final class Started {
+    private final Deal deal;
+    private final Layout layout;
+    private final long turn;
+    private boolean isInFlight = true;
+
+    /** When it was last in flight, or last sent a part. */
+    private long activeNanos;
+
+    Started(Deal deal, long turn) {
+      this.deal = deal;
+      this.layout = deal.manifest().layout();
+      this.turn = turn;
+    }
+  }
+
+  private final PartServices services;
+  private final long maxBytes;
+  private final RelayChoice relayChoice = new RelayChoice();
+  private final List<Started> started = new ArrayList<>();
+
+  /** When any part was last sent, or any block acknowledged. */
+  private long progressNanos;
+
+  /**
+   * An empty window.
+   *
+   * @param maxBytes how many bytes of parts a member buffers
+   */
+  DealWindow(PartServices services, long maxBytes) {
+    this.services = services;
+    this.maxBytes = maxBytes;
+  }
+
+  boolean hasRoomFor(int size) {
+    List<Started> inFlight = started.stream().filter(each -> each.isInFlight).toList();
+    long bytes = size + bytesOf(inFlight);
+    return inFlight.isEmpty()
+        || (inFlight.size() < MAX_IN_FLIGHT
+            && bytes <= maxBytes / 2
+            && (inFlight.size() == 1 || bytes <= WINDOW_BYTES));
+  }
+
+  private static long bytesOf(List<Started> blocks) {
+    return blocks.stream().mapToLong(each -> each.layout.size()).sum();
+  }
+
+  /** Starts to deal a block to at least one member. */
+  void start(Deal.Prepared block, List<Reachable> members, Now now) {
+    Deal deal = new Deal(services, block, members, relayChoice.next(members), now);
+    started.add(new Started(deal, relayChoice.turn()));
+    services.reportCopies(deal.manifest().number(), 1);
+    progressNanos = now.elapsedNanos();
+    advance(now);
+  }
+
+  void receive(Status status, PkiId member, Now now) {
+    for (Started each : started) {
+      Manifest manifest = each.deal.manifest();
+      if (manifest.number() != status.number() || !manifest.root().equals(status.root())) {
+        continue;
+      }
+      if (!status.missing().isEmpty()) {
+        each.deal.repair(member, status.missing(), relay -> relayFailed(relay, each), now);
+      } else if (each.deal.acknowledge(member)) {
+        progressNanos = now.elapsedNanos();
+      }
+    }
+  }
+
+  private void relayFailed(PkiId relay, Started block) {
+    relayChoice.failed(relay, block.turn);
+    services.rejections().add(Rejection.PARTS_NOT_RELAYED, relay, block.deal.manifest().block());
+  }
+
+  /** Sends what the queues have room for, oldest block first, and retires blocks. */
+  void advance(Now now) {
+    for (Started each : started) {
+      boolean hasSent = each.deal.send(now);
+      if (hasSent || each.isInFlight) {
+        each.activeNanos = now.elapsedNanos();
+      }
+      if (hasSent) {
+        progressNanos = now.elapsedNanos();
+      }
+      each.isInFlight &= !each.deal.hasReachedHalf() && !isStuck(each.layout, now);
+    }
+    started.removeIf(each ->
+        each.deal.hasReachedAll()
+            || now.hasPassed(each.layout.longestGap().multipliedBy(GAPS_KEPT), each.activeNanos));
+    dropExcess();
+  }
+
+  /** If most members never answer, the window moves on for the sake of the others. */
+  private boolean isStuck(Layout layout, Now now) {
+    return now.hasPassed(
+        layout.longestGap().plus(SlowLink.timeFor(layout.size() / 4)), progressNanos);
+  }
+
+  private void dropExcess() {
+    List<Started> kept =
+        new ArrayList<>(started.stream().filter(each -> !each.isInFlight).toList());
+    while (kept.size() > MAX_KEPT || (kept.size() > 1 && bytesOf(kept) > maxBytes)) {
+      started.remove(kept.removeFirst());
+    }
+  }
+
+  boolean isInFlight(long number) {
+    return started.stream()
+        .anyMatch(each -> each.isInFlight && each.deal.manifest().number() == number);
+  }
+
+  boolean isEmpty() {
+    return started.isEmpty();
+  }
+
+  void clear() {
+    started.clear();
+  }
+}
