@@ -1,0 +1,318 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.parts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.parts.PartMessage.Announcement;
+import dev.hearsay.domain.parts.PartMessage.Part;
+import dev.hearsay.domain.parts.PartMessage.Status;
+import dev.hearsay.domain.parts.PartsFixture.Node;
+import dev.hearsay.domain.testing.TestIdentities;
+import dev.hearsay.domain.time.SlowLink;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Correct members, with and without lost messages. */
+final class SpreadingTest {
+
+  private static final int PARTS = 16;
+
+  private final PartsFixture fixture = new PartsFixture();
+  private final Node source = fixture.node();
+  private final Node a = fixture.node();
+  private final Node b = fixture.node();
+  private final Node c = fixture.node();
+  private final Node d = fixture.node();
+  private final List<Node> members = List.of(a, b, c, d);
+
+  private void assertAllHave(Long... numbers) {
+    members.forEach(member -> assertThat(member.delivered).containsExactly(numbers));
+  }
+
+  private long sentBy(Node node) {
+    return fixture.partsSent(sent -> sent.from().equals(node));
+  }
+
+  @Test
+  void sourceSendsOneCopyAndEveryMemberReceivesOne() {
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(1_000);
+
+    assertAllHave(1L);
+    assertThat(sentBy(source)).isEqualTo(PARTS);
+    for (Node member : members) {
+      assertThat(sentBy(member)).isEqualTo(3 * PARTS / 4);
+      assertThat(fixture.partsSent(sent -> sent.to().equals(member))).isEqualTo(PARTS);
+      assertThat(member.events.rejections()).isEmpty();
+    }
+    assertThat(fixture.time.pending()).as("timers when idle").isZero();
+  }
+
+  @Test
+  void smallBlockIsNotSplit() {
+    source.publish(fixture.block(1, SlowLink.LARGE_BYTES - 1));
+    source.publish(fixture.block(2, SlowLink.LARGE_BYTES));
+
+    assertThat(source.parts.recipientsOf(1)).isEmpty();
+    assertThat(source.parts.recipientsOf(2)).hasSize(4);
+  }
+
+  @Test
+  void blockIsSplitOnlyIfHalfOfTheTreeAcceptsParts() {
+    source.parts.offer(fixture.block(1), 1, PkiId.NONE, 10, fixture.time.now());
+    source.parts.offer(fixture.block(2), 2, PkiId.NONE, 9, fixture.time.now());
+
+    assertThat(source.parts.recipientsOf(1)).isEmpty();
+    assertThat(source.parts.recipientsOf(2)).hasSize(4);
+  }
+
+  @Test
+  void blockIsPushedWholeIfItsManifestCannotBeSigned() {
+    source.canSign = false;
+
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(10);
+
+    assertThat(source.pushedWhole).containsExactly(1L);
+    assertThat(source.parts.recipientsOf(1)).isEmpty();
+    assertThat(source.events.of(GossipEvent.SigningFailed.class)).hasSize(1);
+  }
+
+  @Test
+  void partsSufficeIfTheAnnouncementIsLost() {
+    fixture.lost = sent -> sent.message() instanceof Announcement;
+
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(200);
+
+    assertAllHave(1L);
+  }
+
+  @Test
+  void announcedBlockIsInTransitAndIsNotServedWholeUntilItHasArrived() {
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(10);
+    assertThat(a.parts.isInTransit(1)).isTrue();
+    assertThat(source.parts.isSending(a.self(), 1)).isTrue();
+    assertThat(source.parts.isSending(TestIdentities.pki("fabric"), 1)).isFalse();
+
+    fixture.advanceMillis(200);
+
+    assertThat(a.parts.isInTransit(1)).isFalse();
+    assertThat(source.parts.isSending(a.self(), 1)).isFalse();
+  }
+
+  @Test
+  void memberThatHasTheBlockGetsNoShare() {
+    a.has(1);
+
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(200);
+
+    assertThat(List.of(b, c, d)).allMatch(member -> member.delivered.contains(1L));
+    assertThat(fixture.partsSent(sent -> sent.from().equals(source) && sent.to().equals(a)))
+        .isZero();
+    assertThat(sentBy(source)).isEqualTo(PARTS);
+  }
+
+  @Test
+  void blockIsNotSentToMembersWhoseLedgersHaveIt() {
+    List.of(a, b, c).forEach(member -> member.claimedHeight = 3);
+    d.claimedHeight = 2;
+
+    source.publish(fixture.block(1));
+    source.publish(fixture.block(2));
+    fixture.advanceMillis(200);
+
+    assertThat(d.delivered).containsExactly(2L);
+    assertThat(fixture.sent).allMatch(sent -> Set.of(source, d).contains(sent.to()));
+    assertThat(source.parts.recipientsOf(1)).as("need no whole copy").hasSize(4);
+  }
+
+  // ---- repair
+
+  @Test
+  void partThatOneMemberMissesIsSentToItDirectly() {
+    fixture.lost = sent -> sent.from().equals(a) && sent.to().equals(b);
+
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(400);
+
+    assertAllHave(1L);
+    assertThat(sentBy(source)).isEqualTo(PARTS + PARTS / 4);
+    assertThat(sentBy(c)).isEqualTo(3 * PARTS / 4);
+    assertThat(source.events.rejections()).isEmpty();
+  }
+
+  @Test
+  void shareOfADeadRelayIsDealtAgainAndTheRelayIsSkippedNextTime() {
+    fixture.lost = sent -> sent.to().equals(a);
+
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(400);
+    assertThat(sentBy(source)).isEqualTo(PARTS + PARTS / 4);
+    assertThat(source.blamed(Rejection.PARTS_NOT_RELAYED)).containsExactly(a.id());
+
+    source.publish(fixture.block(2));
+    fixture.advanceMillis(10);
+
+    assertThat(List.of(b, c, d)).allMatch(member -> member.delivered.equals(List.of(1L, 2L)));
+  }
+
+  @Test
+  void memberThatHearsOnlyTheSourceGetsTheBlockAfterAPause() {
+    fixture.lost = sent -> sent.to().equals(b) && !sent.from().equals(source);
+
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(1_200);
+
+    assertAllHave(1L);
+  }
+
+  @Test
+  void lostRepairIsRequestedAgain() {
+    fixture.lost =
+        sent -> sent.to().equals(b) && sent.message() instanceof Part part && part.index() == 0;
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(400);
+    assertThat(b.delivered).isEmpty();
+
+    fixture.lost = sent -> false;
+    fixture.advanceMillis(500);
+
+    assertAllHave(1L);
+  }
+
+  @Test
+  void blockIsAbandonedIfItsSourceDiesHalfway() {
+    fixture.lost = sent -> sent.message() instanceof Part part && part.index() > 7;
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(2_000);
+    assertThat(a.parts.isInTransit(1)).isTrue();
+
+    fixture.advanceMillis(1_000);
+
+    assertThat(a.parts.isInTransit(1)).isFalse();
+    assertThat(a.abandoned).isEqualTo(1);
+    assertThat(a.blamed(Rejection.INCOMPLETE_BLOCK)).containsExactly(source.id());
+  }
+
+  // ---- flow control
+
+  private List<Long> dealtBlocks() {
+    return fixture.sent.stream()
+        .flatMap(sent -> sent.message() instanceof Part part ? Stream.of(part) : Stream.empty())
+        .map(part -> part.announcement().manifest().number())
+        .distinct()
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1500000, 1", "900000, 2", "500000, 4"})
+  void onlyAWindowOfBlocksIsDealtUntilMembersAcknowledgeThem(int size, int window) {
+    fixture.lost = sent -> sent.message() instanceof Status;
+
+    LongStream.rangeClosed(1, 5).forEach(number -> source.publish(fixture.block(number, size)));
+    fixture.advanceMillis(500);
+    assertThat(dealtBlocks()).hasSize(window);
+    assertThat(source.parts.backlogBytes()).isEqualTo(4L * size * (5 - window));
+
+    fixture.lost = sent -> false;
+    fixture.advanceMillis(10_000);
+
+    assertAllHave(1L, 2L, 3L, 4L, 5L);
+  }
+
+  @Test
+  void partsWaitUntilTheSendQueuesHaveRoom() {
+    source.room = 0;
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(1_500);
+    assertThat(sentBy(source)).isZero();
+
+    source.room = PARTS;
+    fixture.advanceMillis(50);
+
+    assertAllHave(1L);
+  }
+
+  @Test
+  void windowStaysClosedAsLongAsPartsAreStillLeaving() {
+    fixture.lost = sent -> true;
+    source.room = 0;
+    LongStream.rangeClosed(1, 3).forEach(number -> source.publish(fixture.block(number, 900_000)));
+
+    for (int second = 0; second < 30; second++) {
+      source.room = 1;
+      fixture.advanceMillis(1_000);
+    }
+
+    assertThat(dealtBlocks()).containsExactly(1L, 2L);
+    assertThat(sentBy(source)).isEqualTo(30);
+  }
+
+  @Test
+  void halfFullQueueHoldsBackAnyPublisher() {
+    LongStream.range(1, 128).forEach(n -> source.publish(fixture.block(n, SlowLink.LARGE_BYTES)));
+
+    assertThat(source.parts.backlogBytes()).isGreaterThan(Integer.MAX_VALUE);
+    assertThat(source.events.rejections()).isEmpty();
+  }
+
+  @Test
+  void blockBeyondTheQueueLimitIsDroppedAndCounted() {
+    LongStream.rangeClosed(1, 5)
+        .forEach(n -> source.publish(fixture.block(n, PartsFixture.MAX_BYTES)));
+
+    assertThat(source.events.of(GossipEvent.Dropped.class)).hasSize(1);
+    assertThat(source.parts.isSending(a.self(), 5)).isFalse();
+  }
+
+  // ---- several sources
+
+  @Test
+  void lowestIdDealsABlockThatAllPublishAtOnce() {
+    for (long number = 1; number <= 3; number++) {
+      long same = number;
+      // The copies differ, as they do if they come from different orderers.
+      fixture.nodes.reversed().forEach(node -> node.publish(fixture.block(same)));
+      fixture.advanceMillis(5_000);
+    }
+
+    assertThat(fixture.partsSent(sent -> true)).isEqualTo(3 * 4 * PARTS);
+    assertThat(sentBy(source)).isEqualTo(3 * PARTS);
+    assertThat(fixture.nodes).allMatch(node -> node.blamed(Rejection.INCOMPLETE_BLOCK).isEmpty());
+  }
+
+  @Test
+  void blockThatAnotherSourceHasAnnouncedOrSpreadIsNotDealtAgain() {
+    d.publish(fixture.block(1));
+    fixture.advanceMillis(10);
+    source.publish(fixture.block(1));
+    fixture.advanceMillis(1_000);
+    a.publish(fixture.block(1));
+    fixture.advanceMillis(5_000);
+
+    assertThat(fixture.partsSent(sent -> true)).isEqualTo(4 * PARTS);
+    assertThat(sentBy(d)).isEqualTo(PARTS);
+  }
+
+  @Test
+  void secondSourceTakesOverIfTheFirstDiesAfterItsAnnouncement() {
+    fixture.lost = sent -> sent.from().equals(source) && sent.isPart();
+
+    source.publish(fixture.block(1));
+    a.publish(fixture.block(1));
+    fixture.advanceMillis(3_500);
+
+    assertThat(List.of(b, c, d)).allMatch(member -> member.delivered.contains(1L));
+  }
+}
