@@ -87,7 +87,7 @@ public final class MessageObserver implements SimulationListener {
             arrivals.getOrDefault(new Way(message.sender().name(), message.receiver()), now()),
             isLost,
             text.kind(message.content()),
-            text.fields(message.content())));
+            text.fields(message.message().message())));
     if (!isLost) {
       underway
           .computeIfAbsent(message.receiver(), ignored -> new ArrayList<>())

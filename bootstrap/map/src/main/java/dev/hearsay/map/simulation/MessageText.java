@@ -5,7 +5,9 @@ package dev.hearsay.map.simulation;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.PullType;
+import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.util.LinkedHashMap;
@@ -42,7 +44,24 @@ final class MessageText {
   }
 
   /** What a message says, by the names of its fields, the name of the message first. */
-  Map<String, String> fields(Content content) {
+  Map<String, String> fields(GossipMessage message) {
+    return BlockParts.isPartMessage(message)
+        ? fieldsOfParts(message.content())
+        : fields(message.content());
+  }
+
+  private static Map<String, String> fieldsOfParts(Content content) {
+    return Map.of(
+        "message",
+        switch (content) {
+          case Content.DataDigest digest ->
+              "Announcement: block " + Long.toUnsignedString(digest.nonce()) + " follows in parts";
+          case Content.DataUpdate update -> "Part " + update.nonce() + " of a block";
+          default -> "Status: the parts that I still need";
+        });
+  }
+
+  private Map<String, String> fields(Content content) {
     Map<String, String> fields = new LinkedHashMap<>();
     switch (content) {
       case Content.AliveMessage alive -> {
