@@ -211,8 +211,19 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
    * @return the block
    */
   Bytes addBlockFor(int org) {
-    Path file = folder.resolve("block-" + height);
     orderBlocks(1);
+    return newestBlockFor(org);
+  }
+
+  /** Creates a block with one transaction of this size, without waiting until any peer has it. */
+  void orderLargeBlock(int bytes) {
+    orderer.sender(organization(1).admin()).sendEnvelope(CHANNEL, bytes);
+    height++;
+  }
+
+  /** Fetches the newest block from the other organization. */
+  Bytes newestBlockFor(int org) {
+    Path file = folder.resolve("block-" + (height - 1));
     FabricPeer other = peer(3 - org, 0);
     other.awaitHeight(CHANNEL, height);
     other.fetch(height - 1, file, orderer);

@@ -5,7 +5,12 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.service.IncomingMessage;
+import dev.hearsay.application.service.MessageFilter;
+import dev.hearsay.application.service.Subscription;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
+import dev.hearsay.domain.message.Content.DataUpdate;
+import dev.hearsay.domain.parts.BlockParts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +28,8 @@ class PrefixTreeInteropTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int NODES = 3;
   private static final int BLOCKS = 20;
+  private static final int LARGE_BLOCKS = 5;
+  private static final int LARGE_BYTES = 2_000_000;
 
   private final List<HearsayPeer> nodes = new ArrayList<>();
 
@@ -92,6 +99,52 @@ class PrefixTreeInteropTest {
     await("a node of the tree pushes blocks to it")
         .atMost(TIMEOUT)
         .until(() -> nodes.stream().anyMatch(node -> hasPushed(node, log)));
+    assertThat(warnings(network)).isEmpty();
+  }
+
+  @FabricTest
+  void largeBlocksOfAFabricLeaderReachAllNodesAndPeers(FabricNetwork network) {
+    join(network);
+
+    for (int i = 0; i < LARGE_BLOCKS; i++) {
+      network.orderLargeBlock(LARGE_BYTES);
+    }
+
+    nodes.forEach(network::awaitHeightOf);
+    network.peer(1, 1).awaitHeight(FabricNetwork.CHANNEL, network.height());
+    assertThat(warnings(network)).isEmpty();
+  }
+
+  @FabricTest
+  void fabricFollowerGetsLargeBlocksWholeWhileNodesGetThemInParts(FabricNetwork network)
+      throws InterruptedException {
+    join(network);
+    network.peer(1, 0).stop();
+    FabricPeer follower = network.peer(1, 1);
+    FabricLog log = follower.log().fromNow();
+
+    try (Subscription<IncomingMessage> updates =
+        nodes
+            .getLast()
+            .service()
+            .acceptPassThrough(
+                MessageFilter.<IncomingMessage>everything().saying(DataUpdate.class))) {
+      for (int i = 0; i < LARGE_BLOCKS; i++) {
+        network.orderLargeBlock(LARGE_BYTES);
+        nodes.getFirst().publish(network.newestBlockFor(1));
+      }
+      await("a node receives a part")
+          .atMost(TIMEOUT)
+          .until(() ->
+              updates
+                  .poll(TIMEOUT)
+                  .filter(update -> BlockParts.isPartMessage(update.received().signed().message()))
+                  .isPresent());
+    }
+
+    follower.awaitHeight(FabricNetwork.CHANNEL, network.height());
+    nodes.forEach(network::awaitHeightOf);
+    assertThat(nodes).anyMatch(node -> hasPushed(node, log));
     assertThat(warnings(network)).isEmpty();
   }
 
