@@ -150,7 +150,7 @@ class NodeAdaptersTest {
         folder.with("hearsay.dissemination", "rumour"),
         "hearsay.dissemination",
         "'rumour'",
-        "prefix-tree, fabric-push, flood");
+        "prefix-tree, prefix-tree-whole, fabric-push, flood");
     folder.without("hearsay.dissemination");
     assertStartFails(folder.with("hearsay.transientStore", "tape"), "mvstore, memory", "'tape'");
     folder.without("hearsay.transientStore").with("hearsay.transport", "tls-socket");

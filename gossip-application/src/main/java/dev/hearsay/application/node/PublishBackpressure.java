@@ -89,7 +89,9 @@ final class PublishBackpressure {
     }
     seen = current;
     stuck = stuck.isWithin(current) ? stuck : current;
-    Duration sending = SlowLink.timeFor(current.bytes() / Math.max(1, current.items()));
+    long blockBytes = current.bytes() / Math.max(1, current.items());
+    Duration sending =
+        blockBytes < SlowLink.LARGE_BYTES ? Duration.ZERO : SlowLink.timeFor(blockBytes);
     if (now.get().hasPassed(STUCK_AFTER.plus(sending), movedNanos)) {
       stuck = current;
     }

@@ -13,6 +13,7 @@ class PublishBackpressureTest {
 
   private final OutputLog recorded = new OutputLog();
   private Load unpushed = Load.NONE;
+  private Load unsplit = Load.NONE;
   private long millis;
   private final PublishBackpressure backpressure =
       new PublishBackpressure(
@@ -22,6 +23,7 @@ class PublishBackpressureTest {
                 settings.maxWaitingPublishers = 2;
               }),
           () -> unpushed,
+          () -> unsplit,
           () -> new Now(TimeUnit.MILLISECONDS.toNanos(millis), Instant.EPOCH),
           recorded);
 
@@ -54,6 +56,30 @@ class PublishBackpressureTest {
     publish(1);
 
     assertThat(recorded.replies()).isEmpty();
+  }
+
+  @Test
+  void largeBlocksGetTheTimeOfASlowLinkBeforeTheyCountAsStuck() {
+    unpushed = new Load(4, 4_000_000);
+    publish(1);
+    at(9_999);
+    assertThat(recorded.replies()).isEmpty();
+    at(10_000);
+
+    assertThat(recorded.replies()).hasSize(1);
+  }
+
+  @Test
+  void blocksThatWaitToBeSplitNeverCountAsStuck() {
+    unsplit = new Load(0, 101);
+    publish(1);
+    at(600_000);
+    assertThat(recorded.replies()).isEmpty();
+
+    unsplit = Load.NONE;
+    backpressure.release();
+
+    assertThat(recorded.replies()).hasSize(1);
   }
 
   @Test

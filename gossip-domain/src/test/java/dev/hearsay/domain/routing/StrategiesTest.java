@@ -115,6 +115,7 @@ class StrategiesTest {
     assertThat(classes)
         .containsExactly(
             entry("prefix-tree", PrefixTreePush.class),
+            entry("prefix-tree-whole", PrefixTreePush.class),
             entry("fabric-push", FabricPush.class),
             entry("flood", Flood.class));
   }
@@ -124,7 +125,7 @@ class StrategiesTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> PushSettings.defaults().withStrategy("floood"))
         .withMessageContaining("'floood'")
-        .withMessageContaining("[prefix-tree, fabric-push, flood]");
+        .withMessageContaining("[prefix-tree, prefix-tree-whole, fabric-push, flood]");
   }
 
   @Test
