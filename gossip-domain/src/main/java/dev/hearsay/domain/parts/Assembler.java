@@ -26,7 +26,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
- * The member's side: holds an {@link Assembly} for each announced block that this node needs.
+ * The member's side: holds a {@link PartialBlock} for each announced block that this node needs.
  *
  * <pre>
  *   announced ─┬→ open ─┬─ all parts arrived ───────────┬→ finished (acknowledged)
@@ -52,15 +52,15 @@ final class Assembler {
   private final LongPredicate isNeeded;
   private final Reputation reputation;
   private final long maxBytes;
-  private final Map<PkiId, NavigableMap<Long, Assembly>> open = new LinkedHashMap<>();
+  private final Map<PkiId, NavigableMap<Long, PartialBlock>> open = new LinkedHashMap<>();
   private final FairShares<PkiId> quotas =
       new FairShares<>(MAX_OPEN, MAX_OPEN_PER_SOURCE, MAX_ANNOUNCEMENT_BYTES);
 
   /** Kept to forward parts that are dealt again, and to recognize late parts. */
-  private final Map<Manifest, Assembly> finished = Recent.map(MAX_FINISHED);
+  private final Map<Manifest, PartialBlock> finished = Recent.map(MAX_FINISHED);
 
   /** Recently completed blocks. Another source keeps yielding while they are being verified. */
-  private final Map<Long, Assembly> completed = Recent.map(MAX_FINISHED);
+  private final Map<Long, PartialBlock> completed = Recent.map(MAX_FINISHED);
 
   private final Set<Manifest> unneeded = Recent.set(MAX_FINISHED);
   private long bytes;
@@ -83,72 +83,72 @@ final class Assembler {
     return find(manifest).isPresent() || unneeded.contains(manifest);
   }
 
-  private Optional<Assembly> find(Manifest manifest) {
+  private Optional<PartialBlock> find(Manifest manifest) {
     return Optional.ofNullable(of(manifest.source()).get(manifest.number()))
-        .filter(assembly -> assembly.manifest().equals(manifest))
+        .filter(partial -> partial.manifest().equals(manifest))
         .or(() -> Optional.ofNullable(finished.get(manifest)));
   }
 
-  private NavigableMap<Long, Assembly> of(PkiId source) {
-    NavigableMap<Long, Assembly> known = open.get(source);
+  private NavigableMap<Long, PartialBlock> of(PkiId source) {
+    NavigableMap<Long, PartialBlock> known = open.get(source);
     return known != null ? known : new TreeMap<>(BlockNumbers.ORDER);
   }
 
   // ---- authenticated messages
 
-  /** Opens an assembly for a new manifest, or acknowledges a block that this node has. */
+  /** Opens a partial block for a new manifest, or acknowledges a block that this node has. */
   void begin(Announcement announcement, Reachable source, Now now) {
     Manifest manifest = announcement.manifest();
-    Assembly assembly = new Assembly(services, announcement, source, now);
+    PartialBlock partial = new PartialBlock(services, announcement, source, now);
     if (!isNeeded.test(manifest.number())) {
       unneeded.add(manifest);
       services.sendStatus(source, manifest, new BitSet(), now);
     } else if (of(source.pkiId()).containsKey(manifest.number())) {
       reject(Rejection.BAD_PART, manifest, "announced again with other contents");
-    } else if (!quotas.permits(source.pkiId(), 1, assembly.weight())) {
+    } else if (!quotas.permits(source.pkiId(), 1, partial.weight())) {
       reject(Rejection.OVERLOADED, manifest, "too many announced blocks");
     } else {
-      quotas.add(source.pkiId(), assembly.weight());
-      open.computeIfAbsent(source.pkiId(), this::of).put(manifest.number(), assembly);
+      quotas.add(source.pkiId(), partial.weight());
+      open.computeIfAbsent(source.pkiId(), this::of).put(manifest.number(), partial);
     }
   }
 
   void receive(Announcement announcement, PkiId from) {
-    find(announcement.manifest()).ifPresent(assembly -> assembly.heardFrom(from));
+    find(announcement.manifest()).ifPresent(partial -> partial.heardFrom(from));
   }
 
   void receive(Part part, PkiId from, Now now) {
     receive(part.announcement(), from);
     Manifest manifest = part.announcement().manifest();
-    Assembly assembly = find(manifest).orElse(null);
-    if (assembly != null
+    PartialBlock partial = find(manifest).orElse(null);
+    if (partial != null
         && part.isDealt()
         && from.equals(manifest.source())
         && reputation.mayRelayFor(from, now)) {
-      assembly.forward(part, now);
+      partial.forward(part, now);
     }
-    if (assembly == null || !assembly.add(part, now)) {
+    if (partial == null || !partial.add(part, now)) {
       services.rejections().add(Rejection.KNOWN_BLOCK, from, "a part of " + manifest.block());
       return;
     }
     bytes += part.bytes().length();
-    for (Assembly later : of(manifest.source()).tailMap(manifest.number(), false).values()) {
-      later.partOfEarlierBlockArrived(assembly, part, now);
+    for (PartialBlock later : of(manifest.source()).tailMap(manifest.number(), false).values()) {
+      later.partOfEarlierBlockArrived(partial, part, now);
     }
-    if (assembly.isComplete()) {
-      complete(assembly, now);
+    if (partial.isComplete()) {
+      complete(partial, now);
     }
     while (bytes > maxBytes) {
       evict(now);
     }
   }
 
-  private void complete(Assembly assembly, Now now) {
-    Manifest manifest = assembly.manifest();
-    Optional<SignedMessage> block = services.codec().block(manifest, assembly.whole());
-    finish(assembly, now);
+  private void complete(PartialBlock partial, Now now) {
+    Manifest manifest = partial.manifest();
+    Optional<SignedMessage> block = services.codec().block(manifest, partial.whole());
+    finish(partial, now);
     if (block.isPresent()) {
-      completed.put(manifest.number(), assembly);
+      completed.put(manifest.number(), partial);
       owner.assembled(block.get(), manifest.source(), now);
     } else {
       reject(Rejection.BAD_BLOCK, manifest, "the parts do not form this block");
@@ -158,13 +158,13 @@ final class Assembler {
   }
 
   private void evict(Now now) {
-    Assembly victim =
+    PartialBlock victim =
         open.values().stream()
             .max(
                 Comparator.comparingLong(
-                    all -> all.values().stream().mapToLong(Assembly::bytes).sum()))
+                    all -> all.values().stream().mapToLong(PartialBlock::bytes).sum()))
             .flatMap(all ->
-                all.descendingMap().values().stream().filter(Assembly::hasStarted).findFirst())
+                all.descendingMap().values().stream().filter(PartialBlock::hasStarted).findFirst())
             .orElseThrow();
     reject(Rejection.OVERLOADED, victim.manifest(), "too many bytes of incomplete blocks");
     finish(victim, now);
@@ -174,60 +174,59 @@ final class Assembler {
 
   // ---- deadlines
 
-  /** Requests late parts, and closes assemblies that have expired or are no longer needed. */
+  /** Requests late parts, and closes blocks that have expired or are no longer needed. */
   void check(Now now) {
-    for (Assembly assembly :
+    for (PartialBlock partial :
         open.values().stream().flatMap(all -> all.values().stream()).toList()) {
-      if (!isNeeded.test(assembly.manifest().number())) {
-        finish(assembly, now);
-        if (assembly.hasForwarded()) {
-          countAgainstSource(assembly, now);
+      if (!isNeeded.test(partial.manifest().number())) {
+        finish(partial, now);
+        if (partial.hasForwarded()) {
+          countAgainstSource(partial, now);
         }
-      } else if (assembly.hasExpired(now)) {
-        abandon(assembly, now);
+      } else if (partial.hasExpired(now)) {
+        abandon(partial, now);
       } else {
-        assembly.check(isInStream(assembly.manifest()), now);
+        partial.check(isInStream(partial.manifest()), now);
       }
     }
   }
 
   private boolean isInStream(Manifest manifest) {
-    Map.Entry<Long, Assembly> next = of(manifest.source()).higherEntry(manifest.number());
+    Map.Entry<Long, PartialBlock> next = of(manifest.source()).higherEntry(manifest.number());
     return next != null && next.getValue().hasStarted();
   }
 
   /** A source that has yielded to another source is not to blame. */
-  private void abandon(Assembly assembly, Now now) {
-    Manifest manifest = assembly.manifest();
-    close(assembly);
+  private void abandon(PartialBlock partial, Now now) {
+    Manifest manifest = partial.manifest();
+    close(partial);
     boolean hasYielded =
-        !assembly.hasStarted()
-            && reliableAssembliesOf(manifest.number(), now).findAny().isPresent();
-    if (assembly.isPromised() && !hasYielded) {
+        !partial.hasStarted() && reliableCopiesOf(manifest.number(), now).findAny().isPresent();
+    if (partial.isPromised() && !hasYielded) {
       reject(Rejection.INCOMPLETE_BLOCK, manifest, "its parts have stopped arriving");
-      countAgainstSource(assembly, now);
+      countAgainstSource(partial, now);
       owner.abandoned(now);
     }
   }
 
-  private void countAgainstSource(Assembly unfinished, Now now) {
+  private void countAgainstSource(PartialBlock unfinished, Now now) {
     if (unfinished.isPromised()) {
       reputation.leftIncomplete(unfinished.manifest().source(), now);
     }
   }
 
-  private void finish(Assembly assembly, Now now) {
-    close(assembly);
-    assembly.finish(now);
-    finished.put(assembly.manifest(), assembly);
+  private void finish(PartialBlock partial, Now now) {
+    close(partial);
+    partial.finish(now);
+    finished.put(partial.manifest(), partial);
   }
 
-  private void close(Assembly assembly) {
-    PkiId source = assembly.manifest().source();
-    of(source).remove(assembly.manifest().number());
+  private void close(PartialBlock partial) {
+    PkiId source = partial.manifest().source();
+    of(source).remove(partial.manifest().number());
     open.values().removeIf(Map::isEmpty);
-    quotas.remove(source, assembly.weight());
-    bytes -= assembly.bytes();
+    quotas.remove(source, partial.weight());
+    bytes -= partial.bytes();
   }
 
   private void reject(Rejection reason, Manifest manifest, String detail) {
@@ -252,12 +251,12 @@ final class Assembler {
         .anyMatch(each -> each != null && isReliable(each) && !each.isOverdue());
   }
 
-  private boolean isReliable(Assembly assembly) {
-    return assembly.isPromised() && reputation.isReliable(assembly.manifest().source());
+  private boolean isReliable(PartialBlock partial) {
+    return partial.isPromised() && reputation.isReliable(partial.manifest().source());
   }
 
-  /** The open or just completed assemblies of a block, from reliable sources. */
-  Stream<Assembly> reliableAssembliesOf(long number, Now now) {
+  /** The open or just completed copies of a block, from reliable sources. */
+  Stream<PartialBlock> reliableCopiesOf(long number, Now now) {
     return Stream.concat(open.values().stream(), Stream.of(completed))
         .filter(all -> all.containsKey(number))
         .map(all -> requireNonNull(all.get(number)))

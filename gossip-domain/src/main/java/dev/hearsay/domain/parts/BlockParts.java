@@ -18,6 +18,8 @@ import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -214,8 +216,10 @@ public final class BlockParts {
   /** The members that get a block in parts; empty if the block travels whole. */
   public Set<PkiId> recipientsOf(long number) {
     return split.contains(number)
-        ? services.peers().members().stream().map(Reachable::pkiId).collect(Collectors.toSet())
-        : Set.of();
+        ? services.peers().members().stream()
+            .map(Reachable::pkiId)
+            .collect(Collectors.toCollection(LinkedHashSet::new))
+        : Collections.emptySet();
   }
 
   /** The bytes of the blocks that wait to be dealt, counted once for each member. */

@@ -210,7 +210,7 @@ final class Dealer {
   /** Whether another source takes precedence. A much larger block cannot be the same block. */
   private boolean yields(Queued queued, Now now) {
     return assembler
-        .reliableAssembliesOf(queued.block.number(), now)
+        .reliableCopiesOf(queued.block.number(), now)
         .filter(other -> other.manifest().layout().size() / 2 <= queued.block.whole().length())
         .anyMatch(other ->
             queued.prepared == null

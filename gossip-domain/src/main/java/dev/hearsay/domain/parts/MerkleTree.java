@@ -83,7 +83,7 @@ final class MerkleTree {
 
   private static Bytes hash(byte prefix, Bytes... inputs) {
     MessageDigest digest = Sha256.digest();
-    digest.update(prefix);
+    digest.update(new byte[] {prefix});
     for (Bytes input : inputs) {
       digest.update(input.asByteBuffer());
     }

@@ -5,6 +5,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 
@@ -35,7 +36,7 @@ public interface ChannelAudience {
 
   /** The members that get a block in parts; empty if the block travels whole. */
   default Set<PkiId> recipientsOfParts(long number) {
-    return Set.of();
+    return Collections.emptySet();
   }
 
   /** Finds the audience of a channel that was joined, and maybe left since. */

@@ -26,6 +26,7 @@ import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.IdentityStore;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,9 @@ public final class PushGossip {
 
     @Override
     public Set<PkiId> recipientsOfParts(ChannelId channel, long number) {
-      return audience(channel).map(known -> known.recipientsOfParts(number)).orElse(Set.of());
+      return audience(channel)
+          .map(known -> known.recipientsOfParts(number))
+          .orElse(Collections.emptySet());
     }
 
     private Optional<ChannelAudience> audience(ChannelId channel) {

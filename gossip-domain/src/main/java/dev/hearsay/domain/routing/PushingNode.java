@@ -3,6 +3,7 @@ package dev.hearsay.domain.routing;
 
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import java.util.Collections;
 import java.util.Set;
 
 /**
@@ -35,6 +36,6 @@ public interface PushingNode {
    * splits large blocks}.
    */
   default Set<PkiId> recipientsOfParts(ChannelId channel, long number) {
-    return Set.of();
+    return Collections.emptySet();
   }
 }

@@ -3,13 +3,19 @@ package dev.hearsay.testkit.seeds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.RandomScenarios;
 import dev.hearsay.testkit.scenario.Scenario;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,6 +45,9 @@ class SeedsTest {
       LongStream.of(
           3, 4, 7, 12, 13, 22, 51, 56, 57, 61, 97, 105, 133, 137, 142, 152, 160, 162, 164);
 
+  private static final List<Rejection> OF_PARTS =
+      List.of(Rejection.BAD_PART, Rejection.INCOMPLETE_BLOCK, Rejection.PARTS_NOT_RELAYED);
+
   private static final int FEW = 12;
   private static final int MANY = 200;
   private static final int SEEDS = Integer.getInteger("simulation.seeds", 0);
@@ -59,7 +68,7 @@ class SeedsTest {
     assertThat(report.violations()).isEmpty();
     if (SEEDS == 0 || SEEDS >= MANY) {
       assertThat(report.missingFaults()).isEmpty();
-      assertThat(report.missingRejections()).isEmpty();
+      assertThat(report.missingRejections()).as("small blocks have no parts").isSubsetOf(OF_PARTS);
     }
   }
 
@@ -71,6 +80,20 @@ class SeedsTest {
     run(seeds, RandomScenarios::withLargeBlocks).values().forEach(report::add);
 
     assertThat(report.violations()).isEmpty();
+  }
+
+  @Test
+  void faultsInLargeBlocksCauseEveryRejectionOfParts() {
+    SeedsReport report =
+        run(
+            ScenarioSettings.of(1, 5)
+                .withSize(new Size(5, 1, 0, 0))
+                .withDuration(Duration.ofMinutes(1))
+                .withBlocks(new Blocks(200, 70_000))
+                .withFaults(new Faults(List.of(FaultKind.DROP, FaultKind.CORRUPT), 6, false)));
+
+    assertThat(report.violations()).isEmpty();
+    assertThat(report.missingRejections()).doesNotContainAnyElementsOf(OF_PARTS);
   }
 
   private static Map<Long, SeedsReport> run(

@@ -264,13 +264,16 @@ class LargeBlockNetworkTest {
     assertThat(2 * copiesPerReceiver()).isLessThan(copies);
   }
 
-  /** The publisher ignores backpressure, so its queues overflow. */
+  /**
+   * The publisher ignores backpressure, so its queues overflow. Fetched blocks are not forwarded,
+   * so at worst it sends each block once to each member.
+   */
   @ParameterizedTest
   @CsvSource({
     "prefix-tree, 8, 1.1",
     "prefix-tree-whole, 2, 1.1",
     "fabric-push, 2, 1.1",
-    "fabric-push, 8, 4"
+    "fabric-push, 8, 7"
   })
   void burstFarAboveCapacityIsCarriedAtCapacity(String strategy, int size, double timePerBlock) {
     blockBytes = 2_000_000;

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * One block that this node is receiving in parts: collects them, forwards its own share, and
  * requests what is late by its {@link Deadlines}. All parts are authenticated before they get here.
  */
-final class Assembly {
+final class PartialBlock {
 
   /** A source cannot make a relay send more than this many copies of a block. */
   private static final int MAX_FORWARDED_COPIES = 4;
@@ -53,7 +53,7 @@ final class Assembly {
   private final BitSet forwarded = new BitSet();
   private long forwardableBytes;
 
-  Assembly(PartServices services, Announcement announcement, Reachable source, Now now) {
+  PartialBlock(PartServices services, Announcement announcement, Reachable source, Now now) {
     this.services = services;
     this.announcement = announcement;
     this.layout = announcement.manifest().layout();
@@ -164,7 +164,7 @@ final class Assembly {
 
   // ---- deadlines
 
-  void partOfEarlierBlockArrived(Assembly earlier, Part part, Now now) {
+  void partOfEarlierBlockArrived(PartialBlock earlier, Part part, Now now) {
     deadlines.partOfEarlierBlockArrived(earlier.deadlines, part.bytes().length(), now);
   }
 
