@@ -25,6 +25,9 @@ final class Deadlines {
   /** Delays in scheduling and on the network make a shorter baseline meaningless. */
   private static final long MIN_BASELINE_NANOS = Duration.ofMillis(250).toNanos();
 
+  /** Small blocks overlap when nodes are short of CPU time, and repairs would make that worse. */
+  private static final long MIN_STREAM_BASELINE_NANOS = Duration.ofSeconds(1).toNanos();
+
   private static final int SILENT_PERCENT = 40;
   private static final int SLOW_PERCENT = 70;
   private static final int BACKOFF_FACTOR = 4;
@@ -104,18 +107,16 @@ final class Deadlines {
    * @param isInStream whether the parts of a later block are arriving too
    */
   boolean isLate(boolean isInStream, Now now) {
+    long baseline = isInStream ? Math.max(baselineNanos, MIN_STREAM_BASELINE_NANOS) : baselineNanos;
     int slowPercent = isInStream ? 2 * SLOW_PERCENT : SLOW_PERCENT;
+    boolean isSilent = now.elapsedNanos() - silentSinceNanos >= baseline / 100 * silentPercent;
+    boolean isSlow = now.elapsedNanos() - slowSinceNanos >= baseline / 100 * slowPercent;
     return now.hasPassed(longestGap, silentSinceNanos)
-        || hasPassed(silentPercent, silentSinceNanos, now)
-        || (!isInRepair() && hasPassed(slowPercent, slowSinceNanos, now));
+        || (baselineNanos > 0 && (isSilent || (isSlow && !isInRepair())));
   }
 
   private boolean isInRepair() {
     return silentPercent > SILENT_PERCENT;
-  }
-
-  private boolean hasPassed(int percent, long sinceNanos, Now now) {
-    return baselineNanos > 0 && now.elapsedNanos() - sinceNanos >= baselineNanos / 100 * percent;
   }
 
   boolean hasExpired(Now now) {

@@ -178,6 +178,19 @@ final class SpreadingTest {
   }
 
   @Test
+  void repairWaitsLongerWhileALaterBlockIsArriving() {
+    fixture.lost = sent -> sent.from().equals(a) && sent.isPart();
+    source.publish(fixture.block(1));
+    source.publish(fixture.block(2));
+
+    fixture.advanceMillis(260);
+    assertThat(b.delivered).isEmpty();
+    fixture.advanceMillis(100);
+
+    assertThat(b.delivered).containsExactly(2L, 1L);
+  }
+
+  @Test
   void lostRepairIsRequestedAgain() {
     fixture.lost =
         sent -> sent.to().equals(b) && sent.message() instanceof Part part && part.index() == 0;
