@@ -8,7 +8,8 @@ import dev.hearsay.testkit.simulation.Simulation;
 
 /**
  * No running node is declared dead, unless a fault affects it or the node that declares it dead, or
- * did until a short time ago. Former identities of a node may be dead.
+ * did until a short time ago. Former identities of a node may be dead. A node that starts late may
+ * also adopt a death from the member list of a node that a fault has affected.
  */
 final class NoFalseDeaths implements Invariant {
 
@@ -35,12 +36,20 @@ final class NoFalseDeaths implements Invariant {
 
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {
-    if (event instanceof MemberDead dead && !expected.isAffected(node)) {
+    if (event instanceof MemberDead dead && !expected.isAffected(node) && !isAdopted(dead)) {
       simulation.nodes().stream()
           .filter(other -> other.isRunning() && other.pkiId().equals(dead.peer()))
           .filter(other -> !expected.isAffected(other) && expected.isEntitled(node, other))
           .forEach(other -> report(node, other, dead));
     }
+  }
+
+  private boolean isAdopted(MemberDead dead) {
+    return dead.cause() == GossipEvent.DeathCause.REPORTED
+        && simulation.nodes().stream()
+            .filter(reporting -> reporting.isRunning() && expected.isAffected(reporting))
+            .flatMap(reporting -> reporting.view().dead().stream())
+            .anyMatch(member -> member.pkiId().equals(dead.peer()));
   }
 
   private void report(SimulatedNode observer, SimulatedNode member, MemberDead dead) {

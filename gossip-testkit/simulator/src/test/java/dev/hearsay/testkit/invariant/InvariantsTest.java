@@ -93,6 +93,18 @@ class InvariantsTest {
   }
 
   @Test
+  void reportedDeathThatNoAffectedNodeCouldHaveReportedIsAViolation() {
+    NoFalseDeaths invariant = new NoFalseDeaths(fixture.simulation, fixture, fixture.reporter());
+    fixture.neighbour.start();
+
+    invariant.emitted(
+        fixture.node,
+        new MemberDead(fixture.neighbour.pkiId(), Endpoint.NONE, DeathCause.REPORTED));
+
+    fixture.assertOneViolation(invariant);
+  }
+
+  @Test
   void tableLargerThanItsBoundIsAViolation() {
     SizesAreBounded invariant = new SizesAreBounded(fixture.reporter());
 
