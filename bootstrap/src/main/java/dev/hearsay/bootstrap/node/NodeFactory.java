@@ -3,7 +3,6 @@
 package dev.hearsay.bootstrap.node;
 
 import com.google.inject.Module;
-import dev.hearsay.application.delivery.PushedBlocks;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.application.service.GossipService;
@@ -90,8 +89,7 @@ final class NodeFactory implements AutoCloseable {
     shared.add(new MetricsModule(metrics));
     shared.add(log);
     shared.add(new ListenerModule(options.tails()));
-    PushedBlocks pushed = new PushedBlocks();
-    shared.add(new ListenerModule(List.of(observer, pushed, signing)));
+    shared.add(new ListenerModule(List.of(observer, signing)));
     shared.addAll(more);
     try {
       this.adapters = new NodeAdapters(settings, options.stop(), closer);
@@ -106,8 +104,7 @@ final class NodeFactory implements AutoCloseable {
             settings.endpoints().bootstrap(),
             channels,
             settings.delivery(),
-            adapters::grpcTransports,
-            pushed);
+            adapters::grpcTransports);
   }
 
   private NodeChannels newChannels(boolean keepsLedgers) {

@@ -26,6 +26,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.SigningException;
 import dev.hearsay.domain.time.Now;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -35,7 +36,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +51,6 @@ final class ChannelCandidate implements AutoCloseable {
 
   private final GossipService service;
   private final OrdererDelivery delivery;
-  private final @Nullable PushedBlocks pushed;
   private final LedgerFollower ledger;
   private final Supplier<OrderingService> orderers;
   private final ChannelId channel;
@@ -66,14 +65,12 @@ final class ChannelCandidate implements AutoCloseable {
   ChannelCandidate(
       GossipService service,
       OrdererDelivery delivery,
-      @Nullable PushedBlocks pushed,
       LedgerFollower ledger,
       Supplier<OrderingService> orderers,
       ElectionSettings settings,
       SystemScheduler timers) {
     this.service = service;
     this.delivery = delivery;
-    this.pushed = pushed;
     this.ledger = ledger;
     this.orderers = orderers;
     this.channel = ledger.channel();
@@ -191,12 +188,15 @@ final class ChannelCandidate implements AutoCloseable {
      */
     @Override
     public BlockProgress blocks() {
-      if (pushed == null || !delivery.gossipsBlocks()) {
+      if (!delivery.gossipsBlocks()) {
         return new BlockProgress(0, 0, 0);
       }
-      long height = service.view().channel(channel).map(ChannelView::ledgerHeight).orElse(0L);
+      Optional<ChannelView> view = service.view().channel(channel);
+      long height = view.map(ChannelView::ledgerHeight).orElse(0L);
       return new BlockProgress(
-          height, higher(height, BlockHandler.statedHeight(service, channel)), pushed.of(channel));
+          height,
+          higher(height, BlockHandler.statedHeight(service, channel)),
+          view.map(ChannelView::pushedBlocks).orElse(0L));
     }
 
     /** {@inheritDoc} Fails like {@link #alive}. */

@@ -27,33 +27,36 @@ public final class ElectedDelivery implements AutoCloseable {
 
   private final GossipService service;
   private final OrdererDelivery delivery;
-  private final @Nullable PushedBlocks pushed;
   private final ElectionSettings settings;
   private final SystemScheduler timers = new SystemScheduler();
   private final Map<ChannelId, ChannelCandidate> candidates = new ConcurrentHashMap<>();
 
-  /** Without a listener, so that a leader that passes no blocks on is not noticed. */
+  /**
+   * Creates an instance that takes part in no election yet.
+   *
+   * @param delivery fetches the blocks; not closed with this object
+   * @param settings the same as those of the other peers of the organization
+   */
   public ElectedDelivery(
       GossipService service, OrdererDelivery delivery, ElectionSettings settings) {
-    this(service, delivery, null, settings);
+    this.service = service;
+    this.delivery = delivery;
+    this.settings = settings;
   }
 
   /**
-   * Takes part in no election yet.
+   * Creates an instance that takes part in no election yet.
    *
-   * @param delivery fetches the blocks; not closed with this object
-   * @param pushed listens to the node since its start; null if nothing does
-   * @param settings the same as those of the other peers of the organization
+   * @deprecated the node counts pushed blocks itself; omit {@code pushed}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // would need a library
   public ElectedDelivery(
       GossipService service,
       OrdererDelivery delivery,
       @Nullable PushedBlocks pushed,
       ElectionSettings settings) {
-    this.service = service;
-    this.delivery = delivery;
-    this.pushed = pushed;
-    this.settings = settings;
+    this(service, delivery, settings);
   }
 
   /**
@@ -64,7 +67,7 @@ public final class ElectedDelivery implements AutoCloseable {
    */
   public void start(LedgerFollower ledger, Supplier<OrderingService> orderers) {
     ChannelCandidate candidate =
-        new ChannelCandidate(service, delivery, pushed, ledger, orderers, settings, timers);
+        new ChannelCandidate(service, delivery, ledger, orderers, settings, timers);
     Optional.ofNullable(candidates.put(ledger.channel(), candidate))
         .ifPresent(ChannelCandidate::close);
     candidate.start();

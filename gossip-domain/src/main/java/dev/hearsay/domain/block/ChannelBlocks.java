@@ -79,6 +79,7 @@ public final class ChannelBlocks {
   private final BlockParts parts;
   private final FurtherCopies furtherCopies = new FurtherCopies();
   private boolean stopped;
+  private long pushedBlocks;
 
   /**
    * A channel without known blocks.
@@ -405,6 +406,9 @@ public final class ChannelBlocks {
     long number = block.number();
     take(number, block.message().envelope(), block.link(), now);
     reports.delivered(number, block.block(), copy.route(), copy.from(), sinceArrival);
+    if (copy.route() == BlockRoute.PUSHED) {
+      pushedBlocks++;
+    }
     listener.accept(new BlockEvent.Delivered(block), now);
     Optional<PkiId> pusher = fetcher.delivered(number, copy.route(), now);
     if (copy.isPushed() && !copy.isAssembled()) {
@@ -482,6 +486,11 @@ public final class ChannelBlocks {
   /** The members that get a block in parts; empty if the block travels whole. */
   public Set<PkiId> recipientsOfParts(long number) {
     return parts.recipientsOf(number);
+  }
+
+  /** The number of delivered blocks that arrived by push. */
+  public long pushedBlocks() {
+    return pushedBlocks;
   }
 
   /** The bytes of the blocks that wait to be sent in parts, counted once for each member. */

@@ -17,6 +17,7 @@ public final class ChannelView {
   private final ChannelConfig config;
   private final boolean left;
   private final long ledgerHeight;
+  private final long pushedBlocks;
   private final @Nullable SignedMessage ownStateInfo;
   private final List<ChannelPeer> peers;
 
@@ -24,11 +25,13 @@ public final class ChannelView {
       ChannelConfig config,
       boolean left,
       long ledgerHeight,
+      long pushedBlocks,
       @Nullable SignedMessage ownStateInfo,
       List<ChannelPeer> peers) {
     this.config = config;
     this.left = left;
     this.ledgerHeight = ledgerHeight;
+    this.pushedBlocks = pushedBlocks;
     this.ownStateInfo = ownStateInfo;
     this.peers = peers;
   }
@@ -51,6 +54,11 @@ public final class ChannelView {
   /** The height of the embedder's ledger, unsigned, as last reported; 1 before the first report. */
   public long ledgerHeight() {
     return ledgerHeight;
+  }
+
+  /** The number of blocks that this node has received by push since it joined the channel. */
+  public long pushedBlocks() {
+    return pushedBlocks;
   }
 
   /**

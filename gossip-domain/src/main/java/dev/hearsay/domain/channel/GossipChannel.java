@@ -407,7 +407,7 @@ final class GossipChannel implements ChannelAudience {
 
   /** Changes whenever the view does. */
   long version() {
-    return changes + store.version() + own.version();
+    return changes + store.version() + own.version() + blocks.pushedBlocks();
   }
 
   /** The current state; the same object until something changes. */
@@ -416,7 +416,12 @@ final class GossipChannel implements ChannelAudience {
     if (current == null || viewVersion != version()) {
       current =
           new ChannelView(
-              config, hasLeft(), own.ledgerHeight(), own.latest().orElse(null), peers());
+              config,
+              hasLeft(),
+              own.ledgerHeight(),
+              blocks.pushedBlocks(),
+              own.latest().orElse(null),
+              peers());
       view = current;
       viewVersion = version();
     }

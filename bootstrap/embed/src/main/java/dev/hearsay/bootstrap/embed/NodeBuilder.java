@@ -2,7 +2,6 @@
 
 package dev.hearsay.bootstrap.embed;
 
-import dev.hearsay.application.delivery.PushedBlocks;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
@@ -64,8 +63,7 @@ public final class NodeBuilder {
   private final Closer closer = new Closer();
   private final List<Endpoint> bootstrap = new ArrayList<>();
   private final List<Channel> channels = new ArrayList<>();
-  private final PushedBlocks pushed = new PushedBlocks();
-  private final List<GossipMetrics> listeners = new ArrayList<>(List.of(pushed));
+  private final List<GossipMetrics> listeners = new ArrayList<>();
   private NodeSettings settings = NodeSettings.defaults();
   private NodeMaker maker = GossipNode::new;
   private @Nullable PrivateKeySource keys;
@@ -424,8 +422,7 @@ public final class NodeBuilder {
             GossipMetrics.all(listeners));
     NodeChannels joined = closer.register(new NodeChannels(self.org(), ledgers, List.of()));
     NodeStartup startup =
-        new NodeStartup(
-            bootstrap, joined, delivery(), () -> closer.register(new GrpcTransports()), pushed);
+        new NodeStartup(bootstrap, joined, delivery(), () -> closer.register(new GrpcTransports()));
     BlockConsumers blocks = new BlockConsumers(consumers);
     NodeStartup.Started node =
         startup.start(

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.ledger;
 
 import dev.hearsay.application.delivery.ElectedDelivery;
 import dev.hearsay.application.delivery.OrdererDelivery;
-import dev.hearsay.application.delivery.PushedBlocks;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.ledger.NodeChannels.JoinedChannel;
@@ -39,7 +38,6 @@ public final class NodeDelivery {
    * Fetches no blocks yet.
    *
    * @param transports returns the threads of its client, if the node may lead
-   * @param pushed listens to the node since its start
    * @param closer ends the delivery; close it before the ledgers and the node
    * @throws dev.hearsay.domain.port.CommException if the TLS files cannot be used
    */
@@ -48,7 +46,6 @@ public final class NodeDelivery {
       GossipService service,
       MessageCryptoService crypto,
       Supplier<GrpcTransports> transports,
-      PushedBlocks pushed,
       Closer closer) {
     this.settings = settings;
     if (settings.leadership() == Leadership.NONE) {
@@ -78,7 +75,7 @@ public final class NodeDelivery {
           };
     } else {
       ElectedDelivery elected =
-          closer.register(new ElectedDelivery(service, delivery, pushed, settings.election()));
+          closer.register(new ElectedDelivery(service, delivery, settings.election()));
       fetching = channel -> elected.start(channel.follower(), orderersOf(channel));
     }
   }

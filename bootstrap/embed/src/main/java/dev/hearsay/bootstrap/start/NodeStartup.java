@@ -2,7 +2,6 @@
 
 package dev.hearsay.bootstrap.start;
 
-import dev.hearsay.application.delivery.PushedBlocks;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.ledger.ChannelLedger.BlockObserver;
@@ -31,7 +30,6 @@ public final class NodeStartup {
   private final NodeChannels channels;
   private final DeliveryClientSettings delivery;
   private final Supplier<GrpcTransports> transports;
-  private final PushedBlocks pushed;
 
   /**
    * A node that serves and has joined its channels.
@@ -48,19 +46,16 @@ public final class NodeStartup {
    * @param bootstrap the peers to which each node connects first
    * @param delivery whether and how the nodes fetch blocks from orderers
    * @param transports returns the threads for that; not called unless a node may fetch blocks
-   * @param pushed must be among the listeners of each node
    */
   public NodeStartup(
       List<Endpoint> bootstrap,
       NodeChannels channels,
       DeliveryClientSettings delivery,
-      Supplier<GrpcTransports> transports,
-      PushedBlocks pushed) {
+      Supplier<GrpcTransports> transports) {
     this.bootstrap = List.copyOf(bootstrap);
     this.channels = channels;
     this.delivery = delivery;
     this.transports = transports;
-    this.pushed = pushed;
   }
 
   /**
@@ -88,7 +83,7 @@ public final class NodeStartup {
     BlockObserver blocks = observer.apply(service);
     closer.register(channels::leaveToNextNode);
     NodeDelivery fetching =
-        new NodeDelivery(delivery, service, crypto.service(), transports, pushed, closer);
+        new NodeDelivery(delivery, service, crypto.service(), transports, closer);
     channels.join(service, crypto, blocks, fetching::fetch);
     return new Started(service, publisher, fetching::views);
   }

@@ -89,7 +89,7 @@ class ElectedDeliveryTest {
       this.delivery =
           new OrdererDelivery(
               node, nodes.cryptoOf(node), orderers.newClient(), IMPATIENT, gossipsBlocks);
-      this.elected = new ElectedDelivery(node, delivery, nodes.pushedTo(node), times);
+      this.elected = new ElectedDelivery(node, delivery, times);
       elected.start(ledger, () -> orderers.configuration(reachable));
       candidates.add(this);
     }

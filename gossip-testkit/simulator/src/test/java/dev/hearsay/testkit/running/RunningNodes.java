@@ -3,7 +3,6 @@ package dev.hearsay.testkit.running;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.application.delivery.PushedBlocks;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
@@ -26,7 +25,6 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.TagRules;
-import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.memory.Delivery;
@@ -60,7 +58,6 @@ final class RunningNodes implements AutoCloseable {
   private final Map<String, RunningNode> nodes = new LinkedHashMap<>();
   private final Map<RunningNode, RecordingMetrics> events = new LinkedHashMap<>();
   private final Map<RunningNode, KeylessCrypto> cryptos = new LinkedHashMap<>();
-  private final Map<RunningNode, PushedBlocks> pushes = new LinkedHashMap<>();
 
   RunningNode start(String name) {
     return start(name, ServiceSettings.defaults());
@@ -74,7 +71,6 @@ final class RunningNodes implements AutoCloseable {
     ValidatedIdentity identity = authority.newIdentity(ORG, name, Instant.MAX);
     KeylessCrypto crypto = new KeylessCrypto(authority, identity, List.of());
     RecordingMetrics metrics = new RecordingMetrics();
-    PushedBlocks pushed = new PushedBlocks();
     RunningNode node =
         RunningNode.start(
             settings(service),
@@ -86,13 +82,12 @@ final class RunningNodes implements AutoCloseable {
                 crypto,
                 crypto,
                 certificates -> {},
-                GossipMetrics.all(List.of(metrics, pushed))),
+                metrics),
             runtime,
             maker);
     nodes.put(name, node);
     events.put(node, metrics);
     cryptos.put(node, crypto);
-    pushes.put(node, pushed);
     return node;
   }
 
@@ -106,10 +101,6 @@ final class RunningNodes implements AutoCloseable {
 
   KeylessCrypto cryptoOf(RunningNode node) {
     return Objects.requireNonNull(cryptos.get(node));
-  }
-
-  PushedBlocks pushedTo(RunningNode node) {
-    return Objects.requireNonNull(pushes.get(node));
   }
 
   static Endpoint internal(String name) {
