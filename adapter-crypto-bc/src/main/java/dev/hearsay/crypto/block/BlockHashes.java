@@ -5,8 +5,10 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.SerializedBlocks;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
+import dev.hearsay.wire.common.BlockHeader;
 import dev.hearsay.wire.der.Der;
 import java.math.BigInteger;
 import java.util.List;
@@ -45,10 +47,10 @@ public final class BlockHashes {
   /** The hashes that link a block with its neighbours; unknown for malformed bytes. */
   public static BlockLink linkOf(Bytes serialized, HashFunction function) {
     try {
-      Block block = BlockParser.parse(serialized);
+      Block block = SerializedBlocks.parse(serialized);
       return block.hasHeader()
           ? new BlockLink(
-              function.hash(BlockParser.headerBytes(block.getHeader())),
+              function.hash(headerBytes(block.getHeader())),
               ZeroCopy.toBytes(block.getHeader().getPreviousHash()))
           : BlockLink.UNKNOWN;
     } catch (InvalidProtocolBufferException malformed) {
@@ -59,5 +61,19 @@ public final class BlockHashes {
   /** The hash of a block's transactions in a Fabric network. */
   public static Bytes dataHash(List<Bytes> transactions) {
     return HashFunction.SHA256.hash(transactions.toArray(Bytes[]::new));
+  }
+
+  /** Whether the hash in the header is that of the block's transactions. */
+  static boolean hasValidDataHash(Block block, HashFunction function) {
+    Bytes[] transactions =
+        block.getData().getDataList().stream().map(ZeroCopy::toBytes).toArray(Bytes[]::new);
+    return function.hash(transactions).equals(ZeroCopy.toBytes(block.getHeader().getDataHash()));
+  }
+
+  static Bytes headerBytes(BlockHeader header) {
+    return headerBytes(
+        header.getNumber(),
+        ZeroCopy.toBytes(header.getPreviousHash()),
+        ZeroCopy.toBytes(header.getDataHash()));
   }
 }

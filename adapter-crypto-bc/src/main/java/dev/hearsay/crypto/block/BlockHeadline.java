@@ -7,8 +7,8 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.SerializedBlocks;
 import dev.hearsay.wire.common.Block;
-import dev.hearsay.wire.common.Metadata;
 import dev.hearsay.wire.config.ConfigBlocks;
 import dev.hearsay.wire.config.UnusableConfigException;
 import java.util.Optional;
@@ -60,9 +60,9 @@ public record BlockHeadline(
   /** Likewise, for a network with this hash function. */
   static Optional<BlockHeadline> of(Bytes serialized, HashFunction function) {
     try {
-      Block block = BlockParser.parse(serialized);
-      return BlockParser.hasValidDataHash(block, function)
-          ? summarize(block, function.hash(BlockParser.headerBytes(block.getHeader())))
+      Block block = SerializedBlocks.parse(serialized);
+      return BlockHashes.hasValidDataHash(block, function)
+          ? summarize(block, function.hash(BlockHashes.headerBytes(block.getHeader())))
           : Optional.empty();
     } catch (InvalidProtocolBufferException malformed) {
       return Optional.empty();
@@ -79,7 +79,7 @@ public record BlockHeadline(
    */
   public static Optional<BlockHeadline> of(Bytes serialized, BlockLink link) {
     try {
-      return summarize(BlockParser.parse(serialized), link.hash());
+      return summarize(SerializedBlocks.parse(serialized), link.hash());
     } catch (InvalidProtocolBufferException malformed) {
       return Optional.empty();
     }
@@ -87,20 +87,14 @@ public record BlockHeadline(
 
   private static Optional<BlockHeadline> summarize(Block block, Bytes hash)
       throws InvalidProtocolBufferException {
-    if (!block.hasHeader()
-        || block.getMetadata().getMetadataCount() == 0
-        || block.getData().getDataCount() == 0) {
-      return Optional.empty();
-    }
-    Metadata signatures = BlockParser.signatures(block);
-    return BlockParser.firstTransaction(block)
-        .map(first ->
+    return SerializedBlocks.summarize(block)
+        .map(summary ->
             new BlockHeadline(
-                first.channel(),
-                block.getHeader().getNumber(),
+                summary.channel(),
+                summary.number(),
                 hash,
-                block.getData().getDataCount(),
-                signatures.getSignaturesCount(),
-                BlockParser.lastConfiguration(signatures)));
+                summary.transactions(),
+                summary.signatures(),
+                summary.lastConfiguration()));
   }
 }

@@ -12,6 +12,7 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.SerializedBlocks;
 import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
@@ -104,12 +105,12 @@ public final class FabricBlockVerifier {
    */
   public long verifiableFrom(long claimedNumber, Bytes serialized) {
     try {
-      Block block = BlockParser.parse(serialized);
+      Block block = SerializedBlocks.parse(serialized);
       if (problemWithContent(claimedNumber, block, this::problemWithData).isPresent()) {
         return 0;
       }
       // a new configuration applies from the next block on
-      long configuration = BlockParser.lastConfiguration(BlockParser.signatures(block));
+      long configuration = SerializedBlocks.lastConfiguration(SerializedBlocks.signatures(block));
       return BlockNumbers.lower(configuration + 1, claimedNumber);
     } catch (InvalidProtocolBufferException malformed) {
       return 0;
@@ -124,7 +125,7 @@ public final class FabricBlockVerifier {
   private BlockVerdict verify(
       long claimedNumber, Bytes serialized, Function<Block, Optional<String>> checkOfData) {
     try {
-      Block block = BlockParser.parse(serialized);
+      Block block = SerializedBlocks.parse(serialized);
       return problem(claimedNumber, block, checkOfData)
           .<BlockVerdict>map(BlockVerdict.Refused::new)
           .orElseGet(BlockVerdict.Valid::new);
@@ -168,7 +169,7 @@ public final class FabricBlockVerifier {
     if (transactions.isEmpty()) {
       return Optional.of("it contains no transaction");
     }
-    Optional<Transaction> first = BlockParser.firstTransaction(block);
+    Optional<Transaction> first = SerializedBlocks.firstTransaction(block);
     if (first.isEmpty() || !first.get().channel().equals(channel)) {
       return Optional.of("its first transaction does not belong to channel " + channel);
     }
@@ -177,7 +178,7 @@ public final class FabricBlockVerifier {
         && !transactions.stream().map(ZeroCopy::toBytes).allMatch(Transaction::isCanonical)) {
       return Optional.of("one of its transactions is malformed");
     }
-    return BlockParser.hasValidDataHash(block, hash)
+    return BlockHashes.hasValidDataHash(block, hash)
         ? Optional.empty()
         : Optional.of("its data hash is not that of its transactions");
   }
@@ -189,7 +190,7 @@ public final class FabricBlockVerifier {
     if (block.getMetadata().getMetadataCount() == 0) {
       return Optional.of("it has no metadata");
     }
-    Metadata signatures = BlockParser.signatures(block);
+    Metadata signatures = SerializedBlocks.signatures(block);
     if (signatures.getSignaturesCount() > MAX_SIGNATURES) {
       return Optional.of("it has more than " + MAX_SIGNATURES + " signatures");
     }
@@ -200,8 +201,8 @@ public final class FabricBlockVerifier {
   }
 
   private Optional<String> problemWithSigners(Block block) throws InvalidProtocolBufferException {
-    Metadata signatures = BlockParser.signatures(block);
-    ByteString header = ZeroCopy.toByteString(BlockParser.headerBytes(block.getHeader()));
+    Metadata signatures = SerializedBlocks.signatures(block);
+    ByteString header = ZeroCopy.toByteString(BlockHashes.headerBytes(block.getHeader()));
     Map<String, Member> signers = new LinkedHashMap<>();
     String firstRejection = "";
     BoundedParser parser = BoundedParser.of(ZeroCopy.toBytes(block.getMetadata().getMetadata(0)));
@@ -224,7 +225,7 @@ public final class FabricBlockVerifier {
                     signers.size(),
                     signatures.getSignaturesCount(),
                     firstRejection,
-                    Long.toUnsignedString(BlockParser.lastConfiguration(signatures))));
+                    Long.toUnsignedString(SerializedBlocks.lastConfiguration(signatures))));
   }
 
   /** The identity of the signer; empty for an unknown consenter number. */

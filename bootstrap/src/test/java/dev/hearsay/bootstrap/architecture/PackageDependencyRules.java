@@ -41,6 +41,7 @@ final class PackageDependencyRules {
     allow("privatedata", "id", "message", "port");
     allow("emitter", "id", "message", "port", "time");
     allow("trust", "event", "id", "message", "msgstore", "port", "time");
+    allow("configupdate", "config", "id", "policy", "port");
     allow("delivery", "config", "id", "port", "time");
     allow("election", "id", "message", "port", "time");
     // the protocol

@@ -61,7 +61,7 @@ import java.util.stream.Stream;
 public final class ConfigBlocks {
 
   /** The group with the organizations that may create channels. */
-  static final String CONSORTIUMS = "Consortiums";
+  private static final String CONSORTIUMS = "Consortiums";
 
   private static final Set<String> CHANNEL_GROUPS =
       Set.of(ChannelRules.APPLICATION, ChannelRules.ORDERER, CONSORTIUMS);
@@ -177,7 +177,7 @@ public final class ConfigBlocks {
   /** The configuration in a block, unchecked. */
   private static Optional<Found> find(Bytes block) {
     try {
-      return ConfigTransaction.parse(block).map(Found::of);
+      return FabricConfigTransaction.parse(block).map(Found::of);
     } catch (InvalidProtocolBufferException rejected) {
       throw UnusableConfigException.unparsed("malformed configuration block", rejected);
     }
@@ -186,7 +186,7 @@ public final class ConfigBlocks {
   /** A configuration, with the parser for the values and policies in it. */
   private record Found(ChannelId channel, Config config, BoundedParser parser) {
 
-    static Found of(ConfigTransaction transaction) {
+    static Found of(FabricConfigTransaction transaction) {
       BoundedParser parser = transaction.newParser();
       return new Found(transaction.channel(), transaction.content(parser).getConfig(), parser);
     }

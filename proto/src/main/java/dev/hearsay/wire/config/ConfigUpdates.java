@@ -29,7 +29,7 @@ public final class ConfigUpdates {
    * @throws IllegalArgumentException if the block contains no configuration
    */
   public static ConfigUpdate compute(Bytes current, UnaryOperator<ConfigGroup.Builder> change) {
-    ConfigTransaction transaction = ConfigTransaction.require(current);
+    FabricConfigTransaction transaction = FabricConfigTransaction.require(current);
     ConfigGroup before = transaction.content().getConfig().getChannelGroup();
     Sides sides = new Sides(before, change.apply(before.toBuilder()).build());
     return ConfigUpdate.newBuilder()
@@ -48,11 +48,11 @@ public final class ConfigUpdates {
    *     malformed
    */
   public static ConfigEnvelope apply(Bytes current, Envelope update) {
-    Config before = ConfigTransaction.require(current).content().getConfig();
+    Config before = FabricConfigTransaction.require(current).content().getConfig();
     ConfigGroup after =
-        ConfigElements.of(before.getChannelGroup())
-            .with(ConfigReplay.changes(SignedUpdate.of(update).update()))
-            .toTree();
+        ConfigTrees.toTree(
+            ConfigTrees.flatten(before.getChannelGroup())
+                .with(SignedUpdates.read(update).changes()));
     return ConfigEnvelope.newBuilder()
         .setConfig(Config.newBuilder().setSequence(before.getSequence() + 1).setChannelGroup(after))
         .setLastUpdate(update)

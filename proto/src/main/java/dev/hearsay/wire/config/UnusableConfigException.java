@@ -2,24 +2,23 @@
 package dev.hearsay.wire.config;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.config.InvalidConfigException;
 import dev.hearsay.wire.BoundedParser.TooManyFieldsException;
 
 /**
  * A channel configuration is malformed or requires something unsupported. The message says what, in
  * one short line, even if it quotes names from the configuration.
  */
-public final class UnusableConfigException extends IllegalArgumentException {
+public final class UnusableConfigException extends InvalidConfigException {
 
   private static final long serialVersionUID = 1L;
 
-  private static final int MAX_MESSAGE_LENGTH = 1000;
-
   UnusableConfigException(String message) {
-    super(oneShortLine(message));
+    super(message);
   }
 
   UnusableConfigException(String message, Throwable cause) {
-    super(oneShortLine(message), cause);
+    super(message, cause);
   }
 
   /**
@@ -38,14 +37,5 @@ public final class UnusableConfigException extends IllegalArgumentException {
   static UnusableConfigException tooComplex(TooManyFieldsException cause) {
     return new UnusableConfigException(
         "the configuration is too complex: " + cause.getMessage(), cause);
-  }
-
-  private static String oneShortLine(String message) {
-    StringBuilder line = new StringBuilder();
-    message
-        .codePoints()
-        .limit(MAX_MESSAGE_LENGTH)
-        .forEach(c -> line.appendCodePoint(Character.isISOControl(c) ? '?' : c));
-    return line.length() < message.length() ? line + "..." : line.toString();
   }
 }

@@ -5,7 +5,7 @@
  *
  * <p>{@link dev.hearsay.wire.config.ConfigBlocks} reads a configuration block into the domain's
  * {@link dev.hearsay.domain.config.ChannelConfig}, and makes the checks that a Fabric peer makes.
- * {@link dev.hearsay.wire.config.ConfigValidator} decides whether a channel may go on with it.
+ * {@link dev.hearsay.wire.config.FabricBlockFormat} offers this to the commit use case as a port.
  * {@link dev.hearsay.wire.config.GenesisBlocks} creates the first block of a new channel, and
  * {@link dev.hearsay.wire.config.ConfigUpdates} later configurations.
  */

@@ -2,28 +2,38 @@
 package dev.hearsay.wire.config;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.config.ConfigElements;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.port.BlockFormat.ConfigTransaction;
+import dev.hearsay.domain.port.BlockFormat.SignedUpdate;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.SerializedBlocks;
 import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.ConfigEnvelope;
+import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.common.SignatureHeader;
+import dev.hearsay.wire.msp.FabricMSPConfig;
+import dev.hearsay.wire.msp.MSPConfig;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The transaction of a configuration block, with the signature of the orderer that created it.
- *
- * @param transaction its data is the configuration
- */
-record ConfigTransaction(Transaction transaction) {
+/** The transaction of a Fabric configuration block. Not thread-safe. */
+final class FabricConfigTransaction implements ConfigTransaction {
+  private final Transaction transaction;
+  private @Nullable ConfigEnvelope content;
+  private @Nullable ConfigElements elements;
+
+  private FabricConfigTransaction(Transaction transaction) {
+    this.transaction = transaction;
+  }
 
   /** Reads the transaction of a block; empty if it contains other ones, or is malformed. */
-  static Optional<ConfigTransaction> in(Bytes block) {
+  static Optional<FabricConfigTransaction> in(Bytes block) {
     try {
       return parse(block);
     } catch (InvalidProtocolBufferException malformed) {
@@ -32,7 +42,8 @@ record ConfigTransaction(Transaction transaction) {
   }
 
   /** Reads the transaction of a block; empty if the block contains other ones. */
-  static Optional<ConfigTransaction> parse(Bytes block) throws InvalidProtocolBufferException {
+  static Optional<FabricConfigTransaction> parse(Bytes block)
+      throws InvalidProtocolBufferException {
     List<Bytes> transactions = SerializedBlocks.transactions(block);
     if (transactions.size() != 1) {
       return Optional.empty();
@@ -41,7 +52,7 @@ record ConfigTransaction(Transaction transaction) {
         Transaction.read(transactions.getFirst())
             .orElseThrow(() -> new InvalidProtocolBufferException("malformed transaction"));
     return only.type() == Transaction.CONFIG
-        ? Optional.of(new ConfigTransaction(only))
+        ? Optional.of(new FabricConfigTransaction(only))
         : Optional.empty();
   }
 
@@ -50,17 +61,18 @@ record ConfigTransaction(Transaction transaction) {
    *
    * @throws IllegalArgumentException if the block contains no configuration
    */
-  static ConfigTransaction require(Bytes block) {
+  static FabricConfigTransaction require(Bytes block) {
     return in(block)
         .orElseThrow(() -> new IllegalArgumentException("the block contains no configuration"));
   }
 
-  ChannelId channel() {
+  @Override
+  public ChannelId channel() {
     return transaction.channel();
   }
 
-  /** The signature of the orderer; empty if the header is invalid. */
-  Optional<SignedData> signature() {
+  @Override
+  public Optional<SignedData> signature() {
     try {
       SignatureHeader signer =
           BoundedParser.parseAlone(
@@ -79,13 +91,52 @@ record ConfigTransaction(Transaction transaction) {
     }
   }
 
+  @Override
+  public long sequence() {
+    return content().getConfig().getSequence();
+  }
+
+  @Override
+  public ConfigElements elements() {
+    if (elements == null) {
+      elements = ConfigTrees.flatten(content().getConfig().getChannelGroup());
+    }
+    return elements;
+  }
+
+  @Override
+  public Optional<SignedUpdate> lastUpdate() {
+    return content().hasLastUpdate()
+        ? Optional.of(SignedUpdates.read(content().getLastUpdate()))
+        : Optional.empty();
+  }
+
+  @Override
+  public String mspId(String group) {
+    try {
+      ConfigGroup organization = content().getConfig().getChannelGroup();
+      for (String name : group.substring(ConfigElements.ROOT.length() + 1).split("/", -1)) {
+        organization = organization.getGroupsOrThrow(name);
+      }
+      Bytes value = ZeroCopy.toBytes(organization.getValuesOrThrow("MSP").getValue());
+      BoundedParser parser = BoundedParser.of(value);
+      MSPConfig msp = parser.parse(MSPConfig.getDefaultInstance(), value);
+      return parser.parse(FabricMSPConfig.getDefaultInstance(), msp.getConfig()).getName();
+    } catch (InvalidProtocolBufferException | IllegalArgumentException malformed) {
+      throw new UnusableConfigException("an organization has no valid MSP", malformed);
+    }
+  }
+
   /**
    * Parses the configuration and the update that led to it.
    *
    * @throws UnusableConfigException if it is malformed or too complex
    */
   ConfigEnvelope content() {
-    return content(newParser());
+    if (content == null) {
+      content = content(newParser());
+    }
+    return content;
   }
 
   /** Like {@link #content()}, for callers that go on to parse the nested values. */

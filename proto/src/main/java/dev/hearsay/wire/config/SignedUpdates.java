@@ -2,11 +2,15 @@
 package dev.hearsay.wire.config;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.config.ConfigElements;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.port.BlockFormat.SignedUpdate;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
+import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.common.ConfigSignature;
 import dev.hearsay.wire.common.ConfigUpdate;
 import dev.hearsay.wire.common.ConfigUpdateEnvelope;
@@ -16,25 +20,22 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * An update of a configuration with the signatures of administrators, which need not be valid.
- *
- * @param update the changes
- * @param signatures those under the update
- */
-record SignedUpdate(ConfigUpdate update, List<SignedData> signatures) {
+/** Parses configuration updates with the signatures of administrators. */
+final class SignedUpdates {
 
   private static final String MALFORMED = "last_update is malformed";
 
   /** Each may take milliseconds to verify; a majority of 500 organizations needs 251. */
   private static final int MAX_SIGNATURES = 1000;
 
+  private SignedUpdates() {}
+
   /**
    * Reads an update. Nobody needs to have signed the envelope itself.
    *
    * @throws UnusableConfigException if it is malformed, or another transaction
    */
-  static SignedUpdate of(Envelope envelope) {
+  static SignedUpdate read(Envelope envelope) {
     Transaction transaction =
         Transaction.read(
                 ZeroCopy.toBytes(envelope.getPayload()), ZeroCopy.toBytes(envelope.getSignature()))
@@ -56,12 +57,20 @@ record SignedUpdate(ConfigUpdate update, List<SignedData> signatures) {
             parser.parse(SignatureHeader.getDefaultInstance(), signature.getSignatureHeader());
         signers.add(new PeerIdentity(ZeroCopy.toBytes(header.getCreator())));
       }
+      ConfigUpdate update =
+          parser.parse(ConfigUpdate.getDefaultInstance(), signed.getConfigUpdate());
       return new SignedUpdate(
-          parser.parse(ConfigUpdate.getDefaultInstance(), signed.getConfigUpdate()),
+          ChannelId.of(update.getChannelId()),
+          elements(update.hasReadSet(), update.getReadSet()),
+          elements(update.hasWriteSet(), update.getWriteSet()),
           new Signatures(signed, signers));
     } catch (InvalidProtocolBufferException rejected) {
       throw UnusableConfigException.unparsed(MALFORMED, rejected);
     }
+  }
+
+  private static ConfigElements elements(boolean exist, ConfigGroup root) {
+    return exist ? ConfigTrees.flatten(root) : new ConfigElements(List.of());
   }
 
   /**

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.config;
+package dev.hearsay.domain.configupdate;
 
+import dev.hearsay.domain.config.ConfigElement;
+import dev.hearsay.domain.config.ConfigElements;
+import dev.hearsay.domain.config.InvalidConfigException;
 import dev.hearsay.domain.policy.PolicyGroup;
 import dev.hearsay.domain.policy.Signers;
-import dev.hearsay.wire.common.ConfigGroup;
-import dev.hearsay.wire.common.ConfigUpdate;
+import dev.hearsay.domain.port.BlockFormat.SignedUpdate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +30,8 @@ final class ConfigReplay {
    * @param policies those of its root group
    * @param signers who signed the update
    */
-  ConfigReplay(ConfigGroup current, PolicyGroup policies, Signers signers) {
-    this.current = ConfigElements.of(current);
+  ConfigReplay(ConfigElements current, PolicyGroup policies, Signers signers) {
+    this.current = current;
     this.policies = policies;
     this.signers = signers;
   }
@@ -37,30 +39,17 @@ final class ConfigReplay {
   /**
    * The configuration after an update.
    *
-   * @throws UnusableConfigException if the update is not allowed; the message names the element and
+   * @throws InvalidConfigException if the update is not allowed; the message names the element and
    *     the rule
    */
-  ConfigGroup apply(ConfigUpdate update) {
-    elements(update.hasReadSet(), update.getReadSet()).all().forEach(this::requireCurrent);
-    List<ConfigElement> changed = changes(update);
+  ConfigElements apply(SignedUpdate update) {
+    update.readSet().all().forEach(this::requireCurrent);
+    List<ConfigElement> changed = update.changes();
     if (changed.isEmpty()) {
-      throw new UnusableConfigException("the update changes no element");
+      throw new InvalidConfigException("the update changes no element");
     }
     changed.forEach(this::requireAllowed);
-    return current.with(changed).toTree();
-  }
-
-  /** The elements to which an update gives another version than it has read. */
-  static List<ConfigElement> changes(ConfigUpdate update) {
-    ConfigElements read = elements(update.hasReadSet(), update.getReadSet());
-    return elements(update.hasWriteSet(), update.getWriteSet()).all().stream()
-        .filter(written ->
-            read.find(written.name()).filter(same -> same.version() == written.version()).isEmpty())
-        .toList();
-  }
-
-  private static ConfigElements elements(boolean exist, ConfigGroup root) {
-    return exist ? ConfigElements.of(root) : ConfigElements.none();
+    return current.with(changed);
   }
 
   private void requireCurrent(ConfigElement read) {
@@ -114,7 +103,7 @@ final class ConfigReplay {
     return policies.isFulfilled(path.substring(ConfigElements.ROOT.length() + 1), signers);
   }
 
-  private static UnusableConfigException refusal(ConfigElement element, String rule) {
-    return new UnusableConfigException(element.name() + " " + rule);
+  private static InvalidConfigException refusal(ConfigElement element, String rule) {
+    return new InvalidConfigException(element.name() + " " + rule);
   }
 }

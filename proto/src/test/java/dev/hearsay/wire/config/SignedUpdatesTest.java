@@ -17,7 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SignedUpdateTest {
+class SignedUpdatesTest {
 
   /** A copy of the update for each signature would need eight times the heap of this test. */
   @Test
@@ -39,7 +39,7 @@ class SignedUpdateTest {
     ChannelHeader type = ChannelHeader.newBuilder().setType(Transaction.CONFIG_UPDATE).build();
 
     List<SignedData> signatures =
-        SignedUpdate.of(
+        SignedUpdates.read(
                 SignedEnvelopes.create(type, header, signed.toByteString(), data -> Bytes.EMPTY))
             .signatures();
 

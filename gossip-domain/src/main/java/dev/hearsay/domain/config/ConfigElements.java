@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.config;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The elements of a configuration, or of the read set or write set of an update, by name
+ * (configuration updates §3). Immutable.
+ */
+public final class ConfigElements {
+
+  /** The path of the outermost group. */
+  public static final String ROOT = "/Channel";
+
+  private static final int MAX_NAME_LENGTH = 249;
+
+  /** If this value exists, elements without a modification policy get {@link #ADMINS}. */
+  private static final String ORDERER_CAPABILITIES =
+      ConfigElement.valueName(ROOT + "/Orderer", "Capabilities");
+
+  private static final String ADMINS = "Admins";
+
+  private final SortedMap<String, ConfigElement> elements = new TreeMap<>();
+
+  /** Creates a set of elements. Of several elements with the same name, the last one is kept. */
+  public ConfigElements(Collection<ConfigElement> all) {
+    all.forEach(element -> elements.put(element.name(), element));
+  }
+
+  /** Whether a group, value or policy may have this name within its group. */
+  public static boolean isLegalName(String name) {
+    return !name.isEmpty()
+        && name.length() <= MAX_NAME_LENGTH
+        && !name.equals(".")
+        && !name.equals("..")
+        && name.chars()
+            .allMatch(c -> c == '.' || c == '-' || (c < 128 && Character.isLetterOrDigit(c)));
+  }
+
+  /** All elements, sorted by name. */
+  public List<ConfigElement> all() {
+    return List.copyOf(elements.values());
+  }
+
+  /** The element with a name; empty if there is none. */
+  public Optional<ConfigElement> find(String name) {
+    return Optional.ofNullable(elements.get(name));
+  }
+
+  /** The name of an element that differs, or that only one side has; empty if there is none. */
+  public Optional<String> firstDifference(ConfigElements other) {
+    TreeSet<String> names = new TreeSet<>(elements.keySet());
+    names.addAll(other.elements.keySet());
+    return names.stream().filter(name -> !find(name).equals(other.find(name))).findFirst();
+  }
+
+  /**
+   * The configuration after elements were added or replaced. It has only the elements that can be
+   * reached from the root (configuration updates §4).
+   *
+   * @throws InvalidConfigException if a group lists a member that does not exist
+   */
+  public ConfigElements with(Collection<ConfigElement> changed) {
+    ConfigElements merged = new ConfigElements(elements.values());
+    changed.forEach(element -> merged.elements.put(element.name(), element));
+    List<ConfigElement> reachable = new ArrayList<>();
+    reachable.add(merged.require(ConfigElement.groupName(ROOT)));
+    for (int i = 0; i < reachable.size(); i++) {
+      reachable.get(i).members().forEach(member -> reachable.add(merged.require(member)));
+    }
+    return new ConfigElements(reachable);
+  }
+
+  /** Fabric 1.0 created channels whose elements have no modification policy. */
+  private ConfigElement require(String name) {
+    ConfigElement element = elements.get(name);
+    if (element == null) {
+      throw new InvalidConfigException(name + " is listed by its group, but does not exist");
+    }
+    return element.modPolicy().isEmpty() && elements.containsKey(ORDERER_CAPABILITIES)
+        ? element.withModPolicy(ADMINS)
+        : element;
+  }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.config;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A channel configuration is malformed, unsupported, or not allowed. The message is one short line,
+ * even if it quotes names from the configuration.
+ */
+public class InvalidConfigException extends IllegalArgumentException {
+  private static final long serialVersionUID = 1L;
+
+  private static final int MAX_MESSAGE_LENGTH = 1000;
+
+  /** Creates an exception without a cause. */
+  public InvalidConfigException(String message) {
+    this(message, null);
+  }
+
+  /** Creates an exception with the parser's error as its cause. */
+  public InvalidConfigException(String message, @Nullable Throwable cause) {
+    super(oneShortLine(message), cause);
+  }
+
+  private static String oneShortLine(String message) {
+    StringBuilder line = new StringBuilder();
+    message
+        .codePoints()
+        .limit(MAX_MESSAGE_LENGTH)
+        .forEach(c -> line.appendCodePoint(Character.isISOControl(c) ? '?' : c));
+    return line.length() < message.length() ? line + "..." : line.toString();
+  }
+}

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Decides who may change the configuration of a channel. {@link
+ * dev.hearsay.domain.configupdate.ConfigUpdateValidator} replays the signed update in a block on
+ * the current configuration, and checks the modification policy of every element that changes.
+ */
+@NullMarked
+package dev.hearsay.domain.configupdate;
+
+import org.jspecify.annotations.NullMarked;
