@@ -28,9 +28,9 @@
     <module>adapter-metrics</module>
     <module>adapter-mvstore</module>
     <module>adapter-pkcs11</module>
+    <module>adapter-embed</module>
     <module>gossip-testkit</module>
     <module>.ci</module>
-    <module>bootstrap/embed</module>
     <module>bootstrap/map</module>
     <module>bootstrap</module>
     <module>dist/bom</module>
