@@ -2,6 +2,9 @@
 
 package dev.hearsay.bootstrap.embed;
 
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
@@ -9,14 +12,12 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.ledger.LedgerLocation;
 import dev.hearsay.bootstrap.ledger.NodeChannels;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.bootstrap.settings.DeliveryClientSettings;
 import dev.hearsay.bootstrap.settings.DeliveryClientSettings.Leadership;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.bootstrap.start.NodeStartup;
 import dev.hearsay.crypto.msp.PrivateKeySource;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
@@ -391,6 +392,9 @@ public final class NodeBuilder {
     started = true;
     try {
       return start(endpoint);
+    } catch (SetupException e) {
+      closer.close();
+      throw new ConfigurationException(String.valueOf(e.getMessage()), e);
     } catch (RuntimeException e) {
       closer.close();
       throw e;
@@ -452,7 +456,7 @@ public final class NodeBuilder {
       Channel channel, Map<ChannelId, Consumer<LedgerBlock>> consumers) {
     ChannelFile file = ChannelFile.read(channel.file());
     if (consumers.putIfAbsent(file.channel(), channel.blocks()) != null) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: channel '%s' is named twice; name one block of it"
               .formatted(channel.file(), file.channel()));
     }
@@ -480,7 +484,7 @@ public final class NodeBuilder {
     if (transport == null && links.comm() instanceof GrpcComm own) {
       return own.port();
     }
-    throw new ConfigurationException(
+    throw new SetupException(
         "endpoint %s: name the port at which others reach the node".formatted(address));
   }
 }

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.ledger;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
@@ -62,7 +62,7 @@ final class BlockLogOrigin {
   /**
    * Checks a log of which not all blocks were checked one by one.
    *
-   * @throws ConfigurationException if it belongs to another channel or network
+   * @throws SetupException if it belongs to another channel or network
    */
   void check(Ledger log) {
     long joined = channel.headline().number();
@@ -99,8 +99,8 @@ final class BlockLogOrigin {
     }
   }
 
-  private ConfigurationException damaged(String problem) {
-    return new ConfigurationException(
+  private SetupException damaged(String problem) {
+    return new SetupException(
         "%s: %s is damaged: %s; move the log away, or specify another file"
             .formatted(setting, blockLog, problem));
   }
@@ -108,7 +108,7 @@ final class BlockLogOrigin {
   /**
    * Checks a block in the log, and summarizes it.
    *
-   * @throws ConfigurationException if it belongs to another channel or network, or is not a block
+   * @throws SetupException if it belongs to another channel or network, or is not a block
    */
   BlockHeadline check(Bytes block) {
     BlockLink link = linkOf(block);
@@ -124,11 +124,11 @@ final class BlockLogOrigin {
     BlockHeadline headline =
         BlockHeadline.of(block, link)
             .orElseThrow(() ->
-                new ConfigurationException(
+                new SetupException(
                     "%s: %s holds other data than blocks of Fabric; name another file"
                         .formatted(setting, blockLog)));
     if (!headline.channel().equals(channel.channel())) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: the file holds blocks of channel '%s', not of '%s'; name another file"
               .formatted(setting, headline.channel(), channel.channel()));
     }
@@ -151,8 +151,8 @@ final class BlockLogOrigin {
     }
   }
 
-  private ConfigurationException ofAnotherNetwork(long number, String reason) {
-    return new ConfigurationException(
+  private SetupException ofAnotherNetwork(long number, String reason) {
+    return new SetupException(
         "%s: %s holds blocks of another network with a channel '%s': block %s %s; move the log away, or name another file"
             .formatted(
                 setting, blockLog, channel.channel(), Long.toUnsignedString(number), reason));

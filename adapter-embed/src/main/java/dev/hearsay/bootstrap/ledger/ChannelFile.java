@@ -2,10 +2,10 @@
 
 package dev.hearsay.bootstrap.ledger;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.bootstrap.base.WholeFile;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
@@ -55,7 +55,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
    *
    * @param file must not exist
    * @throws IllegalArgumentException if a node could not join from it; the message is one line
-   * @throws ConfigurationException if the file exists already or cannot be written
+   * @throws SetupException if the file exists already or cannot be written
    */
   public static ChannelFile create(Path file, NewChannel channel) {
     return create(file, channel, HashFunction.SHA256);
@@ -70,10 +70,10 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     try {
       writeNew(file, block);
     } catch (FileAlreadyExistsException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           file + ": exists already and is not overwritten; name another file", e);
     } catch (IOException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: cannot be written (%s); check the folder and its rights"
               .formatted(file, e.getClass().getSimpleName()),
           e);
@@ -113,13 +113,13 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   /**
    * Reads the file that an option names as {@code NAME=FILE}.
    *
-   * @throws ConfigurationException if the file does not exist, or does not contain a complete
-   *     configuration block of the channel
+   * @throws SetupException if the file does not exist, or does not contain a complete configuration
+   *     block of the channel
    */
   public static ChannelFile named(String option, String text) {
     int equals = text.indexOf('=');
     if (equals < 1 || equals == text.length() - 1) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s %s: channel or file is missing; write both, such as %s mychannel=genesis.block"
               .formatted(option, text, option));
     }
@@ -130,8 +130,8 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   /**
    * Reads a file of any channel.
    *
-   * @throws ConfigurationException if the file does not exist, or does not contain a complete
-   *     configuration block
+   * @throws SetupException if the file does not exist, or does not contain a complete configuration
+   *     block
    */
   public static ChannelFile read(Path file) {
     return read(file, content(file));
@@ -140,7 +140,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   private static ChannelFile read(ChannelId channel, Path file, Bytes block) {
     BlockHeadline headline = headline(file, block);
     if (!headline.channel().equals(channel)) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: the block belongs to channel '%s', not to '%s'; write %s=%s, or name another file"
               .formatted(file, headline.channel(), channel, headline.channel(), file));
     }
@@ -162,17 +162,17 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
       throw error(file, "block " + Long.toUnsignedString(headline.number()) + " has no signature");
     }
     if (ConfigBlocks.isOfSystemChannel(block)) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: the block belongs to '%s', the system channel of the orderers, which peers cannot join; %s"
               .formatted(file, headline.channel(), RIGHT_FILE));
     }
     return headline;
   }
 
-  private static ConfigurationException noBlock(Path file, Bytes content) {
+  private static SetupException noBlock(Path file, Bytes content) {
     return FileKind.of(content)
         .map(kind ->
-            new ConfigurationException(
+            new SetupException(
                 "%s: contains %s, not a block; %s".formatted(file, kind, RIGHT_FILE)))
         .orElseGet(() -> error(file, "not a block, or damaged or truncated"));
   }
@@ -181,11 +181,11 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     try {
       return ConfigBlocks.read(block)
           .orElseThrow(() ->
-              new ConfigurationException(
+              new SetupException(
                   "%s: block %s contains no configuration; %s"
                       .formatted(file, Long.toUnsignedString(headline.number()), RIGHT_FILE)));
     } catch (UnusableConfigException unusable) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: the configuration cannot be used: %s; name the newest configuration block, as 'peer channel fetch config' gets it; if it is that one, an administrator of the channel must change it"
               .formatted(file, unusable.getMessage()),
           unusable);
@@ -194,7 +194,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
 
   private static Bytes content(Path file) {
     if (Files.isDirectory(file)) {
-      throw new ConfigurationException(
+      throw new SetupException(
           file + ": is a folder; name the file with the channel's genesis block");
     }
     long memory = Runtime.getRuntime().maxMemory();
@@ -205,36 +205,36 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
           .orElseThrow(() ->
               max == MAX_BYTES
                   ? error(file, "larger than any configuration block")
-                  : new ConfigurationException(
+                  : new SetupException(
                       "%s: larger than %s MB, and so too large for the %s MB of memory that Java may use; if it is a configuration block, raise the limit with Java's option -Xmx"
                           .formatted(file, max >> 20, memory >> 20)));
     } catch (NoSuchFileException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           file
               + ": no such file; name the channel's genesis block, or create one with"
               + " 'hearsay channel create'",
           e);
     } catch (IOException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: cannot be read (%s); check the file and its rights"
               .formatted(file, e.getClass().getSimpleName()),
           e);
     }
   }
 
-  private static ConfigurationException error(Path file, String reason) {
-    return new ConfigurationException(file + ": " + reason + "; " + REMEDY);
+  private static SetupException error(Path file, String reason) {
+    return new SetupException(file + ": " + reason + "; " + REMEDY);
   }
 
   /**
    * Reads the block again.
    *
-   * @throws ConfigurationException if the file has changed
+   * @throws SetupException if the file has changed
    */
   public Bytes block() {
     Bytes block = content(file);
     if (!BlockHeadline.of(block).filter(headline::equals).isPresent()) {
-      throw new ConfigurationException(file + ": has another content now; start the node again");
+      throw new SetupException(file + ": has another content now; start the node again");
     }
     return block;
   }

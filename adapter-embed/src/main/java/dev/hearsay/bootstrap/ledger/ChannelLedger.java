@@ -2,11 +2,11 @@
 
 package dev.hearsay.bootstrap.ledger;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.BlockSink;
 import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
@@ -101,14 +101,14 @@ public final class ChannelLedger implements AutoCloseable {
    * @param org the organization of the node
    * @param crypto of the node
    * @param listeners are told of each block that was appended
-   * @throws ConfigurationException if the ledger, or a configuration in it, cannot be used
+   * @throws SetupException if the ledger, or a configuration in it, cannot be used
    */
   static ChannelLedger open(
       OrgId org, LedgerLocation location, CryptoAdapter crypto, List<AppendListener> listeners) {
     Bytes start = location.channel().block();
     try {
       return new ChannelLedger(org, location, crypto, start, listeners);
-    } catch (ConfigurationException unusable) {
+    } catch (SetupException unusable) {
       return new ChannelLedger(org, location.instead(unusable), crypto, start, listeners);
     }
   }
@@ -216,7 +216,7 @@ public final class ChannelLedger implements AutoCloseable {
     try {
       return ConfigBlocks.read(block);
     } catch (UnusableConfigException unusable) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "block %s of channel '%s' has a configuration that cannot be used: %s; a newer version of this program may support it"
               .formatted(
                   Long.toUnsignedString(headline(block).number()), channel, unusable.getMessage()),

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.ledger;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import java.lang.management.ManagementFactory;
@@ -41,7 +41,7 @@ final class ChannelMemory {
   /**
    * Checks that the heap of this process can hold channels.
    *
-   * @throws ConfigurationException if it cannot, with the heap that is needed
+   * @throws SetupException if it cannot, with the heap that is needed
    */
   static void require(List<ChannelConfig> channels) {
     long needed = of(channels);
@@ -67,7 +67,7 @@ final class ChannelMemory {
 
   static void require(int channels, long needed, long heap, long lasting) {
     if (needed > lasting) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s channels need %s MB of memory, but a heap of %s MB has room for %s MB; start with -Xmx%sm, or with fewer channels"
               .formatted(
                   channels, needed >> 20, heap >> 20, lasting >> 20, (COMFORTABLE * needed) >> 20));

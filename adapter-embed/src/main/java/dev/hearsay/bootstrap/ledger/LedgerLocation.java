@@ -2,12 +2,12 @@
 
 package dev.hearsay.bootstrap.ledger;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.BlockLogInUseException;
 import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.application.ledger.UnusableBlockLogException;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
@@ -125,7 +125,7 @@ public final class LedgerLocation {
    *
    * @param crypto of the node, which has not joined the channel yet
    * @param configures as for {@link BlockLog#openLedger}
-   * @throws ConfigurationException if the ledger cannot be used, or belongs to another channel
+   * @throws SetupException if the ledger cannot be used, or belongs to another channel
    */
   Ledger open(CryptoAdapter crypto, BiPredicate<Ledger, Bytes> configures) {
     return switch (place) {
@@ -164,7 +164,7 @@ public final class LedgerLocation {
         throw unusable;
       }
     } catch (UncheckedIOException e) {
-      throw new ConfigurationException(origin.setting() + ": " + e.getMessage(), e);
+      throw new SetupException(origin.setting() + ": " + e.getMessage(), e);
     }
   }
 
@@ -173,9 +173,9 @@ public final class LedgerLocation {
    * another name, and a new one takes its place; but blocks are not stored if another node uses it,
    * or the disk does not let it be opened.
    *
-   * @throws ConfigurationException the same, if the user must decide
+   * @throws SetupException the same, if the user must decide
    */
-  LedgerLocation instead(ConfigurationException failure) {
+  LedgerLocation instead(SetupException failure) {
     if (!(place instanceof Place.NodeLog(Path file))) {
       throw failure;
     }

@@ -2,13 +2,13 @@
 
 package dev.hearsay.bootstrap.ledger;
 
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.ledger.ChannelLedger.AppendListener;
 import dev.hearsay.bootstrap.ledger.ChannelLedger.BlockObserver;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -114,8 +114,8 @@ public final class NodeChannels implements AutoCloseable {
    * @param observer gets all blocks of the channels
    * @param whenJoined gets each channel that the node has joined; again if it had to leave one for
    *     a while
-   * @throws ConfigurationException if the heap is too small for the channels, one cannot be joined,
-   *     or its block log cannot be used
+   * @throws SetupException if the heap is too small for the channels, one cannot be joined, or its
+   *     block log cannot be used
    */
   public void join(
       GossipService service,
@@ -218,7 +218,7 @@ public final class NodeChannels implements AutoCloseable {
    *
    * @param crypto of a node that could join the channels
    * @param trust accepts a configuration, or throws an {@link IllegalArgumentException}
-   * @throws ConfigurationException if a node could not join a channel
+   * @throws SetupException if a node could not join a channel
    */
   public void check(CryptoAdapter crypto, Consumer<ChannelConfig> trust) {
     requireMemory();
@@ -246,7 +246,7 @@ public final class NodeChannels implements AutoCloseable {
           org,
           channel.channel());
     } else if (!ledger.admitsNode()) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: %s is not a member of channel '%s'; start the node without this channel, or with a newer configuration block"
               .formatted(channel.file(), org, channel.channel()));
     }
@@ -268,9 +268,9 @@ public final class NodeChannels implements AutoCloseable {
     }
   }
 
-  private static ConfigurationException unusable(
+  private static SetupException unusable(
       ChannelFile channel, String reason, RuntimeException cause) {
-    return new ConfigurationException(
+    return new SetupException(
         "%s: channel %s cannot be joined: %s".formatted(channel.file(), channel.channel(), reason),
         cause);
   }

@@ -2,10 +2,10 @@
 
 package dev.hearsay.bootstrap.ledger;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.delivery.ElectedDelivery;
 import dev.hearsay.application.delivery.OrdererDelivery;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.ledger.NodeChannels.JoinedChannel;
 import dev.hearsay.bootstrap.settings.DeliveryClientSettings;
 import dev.hearsay.bootstrap.settings.DeliveryClientSettings.Leadership;

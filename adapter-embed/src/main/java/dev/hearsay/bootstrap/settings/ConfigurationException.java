@@ -1,26 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-
 package dev.hearsay.bootstrap.settings;
 
+import dev.hearsay.application.base.SetupException;
+
 /**
- * The configuration or an option cannot be used. The message is one line for the operator: the file
- * or variable, the key, its value, what is wrong with it and what to do.
+ * An embedded node cannot start with its settings or files. The message is one line that says what
+ * is wrong and how to fix it.
  */
-public final class ConfigurationException extends RuntimeException {
+public final class ConfigurationException extends SetupException {
   private static final long serialVersionUID = 1L;
 
-  /** Creates an exception with one line for the operator; line breaks become spaces. */
+  /** Creates an exception; line breaks in the message become spaces. */
   public ConfigurationException(String line) {
-    super(onOneLine(line));
+    super(line);
   }
 
-  /** Creates an exception with one line for the operator and its cause. */
+  /** Creates an exception with its cause. */
   public ConfigurationException(String line, Throwable cause) {
-    super(onOneLine(line), cause);
-  }
-
-  private static String onOneLine(String text) {
-    // the lookbehind scans each run of spaces only once
-    return text.strip().replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", " ");
+    super(line, cause);
   }
 }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/**
- * What configures a node, whoever starts it. Every error is a {@link
- * dev.hearsay.bootstrap.settings.ConfigurationException} with one line for the operator.
- */
+/** The exception with which an embedded node rejects its settings. */
 @NullMarked
 package dev.hearsay.bootstrap.settings;
 

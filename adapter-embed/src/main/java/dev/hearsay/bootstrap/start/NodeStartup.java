@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.start;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.ledger.ChannelLedger.BlockObserver;
 import dev.hearsay.bootstrap.ledger.LedgerPublisher;
 import dev.hearsay.bootstrap.ledger.NodeChannels;
@@ -66,7 +66,7 @@ public final class NodeStartup {
    * @param crypto of the node
    * @param observer creates what gets its blocks; not called if there are no channels
    * @param closer ends the node; close it also if this method fails
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if a channel cannot be joined
+   * @throws dev.hearsay.application.base.SetupException if a channel cannot be joined
    * @throws dev.hearsay.domain.port.CommException if the address or a TLS file cannot be used
    */
   public Started start(

@@ -5,13 +5,13 @@ package dev.hearsay.bootstrap.admin;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
+import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.bootstrap.configuration.PeerSettings.Admin;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpSecurity;
 import dev.hearsay.bootstrap.operations.JsonResponse;
 import dev.hearsay.bootstrap.operations.OperationsTls;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.metrics.OperationsServer;
@@ -128,7 +128,7 @@ public final class AdminServer implements AutoCloseable {
    * @param maxBlockBytes the largest block that is accepted
    * @param state the handlers by path that show the state of the node; otherwise served only to
    *     clients of this machine, or with certificates
-   * @throws ConfigurationException if the server cannot listen on the address
+   * @throws SetupException if the server cannot listen on the address
    */
   public static AdminServer start(
       ListenAddress listen,
@@ -147,7 +147,7 @@ public final class AdminServer implements AutoCloseable {
           ARRIVAL,
           state);
     } catch (IOException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: cannot listen on %s (%s); choose another address, or port 0 for any free one"
               .formatted(key, listen, e.getMessage()),
           e);
@@ -282,7 +282,7 @@ public final class AdminServer implements AutoCloseable {
       return backend.ledger(channel).isEmpty()
           ? Optional.of(notJoined(channel))
           : backend.publish(channel, block);
-    } catch (ConfigurationException unusable) {
+    } catch (SetupException unusable) {
       return Optional.of(String.valueOf(unusable.getMessage()));
     }
   }

@@ -3,7 +3,7 @@
 package dev.hearsay.bootstrap.admin;
 
 import com.sun.net.httpserver.HttpHandler;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.metrics.OperationsServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,7 +40,7 @@ public final class MapServer implements AutoCloseable {
    *
    * @param port the port; 0 for any free one
    * @param handlers the handlers by path
-   * @throws ConfigurationException if the port is in use
+   * @throws SetupException if the port is in use
    */
   public static MapServer start(int port, Map<String, HttpHandler> handlers) {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -48,7 +48,7 @@ public final class MapServer implements AutoCloseable {
       return new MapServer(
           OperationsServer.start(address, null, TIME_LIMIT, LocalRequests.only(handlers)));
     } catch (IOException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "--web %s: cannot listen on this port (%s); name another one, or none for any"
               .formatted(port, e.getMessage()),
           e);

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.admin;
 
-import dev.hearsay.bootstrap.base.Closer;
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.cli.BlockSizeOption;
 import dev.hearsay.bootstrap.cli.ExitCodes;

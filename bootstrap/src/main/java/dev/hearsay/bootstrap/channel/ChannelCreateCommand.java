@@ -2,10 +2,10 @@
 
 package dev.hearsay.bootstrap.channel;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.plugin.SignatureAlgorithms;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
@@ -140,7 +140,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
     }
     Path folder = out.toAbsolutePath().getParent();
     if (folder != null && !Files.isDirectory(folder)) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "--out %s: there is no folder %s; create it first".formatted(out, folder));
     }
     try {
@@ -172,7 +172,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
       return ExitCodes.GOAL_MET;
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
-    } catch (ConfigurationException e) {
+    } catch (SetupException e) {
       if (ifMissing && Files.exists(out)) {
         // another process was faster
         return nothingWritten();

@@ -2,11 +2,11 @@
 
 package dev.hearsay.bootstrap.channel;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.base.WholeFile;
 import dev.hearsay.bootstrap.cli.Quantity;
 import dev.hearsay.bootstrap.configuration.HomeDirectory;
 import dev.hearsay.bootstrap.plugin.SignatureAlgorithms;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
 import dev.hearsay.crypto.msp.ChannelOrganizations;
 import dev.hearsay.crypto.msp.Msp;
@@ -50,13 +50,13 @@ public record OrganizationFiles(String mspId, Path folder) {
    * Parses the argument of an option: {@code Org1MSP=DIR}, or {@code DIR} alone if {@code hearsay
    * crypto generate} created the folder.
    *
-   * @throws ConfigurationException if there is no such folder, or the identifier is missing in both
+   * @throws SetupException if there is no such folder, or the identifier is missing in both
    */
   public static OrganizationFiles named(String option, String text) {
     int equals = text.indexOf('=');
     Path folder = HomeDirectory.expand(equals > 0 ? text.substring(equals + 1) : text);
     if (!Files.isDirectory(folder)) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s %s: there is no folder '%s'; name the folder of an organization"
               .formatted(option, text, folder));
     }
@@ -72,7 +72,7 @@ public record OrganizationFiles(String mspId, Path folder) {
     try {
       return read(organization.resolve(GeneratedNetwork.MSP_ID_FILE)).toUtf8().strip();
     } catch (IOException unnamed) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s %s: the MSP identifier of the organization is unknown; write it before the folder, such as %s Org1MSP=%s"
               .formatted(option, folder, option, folder),
           unnamed);
@@ -145,13 +145,13 @@ public record OrganizationFiles(String mspId, Path folder) {
    *     its own name and port {@value #DEFAULT_PORT}
    * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a file of the MSP cannot be
    *     read
-   * @throws ConfigurationException if there is no orderer, or the number of endpoints is wrong
+   * @throws SetupException if there is no orderer, or the number of endpoints is wrong
    */
   public Ordering ordering(List<Endpoint> endpoints) {
     Organization organization = inChannel(List.of());
     List<Path> nodes = orderers();
     if (!endpoints.isEmpty() && endpoints.size() != nodes.size()) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s has %s, but %s addresses are given; name one for each, or none"
               .formatted(folder, Quantity.of(nodes.size(), "orderer"), endpoints.size()));
     }
@@ -172,7 +172,7 @@ public record OrganizationFiles(String mspId, Path folder) {
    *
    * @throws dev.hearsay.crypto.base.CryptoConfigurationException if its key or certificate cannot
    *     be used; the message names the file
-   * @throws ConfigurationException if there is no orderer
+   * @throws SetupException if there is no orderer
    */
   public SigningIdentity firstOrderer() {
     boolean isNode = Files.isDirectory(msp().resolve("keystore"));
@@ -187,7 +187,7 @@ public record OrganizationFiles(String mspId, Path folder) {
     Path all = folder.resolve("orderers");
     List<Path> found = folders(all);
     if (found.isEmpty()) {
-      throw new ConfigurationException(
+      throw new SetupException(
           all
               + ": no orderers found; name the folder of an orderer organization, not only its MSP"
               + " folder");
@@ -209,7 +209,7 @@ public record OrganizationFiles(String mspId, Path folder) {
     try {
       return read(file);
     } catch (IOException unreadable) {
-      throw new ConfigurationException(
+      throw new SetupException(
           file + ": cannot read the TLS certificate of the orderer", unreadable);
     }
   }

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.cli;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.pkcs11.TokenException;
@@ -71,7 +71,7 @@ public final class OneLineErrors
   public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed)
       throws Exception {
     return switch (e) {
-      case ConfigurationException settings -> print(command, String.valueOf(e.getMessage()));
+      case SetupException settings -> print(command, String.valueOf(e.getMessage()));
       case CryptoConfigurationException crypto -> print(command, String.valueOf(e.getMessage()));
       case CommException transport -> print(command, String.valueOf(e.getMessage()));
       case LostOutputException lost -> lost.report(command.getErr());

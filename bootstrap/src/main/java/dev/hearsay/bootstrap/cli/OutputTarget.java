@@ -3,8 +3,8 @@
 package dev.hearsay.bootstrap.cli;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.configuration.HomeDirectory;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -75,7 +75,7 @@ public sealed interface OutputTarget {
       }
     }
 
-    private ConfigurationException unwritable(IOException e) {
+    private SetupException unwritable(IOException e) {
       String reason =
           switch (e) {
             case AccessDeniedException ignored -> "access denied";
@@ -86,8 +86,8 @@ public sealed interface OutputTarget {
       return error("cannot be written (%s); name another file".formatted(reason));
     }
 
-    private ConfigurationException error(String problem) {
-      return new ConfigurationException("%s %s: %s".formatted(option, path, problem));
+    private SetupException error(String problem) {
+      return new SetupException("%s %s: %s".formatted(option, path, problem));
     }
   }
 
@@ -95,7 +95,7 @@ public sealed interface OutputTarget {
    * The target of an option whose argument is a file, or {@code -} for standard output.
    *
    * @param argument null if the option is absent
-   * @throws ConfigurationException if no file can have this name
+   * @throws SetupException if no file can have this name
    */
   static OutputTarget fileOrStandardOutput(String option, @Nullable String argument) {
     if (argument == null) {
@@ -107,7 +107,7 @@ public sealed interface OutputTarget {
     try {
       return new File(option, HomeDirectory.expand(argument));
     } catch (InvalidPathException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s %s: %s; name another file".formatted(option, argument, e.getReason()), e);
     }
   }
@@ -133,7 +133,7 @@ public sealed interface OutputTarget {
    * Checks that the file can be written, as far as that can be known. To be called before the work
    * that leads to the result.
    *
-   * @throws ConfigurationException if it cannot
+   * @throws SetupException if it cannot
    */
   default void check() {
     if (this instanceof File file) {
@@ -145,7 +145,7 @@ public sealed interface OutputTarget {
    * Writes {@code text}, which is not computed if there is no target.
    *
    * @param out standard output
-   * @throws ConfigurationException if the file cannot be written
+   * @throws SetupException if the file cannot be written
    */
   default void write(Supplier<String> text, PrintWriter out) {
     switch (this) {

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.cli;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.configuration.HomeDirectory;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
@@ -16,7 +16,7 @@ public final class PathConverter implements ITypeConverter<Path> {
   public Path convert(String text) {
     try {
       return HomeDirectory.expand(text);
-    } catch (ConfigurationException | InvalidPathException e) {
+    } catch (SetupException | InvalidPathException e) {
       throw new TypeConversionException(e.getMessage());
     }
   }

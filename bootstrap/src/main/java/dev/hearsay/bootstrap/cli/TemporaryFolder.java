@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.cli;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,13 +19,13 @@ public record TemporaryFolder(Path path) implements AutoCloseable {
   /**
    * Creates one.
    *
-   * @throws ConfigurationException if it cannot be created
+   * @throws SetupException if it cannot be created
    */
   public static TemporaryFolder create() {
     try {
       return new TemporaryFolder(Files.createTempDirectory("hearsay-"));
     } catch (IOException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "this command needs a folder for temporary files, and cannot create one (%s): name another place by the Java option -Djava.io.tmpdir"
               .formatted(e.getMessage()),
           e);

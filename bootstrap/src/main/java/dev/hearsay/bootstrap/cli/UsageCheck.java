@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.cli;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -16,15 +16,14 @@ public final class UsageCheck {
 
   /**
    * Returns a value that checks itself when it is created: it throws an {@link
-   * IllegalArgumentException} or a {@link ConfigurationException} with one line that names the
-   * option.
+   * IllegalArgumentException} or a {@link SetupException} with one line that names the option.
    *
    * @throws ParameterException with this line
    */
   public static <T> T get(CommandLine command, Supplier<T> value) {
     try {
       return value.get();
-    } catch (IllegalArgumentException | ConfigurationException e) {
+    } catch (IllegalArgumentException | SetupException e) {
       throw new ParameterException(command, String.valueOf(e.getMessage()), e);
     }
   }

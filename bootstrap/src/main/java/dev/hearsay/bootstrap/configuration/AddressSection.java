@@ -2,9 +2,9 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Invalid;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Valid;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.domain.id.Endpoint;
 import java.net.Inet4Address;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 
 /**
  * A configured value with its origin.
@@ -20,8 +20,8 @@ record ConfigEntry(String source, String name, Object raw) {
   }
 
   /** An exception that says what is wrong with this value and what to write instead. */
-  ConfigurationException invalid(String reason, String remedy) {
-    return new ConfigurationException(
+  SetupException invalid(String reason, String remedy) {
+    return new SetupException(
         "%s: %s is '%s': %s; %s".formatted(source, name, shown(), reason, remedy));
   }
 

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,8 +41,8 @@ final class ConfigValues {
   /**
    * Reads {@code file} and overrides its values from {@code environment}.
    *
-   * @throws ConfigurationException if the file cannot be read, or if keys are misspelt; the message
-   *     names all of them, each with the most similar known one
+   * @throws SetupException if the file cannot be read, or if keys are misspelt; the message names
+   *     all of them, each with the most similar known one
    */
   static ConfigValues load(Path file, Map<String, String> environment) {
     return of(file, YamlFile.read(file), environment);
@@ -65,7 +65,7 @@ final class ConfigValues {
     errors.addAll(misspelt(file + ": unknown key", unknownKeys));
     errors.addAll(misspelt(EnvironmentVariables.SOURCE + ": unknown variable", unknownVariables));
     if (!errors.isEmpty()) {
-      throw new ConfigurationException(String.join("; ", errors));
+      throw new SetupException(String.join("; ", errors));
     }
     List<String> ignored =
         Stream.concat(unknownKeys.stream(), unknownVariables.stream())
@@ -85,7 +85,7 @@ final class ConfigValues {
   /**
    * The value of {@code key}, or its default.
    *
-   * @throws ConfigurationException if the value is malformed
+   * @throws SetupException if the value is malformed
    */
   <T> T get(Key<T> key) {
     return find(key).orElse(key.fallback());
@@ -94,7 +94,7 @@ final class ConfigValues {
   /**
    * The value of {@code key}; empty if the default applies.
    *
-   * @throws ConfigurationException if the value is malformed
+   * @throws SetupException if the value is malformed
    */
   <T> Optional<T> find(Key<T> key) {
     return entry(key).map(entry -> parse(key, entry)).filter(value -> !key.meansDefault(value));
@@ -107,7 +107,7 @@ final class ConfigValues {
 
   private static <T> T parse(Key<T> key, ConfigEntry entry) {
     if (entry.raw().toString().length() > MAX_VALUE_LENGTH) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: %s has more than %s characters; shorten it"
               .formatted(entry.source(), entry.name(), MAX_VALUE_LENGTH));
     }
@@ -121,7 +121,7 @@ final class ConfigValues {
   /**
    * The path that {@code key} names, relative to the folder of the file; empty if it names none.
    *
-   * @throws ConfigurationException if the value is malformed
+   * @throws SetupException if the value is malformed
    */
   Optional<Path> path(Key<String> key) {
     return Optional.of(get(key)).filter(text -> !text.isEmpty()).map(this::resolve);
@@ -136,7 +136,7 @@ final class ConfigValues {
   /**
    * A file that {@code key} names.
    *
-   * @throws ConfigurationException if it does not exist or cannot be read
+   * @throws SetupException if it does not exist or cannot be read
    */
   Path readable(Key<?> key, Path path) {
     if (!Files.isRegularFile(path)) {
@@ -152,7 +152,7 @@ final class ConfigValues {
   }
 
   /** An exception about the value of {@code key}, whether it is configured or the default. */
-  ConfigurationException invalid(Key<?> key, String reason, String remedy) {
+  SetupException invalid(Key<?> key, String reason, String remedy) {
     return entry(key)
         .orElseGet(() -> new ConfigEntry(file.toString(), key.path(), key.fallback()))
         .invalid(reason, remedy);

@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.settings.DeliveryClientSettings;
 import dev.hearsay.bootstrap.settings.DeliveryClientSettings.Leadership;
 import dev.hearsay.bootstrap.settings.DeliveryClientSettings.OrdererOverride;
@@ -36,7 +37,7 @@ final class DeliverySection {
    * Reads the settings.
    *
    * @param security that of connections to peers, which also holds for orderers
-   * @throws ConfigurationException if a value is malformed, or keys contradict each other
+   * @throws SetupException if a value is malformed, or keys contradict each other
    * @throws IllegalArgumentException if a value is out of range
    */
   DeliveryClientSettings read(TransportSecurity security) {

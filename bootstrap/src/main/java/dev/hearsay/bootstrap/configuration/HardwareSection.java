@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.pkcs11.TokenSettings;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class HardwareSection {
    * @param keystore the folder for keys in files
    * @param hasFile whether there is one, which counts if no library is named
    * @return empty if the key is in a file
-   * @throws ConfigurationException if a setting is missing or malformed
+   * @throws SetupException if a setting is missing or malformed
    */
   Optional<HardwareModule> read(Path keystore, boolean hasFile) {
     boolean isNamed = values.get(PeerKeys.KEY_PROVIDER).equals("PKCS11");

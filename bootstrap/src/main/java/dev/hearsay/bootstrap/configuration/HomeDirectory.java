@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -26,7 +26,7 @@ public final class HomeDirectory {
   /**
    * Converts a path that is relative to the working directory.
    *
-   * @throws ConfigurationException if it begins with a {@code ~} that cannot be expanded
+   * @throws SetupException if it begins with a {@code ~} that cannot be expanded
    */
   public static Path expand(String path) {
     return new HomeDirectory(System.getenv()).resolve(Path.of(""), path);
@@ -35,7 +35,7 @@ public final class HomeDirectory {
   /**
    * Resolves a path against {@code base} or the home directory.
    *
-   * @throws ConfigurationException if it begins with a {@code ~} that cannot be expanded
+   * @throws SetupException if it begins with a {@code ~} that cannot be expanded
    */
   Path resolve(Path base, String path) {
     Path literal = base.resolve(path);
@@ -54,7 +54,7 @@ public final class HomeDirectory {
     if (isRealDirectory) {
       return literal;
     }
-    throw new ConfigurationException(
+    throw new SetupException(
         "%s: cannot expand %s to a home directory; write the absolute path, or ./%s for a directory with that name"
             .formatted(path, first, first));
   }

@@ -2,11 +2,12 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.configuration.PeerSettings.Admin;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpSecurity;
 import dev.hearsay.bootstrap.configuration.PeerSettings.Operations;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -54,8 +55,8 @@ final class OperationsSection {
   /**
    * Reads where the node serves, whether it serves metrics there, and its files for TLS.
    *
-   * @throws ConfigurationException if a value is malformed, keys contradict each other, or a file
-   *     is missing
+   * @throws SetupException if a value is malformed, keys contradict each other, or a file is
+   *     missing
    */
   Operations read() {
     boolean metrics = servesMetrics();
@@ -151,7 +152,7 @@ final class OperationsSection {
   /**
    * Reads where the admin interface is served.
    *
-   * @throws ConfigurationException if a value is malformed, or a file for TLS is missing
+   * @throws SetupException if a value is malformed, or a file for TLS is missing
    */
   Admin admin() {
     Key<String> key = PeerKeys.ADMIN_ADDRESS;

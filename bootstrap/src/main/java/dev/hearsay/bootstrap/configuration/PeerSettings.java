@@ -2,9 +2,9 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.bootstrap.settings.DeliveryClientSettings;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.routing.PushSettings;

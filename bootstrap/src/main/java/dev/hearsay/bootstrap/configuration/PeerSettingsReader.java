@@ -2,13 +2,13 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.bootstrap.configuration.PeerSettings.Endpoints;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
 import dev.hearsay.bootstrap.configuration.PeerSettings.PrivateData;
 import dev.hearsay.bootstrap.ledger.DataFolder;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.GrpcSettings;
 import java.nio.file.Files;
@@ -42,14 +42,14 @@ public final class PeerSettingsReader {
   /**
    * Reads {@code file}.
    *
-   * @throws ConfigurationException with one line for the operator if anything in it is wrong
+   * @throws SetupException with one line for the operator if anything in it is wrong
    */
   public PeerSettings read(Path file) {
     ConfigValues values = ConfigValues.load(file, environment);
     try {
       return settings(values);
     } catch (IllegalArgumentException outOfRange) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: %s; correct it or leave it out".formatted(file, outOfRange.getMessage()),
           outOfRange);
     }

@@ -2,7 +2,8 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.bootstrap.settings.ListenAddress;
+import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.grpc.GrpcKeepalive;
 import dev.hearsay.grpc.GrpcLimits;
 import dev.hearsay.grpc.GrpcSettings;
@@ -30,7 +31,7 @@ final class TransportSection {
   /**
    * Reads the settings and checks that the configured PEM files exist and are readable.
    *
-   * @throws ConfigurationException if a value is malformed or a file is missing
+   * @throws SetupException if a value is malformed or a file is missing
    * @throws IllegalArgumentException if a value is out of range
    */
   GrpcSettings read(ListenAddress listen) {

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.base.WholeFile;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;
@@ -53,7 +53,7 @@ final class YamlFile {
   /**
    * The entries of {@code file}, in its order.
    *
-   * @throws ConfigurationException if it cannot be read, exceeds 1 MiB or the limits of {@link
+   * @throws SetupException if it cannot be read, exceeds 1 MiB or the limits of {@link
    *     BoundedYaml}, or is not YAML with sections
    */
   static Map<String, ConfigEntry> read(Path file) {
@@ -75,12 +75,12 @@ final class YamlFile {
     try {
       return WholeFile.read(file, MAX_BYTES)
           .orElseThrow(() ->
-              new ConfigurationException(
+              new SetupException(
                   file + ": larger than 1 MiB; name a file in the style of Fabric's core.yaml"));
     } catch (NoSuchFileException e) {
-      throw new ConfigurationException(file + ": no such file; name one with --config", e);
+      throw new SetupException(file + ": no such file; name one with --config", e);
     } catch (IOException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           file + ": cannot be read (" + e.getMessage() + "); check the file and its rights", e);
     }
   }
@@ -143,10 +143,8 @@ final class YamlFile {
     }
   }
 
-  private ConfigurationException error(String text, @Nullable Throwable cause) {
+  private SetupException error(String text, @Nullable Throwable cause) {
     String line = source + ": " + text;
-    return cause == null
-        ? new ConfigurationException(line)
-        : new ConfigurationException(line, cause);
+    return cause == null ? new SetupException(line) : new SetupException(line, cause);
   }
 }

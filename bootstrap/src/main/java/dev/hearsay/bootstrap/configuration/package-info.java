@@ -7,8 +7,8 @@
  * <p>{@link dev.hearsay.bootstrap.configuration.PeerKeys} lists the keys with their defaults.
  * {@link dev.hearsay.bootstrap.configuration.PeerSettingsReader} turns a file into {@link
  * dev.hearsay.bootstrap.configuration.PeerSettings}; one {@code …Section} class reads each group of
- * keys. Every error is a {@link dev.hearsay.bootstrap.settings.ConfigurationException} with one
- * line for the operator.
+ * keys. Every error is a {@link dev.hearsay.application.base.SetupException} with one line for the
+ * operator.
  */
 @NullMarked
 package dev.hearsay.bootstrap.configuration;

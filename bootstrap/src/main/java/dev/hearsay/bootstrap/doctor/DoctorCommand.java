@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.doctor;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.OutputTarget;
 import dev.hearsay.bootstrap.cli.Quantity;
@@ -12,7 +13,6 @@ import dev.hearsay.bootstrap.node.ConfigurationOptions;
 import dev.hearsay.bootstrap.node.JavaFault;
 import dev.hearsay.bootstrap.node.NodePreview;
 import dev.hearsay.bootstrap.node.OwnCertificate;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import java.io.PrintWriter;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -101,7 +101,7 @@ public final class DoctorCommand implements Callable<Integer> {
       throws InterruptedException {
     String transport = settings.adapters().transport();
     if (!transport.equalsIgnoreCase(AdapterNames.DEFAULTS.transport())) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "hearsay.transport is '%s', but hearsay doctor contacts peers by gRPC only; use hearsay check"
               .formatted(transport));
     }

@@ -2,11 +2,11 @@
 
 package dev.hearsay.bootstrap.doctor;
 
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.Endpoints;
 import dev.hearsay.bootstrap.doctor.GossipProbe.Answer;
 import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.node.NodePreview;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.crypto.msp.ParsedIdentity;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.handshake.HandshakeResult;

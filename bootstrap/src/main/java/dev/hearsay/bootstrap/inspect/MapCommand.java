@@ -2,12 +2,12 @@
 
 package dev.hearsay.bootstrap.inspect;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.bootstrap.admin.AdminException;
 import dev.hearsay.bootstrap.admin.AdminOptions;
 import dev.hearsay.bootstrap.admin.MapRoutes;
 import dev.hearsay.bootstrap.admin.MapServer;
 import dev.hearsay.bootstrap.admin.TlsOptions;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.Termination;
 import dev.hearsay.bootstrap.cli.UsageCheck;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.msp.PrivateKeySource;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.pkcs11.TokenException;
@@ -15,7 +15,7 @@ record HardwareKeys(HardwareModule module) implements PrivateKeySource {
   /**
    * {@inheritDoc}
    *
-   * @throws ConfigurationException if the library, label, PIN or key is wrong
+   * @throws SetupException if the library, label, PIN or key is wrong
    * @throws TokenException if the HSM is unavailable, which is not a configuration error
    */
   @Override
@@ -27,7 +27,7 @@ record HardwareKeys(HardwareModule module) implements PrivateKeySource {
       if (e.isTemporary()) {
         throw e;
       }
-      throw new ConfigurationException("peer.BCCSP.PKCS11: " + e.getMessage(), e);
+      throw new SetupException("peer.BCCSP.PKCS11: " + e.getMessage(), e);
     }
   }
 }

@@ -2,9 +2,10 @@
 package dev.hearsay.bootstrap.node;
 
 import com.google.inject.Module;
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.service.HeapLimits;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
@@ -14,7 +15,6 @@ import dev.hearsay.bootstrap.plugin.BlockStrategies;
 import dev.hearsay.bootstrap.plugin.NodeFiles;
 import dev.hearsay.bootstrap.plugin.PluginMetrics;
 import dev.hearsay.bootstrap.plugin.Plugins;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.bootstrap.wiring.BcCryptoModule;
 import dev.hearsay.bootstrap.wiring.CryptoAdapterModule;
 import dev.hearsay.crypto.BcCrypto;
@@ -66,8 +66,7 @@ final class NodeAdapters {
    *
    * @param stop ends the wait for keys, which is long if an HSM does not respond
    * @param closer closes what the nodes share
-   * @throws ConfigurationException if there is no adapter with a configured name, or it cannot be
-   *     loaded
+   * @throws SetupException if there is no adapter with a configured name, or it cannot be loaded
    */
   NodeAdapters(PeerSettings settings, CompletableFuture<?> stop, Closer closer) {
     this.settings = settings;
@@ -186,7 +185,7 @@ final class NodeAdapters {
             .or(AdapterNames.DEFAULTS.crypto(), () -> new BcCryptoModule(bouncyCastle()))
             .find("hearsay.crypto", name);
     if (!chosen.isBuiltIn() && settings.msp().module() != null) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "hearsay.crypto: '%s' reads its key from a file, not from the hardware module in peer.BCCSP; use bc, or a key in a file"
               .formatted(name));
     }

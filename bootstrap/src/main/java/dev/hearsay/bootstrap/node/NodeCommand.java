@@ -2,12 +2,12 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.LostOutputException;
 import dev.hearsay.bootstrap.cli.OneLineErrors;
 import dev.hearsay.bootstrap.cli.Termination;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -155,7 +155,7 @@ public final class NodeCommand implements Callable<Integer> {
   private static String reason(ExecutionException failure) {
     return switch (failure.getCause()) {
       case UncheckedIOException disk -> OneLineErrors.oneLine(String.valueOf(disk.getMessage()));
-      case ConfigurationException channel -> String.valueOf(channel.getMessage());
+      case SetupException channel -> String.valueOf(channel.getMessage());
       case null, default ->
           "this is a bug, please report it: "
               + OneLineErrors.oneLine(String.valueOf(failure.getCause()));

@@ -3,18 +3,18 @@
 package dev.hearsay.bootstrap.node;
 
 import com.google.inject.Module;
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.ledger.DataFolder;
 import dev.hearsay.bootstrap.ledger.LedgerLocation;
 import dev.hearsay.bootstrap.ledger.NodeChannels;
 import dev.hearsay.bootstrap.observation.EventFeed;
 import dev.hearsay.bootstrap.observation.NodeObserver;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.bootstrap.settings.DeliveryClientSettings.Leadership;
 import dev.hearsay.bootstrap.start.NodeStartup;
 import dev.hearsay.bootstrap.wiring.AssembledNode;
@@ -69,7 +69,7 @@ final class NodeFactory implements AutoCloseable {
    *
    * @param more further modules, such as listeners
    * @param keepsLedgers whether blocks are stored although no block log is named
-   * @throws ConfigurationException if there is no adapter with a configured name
+   * @throws SetupException if there is no adapter with a configured name
    */
   NodeFactory(
       PeerSettings settings,
@@ -172,8 +172,8 @@ final class NodeFactory implements AutoCloseable {
      * connecting to its bootstrap peers.
      *
      * @param contacts further peers to which it connects
-     * @throws ConfigurationException if a channel cannot be joined, or a block log or recording
-     *     cannot be used
+     * @throws SetupException if a channel cannot be joined, or a block log or recording cannot be
+     *     used
      * @throws dev.hearsay.domain.port.CommException if the address cannot be used
      */
     NodeInstance start(List<Seed> contacts) {

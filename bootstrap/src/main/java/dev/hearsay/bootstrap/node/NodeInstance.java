@@ -2,9 +2,9 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.observation.ChannelStatus;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.discovery.Seed;

@@ -2,14 +2,14 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.recording.Recorder;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.base.NumberedFile;
 import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.ledger.ChannelLedger.AppendListener;
 import dev.hearsay.bootstrap.ledger.LedgerLocation;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.routing.StrategyProvider;
 import java.io.UncheckedIOException;
@@ -43,8 +43,8 @@ record NodeOptions(
   /**
    * Copies the lists.
    *
-   * @throws ConfigurationException if a channel is named twice, or there is a block log for other
-   *     than one channel
+   * @throws SetupException if a channel is named twice, or there is a block log for other than one
+   *     channel
    */
   NodeOptions {
     channels = List.copyOf(channels);
@@ -52,12 +52,12 @@ record NodeOptions(
     Set<ChannelId> names = new TreeSet<>();
     for (ChannelFile channel : channels) {
       if (!names.add(channel.channel())) {
-        throw new ConfigurationException(
+        throw new SetupException(
             "--channel: %s is named twice; name one block of it".formatted(channel.channel()));
       }
     }
     if (blockLog != null && names.size() != 1) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "--block-log %s holds the blocks of one channel, but --channel names %s; name one"
               .formatted(blockLog, names.isEmpty() ? "none" : names));
     }
@@ -104,7 +104,7 @@ record NodeOptions(
    *
    * @param strategies creates the strategy by which the node pushes blocks
    * @param closer closes the recording
-   * @throws ConfigurationException if the first recording exists already or cannot be written
+   * @throws SetupException if the first recording exists already or cannot be written
    */
   NodeMaker nodeMaker(StrategyProvider strategies, Closer closer, boolean isFirst) {
     if (recording == null) {
@@ -115,7 +115,7 @@ record NodeOptions(
       return closer.register(Recorder.to(file, strategies));
     } catch (UncheckedIOException e) {
       if (isFirst) {
-        throw new ConfigurationException("--record: " + e.getMessage(), e);
+        throw new SetupException("--record: " + e.getMessage(), e);
       }
       LOG.error("--record: {}; the node continues without a recording", e.getMessage());
       return NodeMaker.withStrategy(strategies);

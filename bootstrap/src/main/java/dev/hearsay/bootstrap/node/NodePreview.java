@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.node.NodePorts;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpSecurity;
@@ -54,8 +54,8 @@ public final class NodePreview implements AutoCloseable {
    * Reads what {@code hearsay node} reads at its start. Addresses may be in use, since the node may
    * be running.
    *
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if an adapter does not exist, or
-   *     a channel cannot be joined
+   * @throws dev.hearsay.application.base.SetupException if an adapter does not exist, or a channel
+   *     cannot be joined
    * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP folder cannot be used
    * @throws dev.hearsay.domain.port.CommException if the files for TLS cannot be used
    */

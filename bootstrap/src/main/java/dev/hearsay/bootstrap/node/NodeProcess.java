@@ -4,13 +4,15 @@ package dev.hearsay.bootstrap.node;
 
 import com.google.inject.Module;
 import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.bootstrap.admin.AdminServer;
 import dev.hearsay.bootstrap.admin.LedgerInfo;
 import dev.hearsay.bootstrap.admin.MapRoutes;
 import dev.hearsay.bootstrap.admin.NodeRoutes;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
@@ -18,8 +20,6 @@ import dev.hearsay.bootstrap.ledger.DataFolder;
 import dev.hearsay.bootstrap.observation.ObservedNode;
 import dev.hearsay.bootstrap.observation.ObservedNodes;
 import dev.hearsay.bootstrap.operations.OperationsEndpoint;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -102,8 +102,8 @@ public final class NodeProcess implements AutoCloseable {
    * Starts a node. When this method returns, the node serves and has joined its channels, and is
    * connecting to its bootstrap peers.
    *
-   * @throws ConfigurationException if metrics cannot be served, a channel cannot be joined, or a
-   *     block log or recording cannot be used
+   * @throws SetupException if metrics cannot be served, a channel cannot be joined, or a block log
+   *     or recording cannot be used
    * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP folder cannot be used
    * @throws dev.hearsay.domain.port.CommException if the TLS files or the address cannot be used
    */
@@ -132,7 +132,7 @@ public final class NodeProcess implements AutoCloseable {
       case HttpAddress.Default(var listen, var key) -> {
         try {
           closer.register(adminServer(listen, key));
-        } catch (ConfigurationException inUse) {
+        } catch (SetupException inUse) {
           LOG.warn(
               "{} is in use, so this node has no admin interface: set {} to another address, or to"
                   + " off",
@@ -214,7 +214,7 @@ public final class NodeProcess implements AutoCloseable {
       claimData();
     } catch (RuntimeException e) {
       fail(
-          new ConfigurationException(
+          new SetupException(
               "it cannot continue with its new keys and certificates: " + e.getMessage(), e));
       throw e;
     } finally {

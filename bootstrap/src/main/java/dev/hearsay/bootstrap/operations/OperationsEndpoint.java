@@ -5,11 +5,11 @@ package dev.hearsay.bootstrap.operations;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
+import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.Operations;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.metrics.MetricsEndpoint;
 import dev.hearsay.metrics.OperationsServer;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
@@ -61,7 +61,7 @@ public final class OperationsEndpoint implements AutoCloseable {
    * @param node the node that runs now; empty while there is none
    * @param signingProblem why the node cannot sign; empty if it can
    * @return the endpoint; empty if none is configured, or its address cannot be used
-   * @throws ConfigurationException if metrics cannot be served
+   * @throws SetupException if metrics cannot be served
    * @throws dev.hearsay.domain.port.CommException if the files for TLS cannot be used
    */
   public static Optional<OperationsEndpoint> start(
@@ -86,7 +86,7 @@ public final class OperationsEndpoint implements AutoCloseable {
                       new NodeHealth(node, signingProblem, HEALTH_TIME_LIMIT)))));
     } catch (IOException e) {
       if (settings.metrics()) {
-        throw new ConfigurationException(
+        throw new SetupException(
             "%s: cannot serve metrics on %s (%s): choose another address, or port 0 for any"
                 .formatted(key, listen, e.getMessage()),
             e);

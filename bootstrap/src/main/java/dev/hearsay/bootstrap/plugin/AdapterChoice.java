@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.plugin;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.provider.NamedProvider;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,8 +75,8 @@ public final class AdapterChoice<P extends NamedProvider, T> {
    * Finds an adapter without creating it.
    *
    * @param option the key or option with the name, for error messages
-   * @throws ConfigurationException if there is none with this name, there are several, or a plugin
-   *     cannot be loaded
+   * @throws SetupException if there is none with this name, there are several, or a plugin cannot
+   *     be loaded
    */
   public Chosen<T> find(String option, String name) {
     Supplier<T> own = builtIn.get(Plugins.canonical(name));
@@ -87,10 +87,10 @@ public final class AdapterChoice<P extends NamedProvider, T> {
     return new Chosen<>(plugin.name(), false, () -> ofPlugin.apply(plugin));
   }
 
-  private ConfigurationException unknown(String option, String name) {
+  private SetupException unknown(String option, String name) {
     List<String> names = names();
     String known = names.isEmpty() ? "" : "use " + String.join(", ", names) + ", or ";
-    return new ConfigurationException(
+    return new SetupException(
         "%s: there is no '%s'; %s%s"
             .formatted(option, name, known, plugins.advice("the jar of another one")));
   }
@@ -100,7 +100,7 @@ public final class AdapterChoice<P extends NamedProvider, T> {
     try {
       Stream<String> others = plugins.all(service).stream().map(NamedProvider::name).sorted();
       return Stream.concat(builtIn.keySet().stream(), others).distinct().toList();
-    } catch (ConfigurationException reportedWhenItIsUsed) {
+    } catch (SetupException reportedWhenItIsUsed) {
       return List.copyOf(builtIn.keySet());
     }
   }

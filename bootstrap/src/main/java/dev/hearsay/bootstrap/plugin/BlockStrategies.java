@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.plugin;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.routing.DisseminationStrategy;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.domain.routing.PushingNode;
@@ -30,7 +30,7 @@ public final class BlockStrategies implements Iterable<String> {
    * Finds a strategy.
    *
    * @param option the key or option with the name, for error messages
-   * @throws ConfigurationException if there is none with this name
+   * @throws SetupException if there is none with this name
    */
   public static StrategyProvider find(String option, String name) {
     return choice().find(option, name).create();
@@ -39,7 +39,7 @@ public final class BlockStrategies implements Iterable<String> {
   /**
    * Finds the strategy of a recorded node that is not built in.
    *
-   * @throws ConfigurationException if it is not there
+   * @throws SetupException if it is not there
    */
   public static StrategyProvider ofRecording(Path recording, String name) {
     String what = recording + " needs the strategy by which its node pushed blocks";
@@ -48,7 +48,7 @@ public final class BlockStrategies implements Iterable<String> {
         plugins
             .find(what, StrategyProvider.class, name)
             .orElseThrow(() ->
-                new ConfigurationException(
+                new SetupException(
                     "%s: there is no '%s'; %s".formatted(what, name, plugins.advice("its jar")))));
   }
 

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.plugin;
 
-import dev.hearsay.bootstrap.base.Closer;
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.MetricsProvider;
@@ -25,7 +25,7 @@ public final class PluginMetrics implements Iterable<String> {
    * Finds the provider of metrics.
    *
    * @param option the key or option with the name, for error messages
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if there is none with this name
+   * @throws dev.hearsay.application.base.SetupException if there is none with this name
    */
   public static MetricsProvider find(String option, String name) {
     return choice().find(option, name).create();
@@ -35,7 +35,7 @@ public final class PluginMetrics implements Iterable<String> {
    * Creates metrics.
    *
    * @param closer closes them, if they can be closed
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if they cannot be used
+   * @throws dev.hearsay.application.base.SetupException if they cannot be used
    */
   public static GossipMetrics open(MetricsProvider provider, ConfiguredNode node, Closer closer) {
     GossipMetrics created = Plugins.create(provider, node);

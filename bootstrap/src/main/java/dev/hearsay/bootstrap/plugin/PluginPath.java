@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.plugin;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.configuration.HomeDirectory;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
@@ -43,7 +43,7 @@ record PluginPath(Path folder, String classPath) {
   /**
    * The jars and folders with classes, as a class loader takes them.
    *
-   * @throws ConfigurationException if one of them does not exist or is no jar
+   * @throws SetupException if one of them does not exist or is no jar
    */
   URL[] urls() {
     List<Path> files = new ArrayList<>(jarsIn(folder));
@@ -65,7 +65,7 @@ record PluginPath(Path folder, String classPath) {
     try (Stream<Path> files = Files.list(folder)) {
       return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     } catch (IOException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s cannot be read (%s): give this user the right to read it"
               .formatted(folder, e.getClass().getSimpleName()),
           e);
@@ -75,8 +75,7 @@ record PluginPath(Path folder, String classPath) {
   /** Class loaders ignore what they cannot read, so it is tried here. */
   private static URL url(Path file) {
     if (Files.notExists(file)) {
-      throw new ConfigurationException(
-          "%s: there is no %s; correct the path".formatted(VARIABLE, file));
+      throw new SetupException("%s: there is no %s; correct the path".formatted(VARIABLE, file));
     }
     try {
       if (!Files.isDirectory(file)) {
@@ -86,7 +85,7 @@ record PluginPath(Path folder, String classPath) {
     } catch (MalformedURLException impossible) {
       throw new IllegalArgumentException(file.toString(), impossible);
     } catch (IOException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s is no jar that can be read (%s): build it again, or remove it"
               .formatted(file, e.getMessage()),
           e);

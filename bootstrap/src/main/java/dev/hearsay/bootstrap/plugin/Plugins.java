@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.plugin;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.crypto.SignatureAlgorithmProvider;
 import dev.hearsay.domain.provider.AdapterProvider;
 import dev.hearsay.domain.provider.ConfiguredNode;
@@ -49,13 +49,13 @@ public final class Plugins {
    * Finds the provider with a name.
    *
    * @param option the key or option with the name, for error messages
-   * @throws ConfigurationException if there are several, or a plugin cannot be loaded
+   * @throws SetupException if there are several, or a plugin cannot be loaded
    */
   <P extends NamedProvider> Optional<P> find(String option, Class<P> type, String name) {
     List<P> found =
         all(type).stream().filter(each -> canonical(each.name()).equals(canonical(name))).toList();
     if (found.size() > 1) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s: '%s' is the name of %s; remove one of their jars"
               .formatted(
                   option,
@@ -80,7 +80,7 @@ public final class Plugins {
   /**
    * The providers of all adapters of a kind.
    *
-   * @throws ConfigurationException if a plugin cannot be loaded
+   * @throws SetupException if a plugin cannot be loaded
    */
   <P extends NamedProvider> List<P> all(Class<P> type) {
     Map<Class<?>, P> all = new LinkedHashMap<>();
@@ -95,7 +95,7 @@ public final class Plugins {
       }
     } catch (ServiceConfigurationError | LinkageError broken) {
       Throwable reason = broken.getCause() == null ? broken : broken.getCause();
-      throw new ConfigurationException(
+      throw new SetupException(
           "a plugin cannot be loaded: %s (%s); correct or remove its jar"
               .formatted(broken.getMessage(), reason),
           broken);
@@ -115,7 +115,7 @@ public final class Plugins {
   /**
    * Creates an adapter.
    *
-   * @throws ConfigurationException if it cannot be used with this configuration, or lacks a class
+   * @throws SetupException if it cannot be used with this configuration, or lacks a class
    * @throws dev.hearsay.domain.port.CommException likewise
    */
   public static <T> T create(AdapterProvider<T> provider, ConfiguredNode node) {
@@ -131,10 +131,10 @@ public final class Plugins {
     try {
       return creation.get();
     } catch (IllegalArgumentException | UncheckedIOException unusable) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s cannot be used: %s".formatted(provider.name(), unusable.getMessage()), unusable);
     } catch (LinkageError incomplete) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "%s cannot be loaded (%s): put the jars that it needs beside its own"
               .formatted(provider.name(), incomplete),
           incomplete);

@@ -36,7 +36,7 @@ public final class SignatureAlgorithms implements Iterable<String> {
    * Finds an algorithm.
    *
    * @param option the option with the name, for error messages
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if there is none with this name
+   * @throws dev.hearsay.application.base.SetupException if there is none with this name
    */
   public static SignatureAlgorithm named(String option, String name) {
     return choice().find(option, name).create();

@@ -20,7 +20,7 @@ public final class StrategyOption {
   /**
    * How the nodes push blocks.
    *
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if there is no such strategy
+   * @throws dev.hearsay.application.base.SetupException if there is no such strategy
    */
   public StrategyProvider provider() {
     return BlockStrategies.find("--strategy", name);

@@ -52,7 +52,7 @@ record ModulePackages(String root) {
 
   /** What embedders call, and the helpers in their artifact. */
   String[] forEmbedders() {
-    return new String[] {module("bootstrap.embed"), module("bootstrap.base")};
+    return new String[] {module("bootstrap.embed")};
   }
 
   /** Adapters of the test kit that the program may use: they need nothing but memory. */

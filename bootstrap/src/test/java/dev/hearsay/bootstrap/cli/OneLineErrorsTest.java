@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.port.CommException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,7 +18,7 @@ class OneLineErrorsTest {
 
   @Test
   void configurationErrorPrintsOneLineAndExitsWithTwo() {
-    assertThat(runFailingWith(new ConfigurationException("core.yaml: no\nsuch key"))).isEqualTo(2);
+    assertThat(runFailingWith(new SetupException("core.yaml: no\nsuch key"))).isEqualTo(2);
     assertThat(err.toString())
         .isEqualTo("hearsay: core.yaml: no such key" + System.lineSeparator());
   }

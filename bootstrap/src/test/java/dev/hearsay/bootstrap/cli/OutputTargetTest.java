@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -54,7 +54,7 @@ class OutputTargetTest {
   void missingFolderIsRejectedByTheCheck(@TempDir Path folder) {
     OutputTarget target = target(folder.resolve("none/result.json").toString());
 
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(target::check)
         .withMessageContaining(
             "--json "
@@ -75,7 +75,7 @@ class OutputTargetTest {
 
   @Test
   void nameThatNoFileCanHaveIsRejected() {
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> target("a\0b"))
         .withMessageStartingWith("--json a\0b: ");
   }
@@ -95,7 +95,7 @@ class OutputTargetTest {
   void failureAfterTheWorkIsOneLine(@TempDir Path folder) {
     OutputTarget target = target(folder.resolve("none/result.json").toString());
 
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> target.writeJson(result(), new PrintWriter(out)))
         .withMessageContaining("cannot be written");
   }
@@ -112,7 +112,7 @@ class OutputTargetTest {
   }
 
   private static void assertRejected(String argument, String problem) {
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(target(argument)::check)
         .withMessageStartingWith("--json " + argument + ": ")
         .withMessageContaining(problem);

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ final class ConfigFolder {
   String errorOf(String yaml) {
     try {
       read(yaml);
-    } catch (ConfigurationException e) {
+    } catch (SetupException e) {
       return String.valueOf(e.getMessage());
     }
     throw new AssertionError("accepted: " + yaml);

@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -210,7 +210,7 @@ class ConfigurationErrorsTest {
   @Test
   void tooLargeOrMissingFileIsRejected() {
     assertThat(config.errorOf("#".repeat((1 << 20) + 1))).contains("larger than 1 MiB");
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> config.reader().read(folder.resolve("none.yaml")))
         .withMessage(folder.resolve("none.yaml") + ": no such file; name one with --config");
   }

@@ -5,8 +5,8 @@ package dev.hearsay.bootstrap.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.CommandResult;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ class HomeDirectoryTest {
 
   @Test
   void homeOfAnotherUserIsRejectedUnlessADirectoryHasThatName() throws IOException {
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> resolve("~bob/a"))
         .withMessageContaining("cannot expand ~bob to a home directory; write the absolute path");
 

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.configuration;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ public final class InMemoryConfiguration {
     try {
       read(ConfigValues.of(FILE, YamlFile.read(FILE, content), Map.of()));
       return Optional.empty();
-    } catch (ConfigurationException | IllegalArgumentException rejected) {
+    } catch (SetupException | IllegalArgumentException rejected) {
       // PeerSettingsReader turns the latter into the former
       return Optional.of(String.valueOf(rejected.getMessage()));
     }

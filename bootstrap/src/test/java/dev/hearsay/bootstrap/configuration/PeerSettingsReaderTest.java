@@ -4,11 +4,11 @@ package dev.hearsay.bootstrap.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpSecurity;
 import dev.hearsay.bootstrap.configuration.PeerSettings.Operations;
 import dev.hearsay.bootstrap.node.LogCapture;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.TransportSecurity.KeyFiles;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;

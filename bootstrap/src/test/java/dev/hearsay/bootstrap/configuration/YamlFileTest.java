@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.hearsay.bootstrap.settings.ConfigurationException;
+import dev.hearsay.application.base.SetupException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +61,7 @@ class YamlFileTest {
 
   @Test
   void anotherEncodingIsReported() {
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(
             () -> entry("peer: {id: caf\u00e9}".getBytes(StandardCharsets.ISO_8859_1), "peer.id"))
         .withMessageEndingWith("core.yaml: not UTF-8 text; save it as such");
@@ -79,7 +79,7 @@ class YamlFileTest {
         "peer:~  id: \u201ca\u201d | line 2: a left double quotation mark (U+201C)"
       })
   void spacesAndQuotesOfWordProcessorsAreReported(String lines, String problem) {
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> value(lines.replace('~', '\n'), "peer.id"))
         .withMessageEndingWith(
             "core.yaml: " + problem + ", which YAML takes for a letter; type an ordinary one");
@@ -94,14 +94,14 @@ class YamlFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"[", "{a: "})
   void tooManyLevelsAreReported(String level) {
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> value("peer: " + level.repeat(200_000), "peer.address"))
         .withMessageEndingWith("core.yaml: has too many levels; correct the YAML");
   }
 
   @Test
   void aSectionThatContainsItselfIsReported() {
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> value("peer: &p\n  gossip: *p\n", "peer.gossip"))
         .withMessageEndingWith("contains itself; correct the YAML");
   }
@@ -109,7 +109,7 @@ class YamlFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"&a [*a]", "&a [[*a]]", "&a [{x: *a}]"})
   void aListThatContainsItselfIsReported(String list) {
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> value("peer: {address: %s}".formatted(list), "peer.address"))
         .withMessageEndingWith("peer.address contains itself; correct the YAML");
   }
@@ -167,7 +167,7 @@ class YamlFileTest {
   }
 
   private void assertRejected(String yaml, String problem) {
-    assertThatExceptionOfType(ConfigurationException.class)
+    assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> value(yaml, "peer.x"))
         .withMessageContaining("core.yaml: " + problem);
   }

@@ -8,9 +8,9 @@ import static dev.hearsay.bootstrap.fuzz.Protobufs.field;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.fuzz.ConfigTrees.Leaf;
 import dev.hearsay.bootstrap.node.NewConfigurations;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.ConfigEnvelope;
@@ -70,7 +70,7 @@ class MalformedConfigurationTest {
     Path file = Files.write(directory.resolve("config.block"), block.toArray());
 
     assertThatThrownBy(() -> channel.files().first().channel(file).start().close())
-        .isInstanceOf(ConfigurationException.class)
+        .isInstanceOf(SetupException.class)
         .hasMessageContaining(leaf.path().getLast());
     assertThat(validator.validateAfterGap(channel.genesis(), block))
         .containsInstanceOf(ConfigVerdict.Refused.class);
@@ -124,7 +124,7 @@ class MalformedConfigurationTest {
 
     try (var node = channel.files().first().channel(file).start()) {
       assertThat(node.service().view().channel(ChannelUnderTest.NAME)).isPresent();
-    } catch (ConfigurationException rejected) {
+    } catch (SetupException rejected) {
       assertThat(rejected).hasMessageContaining("config.block");
     }
   }

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.bootstrap.configuration.GoDuration;
 import dev.hearsay.bootstrap.configuration.InMemoryConfiguration;
 import dev.hearsay.bootstrap.log.LogLevels;
 import dev.hearsay.bootstrap.operations.JsonInput;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.testkit.scenario.Script;
 import java.net.InetAddress;

@@ -5,11 +5,11 @@ package dev.hearsay.bootstrap.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.domain.id.Bytes;
@@ -63,7 +63,7 @@ class BlockLogOriginTest {
 
   private void assertOfAnotherNetwork(MadeBlock block) {
     assertThatThrownBy(() -> origin.check(block.serialized()))
-        .isInstanceOf(ConfigurationException.class)
+        .isInstanceOf(SetupException.class)
         .hasMessageContaining("--block-log: " + LOG + " holds blocks of another network")
         .hasMessageContaining("block 1 does not follow " + genesis.file())
         .hasMessageContaining("move the log away");
@@ -136,7 +136,7 @@ class BlockLogOriginTest {
   @Test
   void otherDataThanBlocksAreRejected() {
     assertThatThrownBy(() -> origin.check(Bytes.utf8("text")))
-        .isInstanceOf(ConfigurationException.class)
+        .isInstanceOf(SetupException.class)
         .hasMessageContaining(LOG.toString());
   }
 
@@ -148,7 +148,7 @@ class BlockLogOriginTest {
       log.append(number, block, configures);
 
       assertThatThrownBy(() -> origin.check(log))
-          .isInstanceOf(ConfigurationException.class)
+          .isInstanceOf(SetupException.class)
           .hasMessageContaining(problem);
     }
   }

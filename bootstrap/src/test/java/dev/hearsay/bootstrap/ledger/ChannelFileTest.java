@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.base.WholeFile;
 import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.node.NewConfigurations;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
@@ -91,7 +91,7 @@ class ChannelFileTest {
 
   private static void assertRejected(String channel, Path file, String... parts) {
     assertThatThrownBy(() -> ChannelFile.named("--channel", channel + "=" + file))
-        .isInstanceOf(ConfigurationException.class)
+        .isInstanceOf(SetupException.class)
         .hasMessageContainingAll(parts)
         .hasMessageStartingWith(file + ": ")
         .message()

@@ -5,9 +5,9 @@ package dev.hearsay.bootstrap.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -93,7 +93,7 @@ class ChannelLedgerTest {
     Files.writeString(genesis.file(), "something else");
 
     assertThatThrownBy(this::open)
-        .isInstanceOf(ConfigurationException.class)
+        .isInstanceOf(SetupException.class)
         .hasMessageContaining("has another content now");
     assertThat(log).hasBinaryContent(bytes);
     assertThat(aside()).doesNotExist();

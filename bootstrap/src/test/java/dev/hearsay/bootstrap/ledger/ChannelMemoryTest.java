@@ -5,8 +5,8 @@ package dev.hearsay.bootstrap.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.domain.config.ChannelConfig;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -39,7 +39,7 @@ class ChannelMemoryTest {
 
     assertThatThrownBy(
             () -> ChannelMemory.require(1_000, 95L * MEGABYTE, 128L * MEGABYTE, 85L * MEGABYTE))
-        .isInstanceOf(ConfigurationException.class)
+        .isInstanceOf(SetupException.class)
         .hasMessage(
             "1000 channels need 95 MB of memory, but a heap of 128 MB has room for 85 MB;"
                 + " start with -Xmx190m, or with fewer channels");

@@ -4,10 +4,10 @@ package dev.hearsay.bootstrap.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
@@ -109,7 +109,7 @@ class LongChannelNameTest {
     ChannelFile channel = channel("a".repeat(length));
     for (int i = 0; i < 2; i++) {
       storeFirstBlock(channel);
-      var _ = location(channel).instead(new ConfigurationException("unusable"));
+      var _ = location(channel).instead(new SetupException("unusable"));
     }
 
     try (Stream<Path> files = Files.list(ledgers)) {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.msp.SigningIdentity;
@@ -54,7 +54,7 @@ class NodeAdaptersTest {
             .with("peer.BCCSP.PKCS11.Pin", "'98765432'");
 
     assertThatThrownBy(() -> start(folder))
-        .isInstanceOf(ConfigurationException.class)
+        .isInstanceOf(SetupException.class)
         .hasMessageContaining("hearsay.crypto: 'sm2' reads its key from a file, not from the");
   }
 
@@ -159,7 +159,7 @@ class NodeAdaptersTest {
 
   private static void assertStartFails(NodeFolder folder, String... complaints) {
     assertThatThrownBy(() -> start(folder).close())
-        .isInstanceOf(ConfigurationException.class)
+        .isInstanceOf(SetupException.class)
         .hasMessageContainingAll(complaints)
         .hasMessageNotContaining("\n");
   }

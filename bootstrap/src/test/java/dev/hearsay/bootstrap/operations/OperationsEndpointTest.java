@@ -5,13 +5,13 @@ package dev.hearsay.bootstrap.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpSecurity;
 import dev.hearsay.bootstrap.configuration.PeerSettings.Operations;
 import dev.hearsay.bootstrap.log.LogLevels;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -213,7 +213,7 @@ class OperationsEndpointTest {
   void addressInUseIsAnErrorOnlyIfMetricsAreOn() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       assertThat(start(taken.getLocalPort(), false)).isEmpty();
-      assertThatExceptionOfType(ConfigurationException.class)
+      assertThatExceptionOfType(SetupException.class)
           .isThrownBy(() -> start(taken.getLocalPort(), true))
           .withMessageStartingWith("operations.listenAddress: cannot serve metrics on 127.0.0.1:");
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpSecurity;
 import dev.hearsay.bootstrap.configuration.PeerSettings.Operations;
-import dev.hearsay.bootstrap.settings.ListenAddress;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;

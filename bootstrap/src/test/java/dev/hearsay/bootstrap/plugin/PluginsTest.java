@@ -4,8 +4,8 @@ package dev.hearsay.bootstrap.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.plugin.AdapterChoice.Chosen;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.provider.MetricsProvider;
 import dev.hearsay.domain.provider.NamedProvider;
@@ -67,7 +67,7 @@ class PluginsTest {
 
   private static void assertFails(String complaint, Runnable action) {
     assertThatThrownBy(action::run)
-        .isInstanceOf(ConfigurationException.class)
+        .isInstanceOf(SetupException.class)
         .hasMessageContaining(complaint)
         .hasMessageNotContaining("\n");
   }

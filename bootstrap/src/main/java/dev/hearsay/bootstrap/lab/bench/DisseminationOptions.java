@@ -80,8 +80,7 @@ final class DisseminationOptions {
    * Checks the values.
    *
    * @throws IllegalArgumentException with one line that names the option
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException likewise, for an adapter that is
-   *     not there
+   * @throws dev.hearsay.application.base.SetupException likewise, for an adapter that is not there
    */
   void check() {
     workload();

@@ -2,11 +2,11 @@
 
 package dev.hearsay.bootstrap.lab.demo;
 
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.log.EventLog;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.bootstrap.admin.MapRoutes;
 import dev.hearsay.bootstrap.admin.MapServer;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.OutputTarget;
 import dev.hearsay.bootstrap.cli.Quantity;

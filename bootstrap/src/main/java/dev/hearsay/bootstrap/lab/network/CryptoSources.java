@@ -34,7 +34,7 @@ public final class CryptoSources implements Iterable<String> {
   /**
    * Finds the crypto for a network.
    *
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if there is none with this name
+   * @throws dev.hearsay.application.base.SetupException if there is none with this name
    */
   static Chosen<CryptoSource> find(String name) {
     return choice().find("--crypto", name);

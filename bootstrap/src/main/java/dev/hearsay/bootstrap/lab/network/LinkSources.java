@@ -37,7 +37,7 @@ public final class LinkSources implements Iterable<String> {
   /**
    * Finds the transport for a network.
    *
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if there is none with this name
+   * @throws dev.hearsay.application.base.SetupException if there is none with this name
    */
   static Chosen<LinkSource> find(String name) {
     return choice().find("--transport", name);

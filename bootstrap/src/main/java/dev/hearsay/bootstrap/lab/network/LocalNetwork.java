@@ -3,12 +3,12 @@
 package dev.hearsay.bootstrap.lab.network;
 
 import com.google.inject.Module;
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.ledger.BlockSink;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
-import dev.hearsay.bootstrap.base.Closer;
 import dev.hearsay.bootstrap.lab.load.DeliveryTracker;
 import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.observation.EventFeed;
@@ -276,8 +276,8 @@ public final class LocalNetwork implements AutoCloseable {
    * transport as the nodes. The process ends with the network.
    *
    * @throws IllegalStateException if the plan has none
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if this system has no shell as on
-   *     Linux and macOS
+   * @throws dev.hearsay.application.base.SetupException if this system has no shell as on Linux and
+   *     macOS
    */
   public MemberProcess startMemberProcess() {
     NodeSlot slot = separateSlot;

@@ -54,7 +54,7 @@ public final class LocalNetworkOptions {
   /**
    * The transport.
    *
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if there is none with this name
+   * @throws dev.hearsay.application.base.SetupException if there is none with this name
    */
   public Chosen<LinkSource> transport() {
     return LinkSources.find(transport);
@@ -63,7 +63,7 @@ public final class LocalNetworkOptions {
   /**
    * The cryptography.
    *
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if there is none with this name
+   * @throws dev.hearsay.application.base.SetupException if there is none with this name
    */
   public Chosen<CryptoSource> crypto() {
     return CryptoSources.find(crypto);
@@ -72,7 +72,7 @@ public final class LocalNetworkOptions {
   /**
    * How the nodes push blocks.
    *
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException if there is no such strategy
+   * @throws dev.hearsay.application.base.SetupException if there is no such strategy
    */
   public StrategyProvider strategy() {
     return strategy.provider();

@@ -3,9 +3,9 @@
 package dev.hearsay.bootstrap.lab.network;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.cli.OwnProgram;
 import dev.hearsay.bootstrap.ledger.ChannelFile;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.domain.id.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,7 +56,7 @@ public final class MemberProcess implements AutoCloseable {
    * @param slot its keys and address; the configuration and the log are written beside the keys
    * @param bootstrap a member of its organization that is running
    * @param own further settings of the program, from the section {@code hearsay}
-   * @throws ConfigurationException if this system has no shell as on Linux and macOS
+   * @throws SetupException if this system has no shell as on Linux and macOS
    */
   static MemberProcess start(
       NodeSlot slot, Endpoint bootstrap, ChannelFile channel, Map<String, Object> own) {
@@ -81,7 +81,7 @@ public final class MemberProcess implements AutoCloseable {
           config, JSON.std.asString(Map.of("peer", peer(slot, bootstrap, folder), "hearsay", own)));
       return new MemberProcess(slot, log, builder.start());
     } catch (IOException e) {
-      throw new ConfigurationException(
+      throw new SetupException(
           "a member in a process of its own needs a system like Linux or macOS: " + e.getMessage(),
           e);
     }

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.lab.network;
 
-import dev.hearsay.bootstrap.node.LastBlocks;
+import dev.hearsay.application.base.LastBlocks;
 import dev.hearsay.domain.message.Content.Payload;
 import java.util.List;
 

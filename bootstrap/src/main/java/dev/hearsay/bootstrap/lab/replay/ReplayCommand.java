@@ -2,13 +2,13 @@
 
 package dev.hearsay.bootstrap.lab.replay;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.recording.NoRecordingException;
 import dev.hearsay.application.recording.Replay;
 import dev.hearsay.application.recording.ReplayReport;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.OutputTarget;
 import dev.hearsay.bootstrap.plugin.BlockStrategies;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.wire.ProtobufCodec;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -70,7 +70,7 @@ public final class ReplayCommand implements Callable<Integer> {
       return Replay.of(
           file, new ProtobufCodec(), until, name -> BlockStrategies.ofRecording(file, name));
     } catch (NoRecordingException e) {
-      throw new ConfigurationException(String.valueOf(e.getMessage()), e);
+      throw new SetupException(String.valueOf(e.getMessage()), e);
     }
   }
 }

@@ -2,10 +2,10 @@
 
 package dev.hearsay.bootstrap.lab.simulate;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.OutputTarget;
 import dev.hearsay.bootstrap.cli.UsageCheck;
-import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.testkit.scenario.ScenarioTooShortException;
 import dev.hearsay.testkit.scenario.Script;
 import java.io.PrintWriter;
@@ -34,7 +34,7 @@ public final class SimulateCommand implements Callable<Integer> {
     try {
       return run() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
     } catch (ScenarioTooShortException e) {
-      throw new ConfigurationException("--duration is too short: " + e.getMessage());
+      throw new SetupException("--duration is too short: " + e.getMessage());
     }
   }
 
@@ -56,7 +56,7 @@ public final class SimulateCommand implements Callable<Integer> {
       new ScriptRun(options, script, text, out).run();
       return true;
     } catch (IllegalArgumentException e) {
-      throw new ConfigurationException("--script: " + e.getMessage());
+      throw new SetupException("--script: " + e.getMessage());
     }
   }
 }

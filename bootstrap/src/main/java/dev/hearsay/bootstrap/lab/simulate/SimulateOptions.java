@@ -109,8 +109,7 @@ final class SimulateOptions {
    * Checks the values.
    *
    * @throws IllegalArgumentException with one line that names the option
-   * @throws dev.hearsay.bootstrap.settings.ConfigurationException likewise, for a strategy that is
-   *     not there
+   * @throws dev.hearsay.application.base.SetupException likewise, for a strategy that is not there
    */
   void check() {
     if (script().isPresent()) {

@@ -2,7 +2,7 @@
 
 package dev.hearsay.testkit.containers;
 
-import dev.hearsay.bootstrap.base.Closer;
+import dev.hearsay.application.base.Closer;
 import dev.hearsay.crypto.signature.Scheme;
 import dev.hearsay.testkit.containers.relay.RelayControl;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.bootstrap.settings;
+package dev.hearsay.application.base;
 
 import dev.hearsay.domain.id.Endpoint;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.bootstrap.base;
+package dev.hearsay.application.base;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
