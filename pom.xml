@@ -25,6 +25,7 @@
     <module>gossip-application</module>
     <module>adapter-crypto-bc</module>
     <module>adapter-grpc</module>
+    <module>adapter-ledger</module>
     <module>adapter-metrics</module>
     <module>adapter-mvstore</module>
     <module>adapter-pkcs11</module>

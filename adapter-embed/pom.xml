@@ -36,6 +36,10 @@
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-grpc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
+    </dependency>
     <!-- not used here, but by programs that show metrics or keep private data -->
     <dependency>
       <groupId>dev.hearsay</groupId>

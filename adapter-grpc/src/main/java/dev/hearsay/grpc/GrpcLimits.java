@@ -2,6 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.PeerIdentity;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Limits for the resources that remote nodes can use.
@@ -17,6 +18,15 @@ public record GrpcLimits(Sizes sizes, Counts counts) {
   /** These limits with another size of the largest received message. */
   public GrpcLimits withReceive(int bytes) {
     return new GrpcLimits(new Sizes(bytes, sizes.send(), sizes.first(), sizes.window()), counts);
+  }
+
+  /**
+   * These limits with a receive size that the heap can afford.
+   *
+   * @param cap maps the configured size to the largest affordable size
+   */
+  public GrpcLimits capReceive(IntUnaryOperator cap) {
+    return withReceive(cap.applyAsInt(sizes.receive()));
   }
 
   /**

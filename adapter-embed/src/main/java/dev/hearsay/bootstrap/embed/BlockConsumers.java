@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.embed;
 
-import dev.hearsay.bootstrap.ledger.ChannelLedger.BlockObserver;
+import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Passes the blocks of each channel to the embedder's consumer, and knows when one is running. */
-final class BlockConsumers implements BlockObserver {
+final class BlockConsumers implements CommitListener {
   private final Map<ChannelId, Consumer<LedgerBlock>> consumers;
   private final Set<Thread> running = ConcurrentHashMap.newKeySet();
 

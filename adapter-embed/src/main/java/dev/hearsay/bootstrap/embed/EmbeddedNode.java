@@ -3,9 +3,9 @@
 package dev.hearsay.bootstrap.embed;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.LedgerPublisher;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.ledger.LedgerPublisher;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockHeadline;

@@ -5,6 +5,12 @@ package dev.hearsay.bootstrap.embed;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.CommitPorts;
+import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.delivery.RequestSigner;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
@@ -12,13 +18,10 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
-import dev.hearsay.bootstrap.ledger.LedgerLocation;
-import dev.hearsay.bootstrap.ledger.NodeChannels;
+import dev.hearsay.application.startup.FullNode;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings.Leadership;
-import dev.hearsay.bootstrap.start.NodeStartup;
 import dev.hearsay.crypto.msp.PrivateKeySource;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.delivery.DeliverySettings;
@@ -27,28 +30,37 @@ import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.grpc.GossipGrpcService;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcLimits;
+import dev.hearsay.grpc.GrpcOrdererClient;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.Listen;
 import dev.hearsay.grpc.TransportSecurity;
+import dev.hearsay.ledger.BlockLogFile;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.ProtobufCodec;
+import dev.hearsay.wire.config.FabricBlockFormat;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.Provider;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +71,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeBuilder {
   private static final String ALL_INTERFACES = "0.0.0.0";
+  private static final BlockFormat FORMAT = new FabricBlockFormat();
 
   private final Identity identity;
   private final Closer closer = new Closer();
@@ -89,7 +102,7 @@ public final class NodeBuilder {
    * @param blocks gets them
    */
   private record Channel(
-      Path file, Function<ChannelFile, LedgerLocation> ledger, Consumer<LedgerBlock> blocks) {}
+      Path file, Function<CryptoAdapter, LedgerStore> ledger, Consumer<LedgerBlock> blocks) {}
 
   /** Reads the identity of a node when that starts. */
   @FunctionalInterface
@@ -191,7 +204,7 @@ public final class NodeBuilder {
    * @param file the block
    */
   public NodeBuilder channel(Path file, Consumer<LedgerBlock> blocks) {
-    channels.add(new Channel(file, LedgerLocation::nowhere, blocks));
+    channels.add(new Channel(file, crypto -> LedgerStore.none(), blocks));
     return this;
   }
 
@@ -209,7 +222,8 @@ public final class NodeBuilder {
    */
   public NodeBuilder channel(Path file, Path blockLog, Consumer<LedgerBlock> blocks) {
     channels.add(
-        new Channel(file, channel -> LedgerLocation.in(blockLog, "blockLog", channel), blocks));
+        new Channel(
+            file, crypto -> new BlockLogFile(blockLog, "blockLog", crypto, FORMAT), blocks));
     return this;
   }
 
@@ -219,7 +233,7 @@ public final class NodeBuilder {
    * @param ledger empty, or with blocks that this channel had before; the node closes it
    */
   public NodeBuilder channel(Path file, Ledger ledger, Consumer<LedgerBlock> blocks) {
-    channels.add(new Channel(file, channel -> LedgerLocation.in(ledger, channel), blocks));
+    channels.add(new Channel(file, crypto -> channel -> ledger, blocks));
     return this;
   }
 
@@ -310,8 +324,7 @@ public final class NodeBuilder {
   }
 
   private static GrpcLimits limits() {
-    GrpcLimits limits = GrpcLimits.DEFAULTS;
-    return limits.withReceive(HeapLimits.ofThisProcess().largestMessage(limits.sizes().receive()));
+    return GrpcLimits.DEFAULTS.capReceive(HeapLimits.ofThisProcess()::largestMessage);
   }
 
   // ---- keys
@@ -404,8 +417,18 @@ public final class NodeBuilder {
   private EmbeddedNode start(ListenAddress address) {
     CryptoAdapter own = identity.open(keys, algorithm);
     Map<ChannelId, Consumer<LedgerBlock>> consumers = new LinkedHashMap<>();
-    List<LedgerLocation> ledgers =
-        channels.stream().map(channel -> ledgerOf(channel, consumers)).toList();
+    Map<ChannelId, LedgerStore> ledgers = new LinkedHashMap<>();
+    List<ChannelFile> files = new ArrayList<>();
+    for (Channel channel : channels) {
+      ChannelFile file = ChannelFile.read(channel.file());
+      if (consumers.putIfAbsent(file.channel(), channel.blocks()) != null) {
+        throw new SetupException(
+            "%s: channel '%s' is named twice; name one block of it"
+                .formatted(channel.file(), file.channel()));
+      }
+      ledgers.put(file.channel(), channel.ledger().apply(own));
+      files.add(file);
+    }
     NodeRuntime runtime = closer.register(new NodeRuntime());
     Transport links = transport == null ? serve(address) : transport;
     Endpoint reached = Endpoint.of(address.host(), portOf(address, links));
@@ -424,43 +447,36 @@ public final class NodeBuilder {
             own.channels(),
             links.tls(),
             GossipMetrics.all(listeners));
-    NodeChannels joined = closer.register(new NodeChannels(self.org(), ledgers, List.of()));
-    NodeStartup startup =
-        new NodeStartup(bootstrap, joined, delivery(), () -> closer.register(new GrpcTransports()));
+    ChannelManager joined = closer.register(new ChannelManager(files));
     BlockConsumers blocks = new BlockConsumers(consumers);
-    NodeStartup.Started node =
-        startup.start(
-            () -> RunningNode.start(settings, self, ports, runtime, maker),
-            own,
-            service -> blocks,
-            closer);
+    LedgerStore store =
+        channel -> Objects.requireNonNull(ledgers.get(channel.channel())).open(channel);
+    NodeStartup startup =
+        new NodeStartup(
+            new StartupPlan(bootstrap, joined, delivery()),
+            nodes -> RunningNode.start(settings, self, ports, runtime, nodes),
+            new CommitPorts(own.service(), FORMAT, store),
+            service -> ordererClient(own.service(), service.metrics()),
+            (service, resources) -> List.of(blocks));
+    FullNode node = closer.register(startup.start(maker));
     return new EmbeddedNode(
         node.service(), reached, node.publisher(), blocks, joined.failure(), closer);
   }
 
-  /** A node that never fetches blocks needs no TLS files for orderers. */
   private DeliveryClientSettings delivery() {
-    TransportSecurity toOrderers =
-        leadership == Leadership.NONE ? new TransportSecurity.Plaintext() : security();
     return new DeliveryClientSettings(
-        leadership,
-        election,
-        DeliverySettings.defaults(),
-        GrpcOrdererSettings.defaults(toOrderers),
-        proxy,
-        List.of(),
-        true);
+        leadership, election, DeliverySettings.defaults(), List.of(), true);
   }
 
-  private static LedgerLocation ledgerOf(
-      Channel channel, Map<ChannelId, Consumer<LedgerBlock>> consumers) {
-    ChannelFile file = ChannelFile.read(channel.file());
-    if (consumers.putIfAbsent(file.channel(), channel.blocks()) != null) {
-      throw new SetupException(
-          "%s: channel '%s' is named twice; name one block of it"
-              .formatted(channel.file(), file.channel()));
-    }
-    return channel.ledger().apply(file);
+  private OrdererClient ordererClient(MessageCryptoService crypto, GossipMetrics metrics) {
+    return new GrpcOrdererClient(
+        GrpcOrdererSettings.defaults(security()),
+        closer.register(new GrpcTransports()),
+        crypto.self().identity(),
+        new RequestSigner(crypto, metrics),
+        InstantSource.system(),
+        limits().sizes(),
+        proxy.isEmpty() ? System.getenv() : Map.of("HTTPS_PROXY", proxy));
   }
 
   /** Opens a server of the node's own, so that its port is known. */

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.channel;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.cli.ExitCodes;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.plugin.SignatureAlgorithms;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
@@ -12,6 +11,7 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.NewChannel;
 import java.io.PrintWriter;
 import java.nio.file.Files;

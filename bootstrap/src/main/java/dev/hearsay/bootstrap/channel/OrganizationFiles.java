@@ -3,7 +3,6 @@
 package dev.hearsay.bootstrap.channel;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.base.WholeFile;
 import dev.hearsay.bootstrap.cli.Quantity;
 import dev.hearsay.bootstrap.configuration.HomeDirectory;
 import dev.hearsay.bootstrap.plugin.SignatureAlgorithms;
@@ -18,6 +17,7 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.ledger.WholeFile;
 import dev.hearsay.wire.config.NewChannel.Orderer;
 import dev.hearsay.wire.config.NewChannel.Ordering;
 import java.io.IOException;

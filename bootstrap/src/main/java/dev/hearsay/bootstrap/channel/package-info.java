@@ -4,7 +4,7 @@
  * Files from which channels are created and joined: {@link
  * dev.hearsay.bootstrap.channel.ChannelCreateCommand} creates a genesis block from the {@link
  * dev.hearsay.bootstrap.channel.OrganizationFiles} of its members, and a node joins from a {@link
- * dev.hearsay.bootstrap.ledger.ChannelFile}.
+ * dev.hearsay.ledger.ChannelFile}.
  */
 @NullMarked
 package dev.hearsay.bootstrap.channel;

@@ -3,9 +3,9 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings.Leadership;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings.OrdererOverride;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.delivery.DeliveryClientSettings.OrdererOverride;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
@@ -36,11 +36,10 @@ final class DeliverySection {
   /**
    * Reads the settings.
    *
-   * @param security that of connections to peers, which also holds for orderers
    * @throws SetupException if a value is malformed, or keys contradict each other
    * @throws IllegalArgumentException if a value is out of range
    */
-  DeliveryClientSettings read(TransportSecurity security) {
+  DeliveryClientSettings read() {
     return new DeliveryClientSettings(
         leadership(),
         new ElectionSettings(
@@ -54,14 +53,17 @@ final class DeliverySection {
             values.get(PeerKeys.ORDERER_CONNECTION_TIMEOUT),
             values.get(PeerKeys.ORDERER_GIVE_UP),
             values.get(PeerKeys.ORDERER_LAG_TIMEOUT)),
-        new GrpcOrdererSettings(
-            security,
-            values.get(PeerKeys.ORDERER_CONNECTION_TIMEOUT),
-            values.get(PeerKeys.ORDERER_KEEPALIVE_INTERVAL),
-            values.get(PeerKeys.ORDERER_KEEPALIVE_TIMEOUT)),
-        "",
         values.get(PeerKeys.ORDERER_ADDRESSES).stream().flatMap(this::override).toList(),
         values.get(PeerKeys.BLOCK_GOSSIP));
+  }
+
+  /** Reads the settings of connections to orderers, which are secured like connections to peers. */
+  GrpcOrdererSettings transport(TransportSecurity security) {
+    return new GrpcOrdererSettings(
+        security,
+        values.get(PeerKeys.ORDERER_CONNECTION_TIMEOUT),
+        values.get(PeerKeys.ORDERER_KEEPALIVE_INTERVAL),
+        values.get(PeerKeys.ORDERER_KEEPALIVE_TIMEOUT));
   }
 
   private Leadership leadership() {

@@ -3,11 +3,12 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.routing.PushSettings;
+import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.pkcs11.TokenSettings;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param node the timing and the limits of the protocol
  * @param transport the transport to other peers
  * @param delivery whether and how the node fetches blocks from orderers
+ * @param ordererTransport the transport to orderers
  * @param privateData where private data are kept, and how much of them
  * @param keepsLedgers whether the blocks of channels are stored in the same folder
  * @param operations the server for monitoring and log levels
@@ -42,6 +44,7 @@ public record PeerSettings(
     NodeSettings node,
     GrpcSettings transport,
     DeliveryClientSettings delivery,
+    GrpcOrdererSettings ordererTransport,
     PrivateData privateData,
     boolean keepsLedgers,
     Operations operations,

@@ -8,7 +8,6 @@ import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
 import dev.hearsay.bootstrap.configuration.PeerSettings.Endpoints;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
 import dev.hearsay.bootstrap.configuration.PeerSettings.PrivateData;
-import dev.hearsay.bootstrap.ledger.DataFolder;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.GrpcSettings;
 import java.nio.file.Files;
@@ -67,7 +66,8 @@ public final class PeerSettingsReader {
         endpoints(values, addresses),
         new GossipSection(values).read(),
         transport,
-        new DeliverySection(values).read(transport.security()),
+        new DeliverySection(values).read(),
+        new DeliverySection(values).transport(transport.security()),
         privateData(values, listen, msp),
         keepsLedgers(values),
         operations.read(),

@@ -3,7 +3,7 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.base.WholeFile;
+import dev.hearsay.ledger.WholeFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Reader;

@@ -3,7 +3,6 @@
 package dev.hearsay.bootstrap.doctor;
 
 import dev.hearsay.bootstrap.configuration.PeerSettings;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.node.NodePreview;
 import dev.hearsay.bootstrap.node.OwnCertificate;
 import dev.hearsay.crypto.msp.ChannelOrganizations;
@@ -15,6 +14,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.grpc.GrpcKeepalive;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.nio.file.Path;
 import java.time.Duration;

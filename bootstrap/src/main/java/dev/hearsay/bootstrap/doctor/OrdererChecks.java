@@ -2,16 +2,15 @@
 
 package dev.hearsay.bootstrap.doctor;
 
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.bootstrap.admin.AdminClient;
 import dev.hearsay.bootstrap.admin.AdminException;
 import dev.hearsay.bootstrap.admin.LedgerInfo;
 import dev.hearsay.bootstrap.admin.Pacer;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpSecurity;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.node.NodePreview;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings.Leadership;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
@@ -23,8 +22,10 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.OrdererClient.Content;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 import dev.hearsay.domain.port.OrdererListener;
+import dev.hearsay.grpc.GrpcLimits;
 import dev.hearsay.grpc.GrpcOrdererClient;
 import dev.hearsay.grpc.GrpcTransports;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -102,12 +103,12 @@ final class OrdererChecks implements AutoCloseable {
     this.node = node;
     this.client =
         new GrpcOrdererClient(
-            node.settings().delivery().transport(),
+            node.settings().ordererTransport(),
             transports,
             node.crypto().self().identity(),
             node.crypto()::sign,
             clock,
-            DeliveryClientSettings.sizes());
+            GrpcLimits.DEFAULTS.capReceive(HeapLimits.ofThisProcess()::largestMessage).sizes());
     client.start(new Queue());
   }
 

@@ -2,12 +2,13 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.crypto.block.BlockHeadline;
+import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockDelivered;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.Locale;
 import java.util.Map;
@@ -23,7 +24,7 @@ import java.util.function.Consumer;
  * <pre>mychannel #7 3f6b0475691109af 1 transaction, 2101 bytes, pushed by 5ed1bd12fe4a in 1.9 ms
  * </pre>
  */
-final class BlockTail implements GossipMetrics {
+final class BlockTail implements GossipMetrics, CommitListener {
   private static final int MAX_PENDING = 10_000;
   private static final int HASH_BYTES = 8;
   private static final double NANOS_PER_MILLI = 1e6;
@@ -60,8 +61,9 @@ final class BlockTail implements GossipMetrics {
     }
   }
 
-  /** Prints a block that was appended to the ledger. */
-  void print(ChannelId channel, BlockHeadline block, int bytes) {
+  @Override
+  public void committed(BlockSummary block, Bytes hash, int bytes) {
+    ChannelId channel = block.channel();
     String origin =
         delivery(new BlockId(channel, block.number())).map(BlockTail::origin).orElse("");
     lines.accept(
@@ -69,7 +71,7 @@ final class BlockTail implements GossipMetrics {
             .formatted(
                 channel,
                 Long.toUnsignedString(block.number()),
-                start(block.hash()),
+                start(hash),
                 block.transactions(),
                 block.transactions() == 1 ? "transaction" : "transactions",
                 bytes,

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.bootstrap.ledger.NodeChannels;
-import dev.hearsay.bootstrap.ledger.NodeChannels.JoinedChannel;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
 import dev.hearsay.bootstrap.observation.ChannelStatus;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** Finds the status of the channels of a node. Thread-safe. */
 final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
   private final PkiId self;
-  private final NodeChannels channels;
+  private final ChannelManager channels;
   private final DeclaredLeaders leaders;
   private final Supplier<List<DeliveryView>> deliveries;
 
@@ -26,7 +26,7 @@ final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
    */
   ChannelStatuses(
       PkiId self,
-      NodeChannels channels,
+      ChannelManager channels,
       DeclaredLeaders leaders,
       Supplier<List<DeliveryView>> deliveries) {
     this.self = self;
@@ -49,8 +49,8 @@ final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
         channel,
         delivery.isPresent() ? self : leaders.of(channel),
         delivery.orElse(null),
-        joined.ledger().firstStored(),
-        joined.ledger().position().lastConfig(),
-        joined.reasonOfEnd().map(reason -> String.valueOf(reason.getMessage())).orElse(""));
+        joined.committer().firstStored(),
+        joined.committer().position().lastConfig(),
+        joined.failure().map(reason -> String.valueOf(reason.getMessage())).orElse(""));
   }
 }

@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.node;
 import dev.hearsay.bootstrap.configuration.HomeDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
+import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.bootstrap.node;
 
+import com.google.common.base.Suppliers;
 import com.google.inject.Module;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
@@ -17,6 +18,10 @@ import dev.hearsay.bootstrap.plugin.PluginMetrics;
 import dev.hearsay.bootstrap.plugin.Plugins;
 import dev.hearsay.bootstrap.wiring.BcCryptoModule;
 import dev.hearsay.bootstrap.wiring.CryptoAdapterModule;
+import dev.hearsay.bootstrap.wiring.GrpcOrdererModule;
+import dev.hearsay.bootstrap.wiring.GrpcTransportModule;
+import dev.hearsay.bootstrap.wiring.PrivateDataModule;
+import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.signature.ProviderPreference;
@@ -28,15 +33,14 @@ import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoProvider;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransientStoreProvider;
-import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
 import dev.hearsay.domain.routing.StrategyProvider;
-import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
 import dev.hearsay.grpc.Listen;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
+import dev.hearsay.mvstore.MvTransientStore;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -46,18 +50,22 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates the adapters of a process's nodes that the configuration names: those of this program, or
  * those of plugins.
  */
 final class NodeAdapters {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
   private final PeerSettings settings;
   private final CompletableFuture<?> stop;
   private final GrpcTransports transports;
-  private final IntFunction<TransportAdapter> transport;
+  private final IntFunction<Module> transport;
   private final Chosen<Module> crypto;
-  private final Chosen<TransientStore> transientStore;
+  private final Supplier<TransientStore> transientStore;
   private final List<GossipMetrics> metrics;
   private final StrategyProvider strategies;
 
@@ -75,7 +83,8 @@ final class NodeAdapters {
     AdapterNames names = settings.adapters();
     this.transport = findTransport(names.transport()).create();
     this.crypto = findCrypto(names.crypto());
-    this.transientStore = findTransientStore(names.transientStore());
+    Chosen<TransientStore> store = findTransientStore(names.transientStore());
+    this.transientStore = Suppliers.memoize(() -> closer.register(store.create()));
     this.strategies = BlockStrategies.find("hearsay.dissemination", names.dissemination());
     this.metrics = names.metrics().stream().map(name -> openMetrics(name, closer)).toList();
   }
@@ -124,33 +133,31 @@ final class NodeAdapters {
   // ---- transport
 
   /**
-   * Creates the transport of a new node.
+   * The module for the transport of a new node.
    *
    * @param port where it will serve; 0 for any free port
-   * @throws dev.hearsay.domain.port.CommException if the TLS files cannot be used
    */
-  TransportAdapter transport(int port) {
+  Module transport(int port) {
     return transport.apply(port);
   }
 
-  private Chosen<IntFunction<TransportAdapter>> findTransport(String name) {
+  private Chosen<IntFunction<Module>> findTransport(String name) {
     return AdapterChoice.of(TransportProvider.class, this::transportOf)
         .or(AdapterNames.DEFAULTS.transport(), () -> this::grpcTransport)
         .find("hearsay.transport", name);
   }
 
-  private IntFunction<TransportAdapter> transportOf(TransportProvider plugin) {
-    return port -> Plugins.create(plugin, node(port));
+  private IntFunction<Module> transportOf(TransportProvider plugin) {
+    return port -> new TransportAdapterModule(Plugins.create(plugin, node(port)));
   }
 
-  private TransportAdapter grpcTransport(int port) {
-    GrpcComm comm = new GrpcComm(grpc(port), transports);
-    return TransportAdapter.of(comm, comm::port);
+  private Module grpcTransport(int port) {
+    return new GrpcTransportModule(grpc(port), transports);
   }
 
-  /** The threads of gRPC, also for nodes that use it for orderers only. */
-  GrpcTransports grpcTransports() {
-    return transports;
+  /** The module for the orderer client, which uses gRPC whatever the transport to peers is. */
+  Module orderers() {
+    return new GrpcOrdererModule(settings.ordererTransport(), transports);
   }
 
   private GrpcSettings grpc(int port) {
@@ -235,15 +242,27 @@ final class NodeAdapters {
     return PluginMetrics.open(PluginMetrics.find("hearsay.metrics", name), node(), closer);
   }
 
-  /** Opens the store for private data. The caller closes it. */
-  TransientStore openTransientStore() {
-    return transientStore.create();
+  /** The module for private data. All nodes share one store, which is opened on first use. */
+  Module privateData() {
+    return new PrivateDataModule(transientStore::get, settings.privateData().maxBlockRetention());
+  }
+
+  /** If the file cannot be used, this logs a warning, and all data is refused until it can. */
+  private static TransientStore openFile(PeerSettings.PrivateData settings) {
+    return MvTransientStore.open(
+        settings.folder().resolve("transientstore.mv"),
+        settings.maxBytes(),
+        failure ->
+            LOG.warn(
+                "{}; until then this node refuses private data, and endorsements that need it for"
+                    + " them fail; peer.fileSystemPath names the folder",
+                failure));
   }
 
   private Chosen<TransientStore> findTransientStore(String name) {
     PeerSettings.PrivateData data = settings.privateData();
     return AdapterChoice.of(TransientStoreProvider.class, plugin -> Plugins.create(plugin, node()))
-        .or(AdapterNames.DEFAULTS.transientStore(), () -> NodePrivateData.open(data))
+        .or(AdapterNames.DEFAULTS.transientStore(), () -> openFile(data))
         .or("memory", () -> new InMemoryTransientStore(data.maxBytes()))
         .find("hearsay.transientStore", name);
   }

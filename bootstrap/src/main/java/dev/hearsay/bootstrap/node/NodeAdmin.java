@@ -2,11 +2,11 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.LedgerPublisher;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.admin.AdminServer;
 import dev.hearsay.bootstrap.admin.LedgerInfo;
-import dev.hearsay.bootstrap.ledger.LedgerPublisher;
-import dev.hearsay.bootstrap.ledger.NodeChannels;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -16,13 +16,13 @@ import java.util.Optional;
 final class NodeAdmin implements AdminServer.Backend {
   private final GossipService service;
   private final LedgerPublisher publisher;
-  private final NodeChannels channels;
+  private final ChannelManager channels;
   private final PublishedBlocks published;
 
   NodeAdmin(
       GossipService service,
       LedgerPublisher publisher,
-      NodeChannels channels,
+      ChannelManager channels,
       PublishedBlocks published) {
     this.service = service;
     this.publisher = publisher;
@@ -35,11 +35,11 @@ final class NodeAdmin implements AdminServer.Backend {
     return channels
         .find(channel)
         .filter(ignored -> service.view().channel(channel).isPresent())
-        .map(joined -> joined.ledger().position())
+        .map(joined -> joined.committer().position())
         .map(position ->
             new LedgerInfo(
-                position.last().number() + 1,
-                position.last().hash(),
+                position.height(),
+                position.lastHash(),
                 position.lastConfig(),
                 peersHeight(channel)));
   }

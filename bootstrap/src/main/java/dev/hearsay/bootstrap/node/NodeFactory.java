@@ -2,41 +2,41 @@
 
 package dev.hearsay.bootstrap.node;
 
+import com.google.inject.Injector;
 import com.google.inject.Module;
+import com.google.inject.util.Modules;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.CommitPorts;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.NodeMaker;
-import dev.hearsay.application.privatedata.PrivateDataHandler;
+import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.startup.FullNode;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.bootstrap.configuration.DataFolder;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
-import dev.hearsay.bootstrap.ledger.DataFolder;
-import dev.hearsay.bootstrap.ledger.LedgerLocation;
-import dev.hearsay.bootstrap.ledger.NodeChannels;
 import dev.hearsay.bootstrap.observation.EventFeed;
 import dev.hearsay.bootstrap.observation.NodeObserver;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings.Leadership;
-import dev.hearsay.bootstrap.start.NodeStartup;
 import dev.hearsay.bootstrap.wiring.AssembledNode;
 import dev.hearsay.bootstrap.wiring.Assembly;
-import dev.hearsay.bootstrap.wiring.CodecModule;
+import dev.hearsay.bootstrap.wiring.HearsayModule;
+import dev.hearsay.bootstrap.wiring.LedgerModule;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.bootstrap.wiring.LogModule;
 import dev.hearsay.bootstrap.wiring.MetricsModule;
-import dev.hearsay.bootstrap.wiring.NodeModule;
 import dev.hearsay.bootstrap.wiring.NodePlan;
-import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.port.TransientStore;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,20 +54,20 @@ final class NodeFactory implements AutoCloseable {
   private final PeerSettings settings;
   private final NodeOptions options;
   private final NodeAdapters adapters;
+  private final NodeRuntime runtime = closer.register(new NodeRuntime());
   private final List<Module> shared = new ArrayList<>();
-  private final NodeChannels channels;
-  private final NodeStartup startup;
+  private final Module overrides;
+  private final ChannelManager channels;
   private final PublishedBlocks published = new PublishedBlocks();
   private final EventFeed events = new EventFeed(MAX_EVENTS);
   private final NodeObserver observer = new NodeObserver(events, Clock.systemUTC());
   private final SigningHealth signing = closer.register(new SigningHealth(Duration.ofSeconds(1)));
-  private @Nullable TransientStore privateData;
   private boolean hasStarted;
 
   /**
    * Creates what the nodes share.
    *
-   * @param more further modules, such as listeners
+   * @param overrides replace or add bindings, such as listeners
    * @param keepsLedgers whether blocks are stored although no block log is named
    * @throws SetupException if there is no adapter with a configured name
    */
@@ -75,22 +75,16 @@ final class NodeFactory implements AutoCloseable {
       PeerSettings settings,
       NodeOptions options,
       PrometheusGossipMetrics metrics,
-      List<Module> more,
+      List<Module> overrides,
       boolean keepsLedgers) {
     this.settings = settings;
     this.options = options;
-    NodePlan plan =
-        new NodePlan(
-            settings.node(), settings.endpoints().internal(), settings.endpoints().external());
-    // initializes logging, which must not happen in two threads at once
-    LogModule log = new LogModule("hearsay.node");
-    shared.add(new NodeModule(plan, closer.register(new NodeRuntime())));
-    shared.add(new CodecModule());
+    this.overrides = Modules.combine(overrides);
     shared.add(new MetricsModule(metrics));
-    shared.add(log);
+    // initializes logging, which must not happen in two threads at once
+    shared.add(new LogModule("hearsay.node"));
     shared.add(new ListenerModule(options.tails()));
     shared.add(new ListenerModule(List.of(observer, signing)));
-    shared.addAll(more);
     try {
       this.adapters = new NodeAdapters(settings, options.stop(), closer);
     } catch (RuntimeException | Error e) {
@@ -98,23 +92,19 @@ final class NodeFactory implements AutoCloseable {
       throw e;
     }
     shared.add(new ListenerModule(adapters.metrics()));
-    this.channels = closer.register(newChannels(keepsLedgers));
-    this.startup =
-        new NodeStartup(
-            settings.endpoints().bootstrap(),
-            channels,
-            settings.delivery(),
-            adapters::grpcTransports);
+    shared.add(ledgers(keepsLedgers));
+    shared.add(adapters.orderers());
+    shared.add(adapters.privateData());
+    this.channels = closer.register(new ChannelManager(options.channels()));
   }
 
-  private NodeChannels newChannels(boolean keepsLedgers) {
-    boolean isWanted = keepsLedgers && options.blockLog() == null && !options.channels().isEmpty();
-    List<LedgerLocation> ledgers =
-        isWanted
-            ? LedgerLocation.inFolder(
-                DataFolder.ledgers(settings.privateData().folder()), options.channels())
-            : options.ledgers();
-    return new NodeChannels(new OrgId(settings.msp().id()), ledgers, options.appendListeners());
+  private Module ledgers(boolean keepsLedgers) {
+    if (options.blockLog() != null) {
+      return LedgerModule.inFile(options.blockLog(), "--block-log");
+    }
+    return keepsLedgers
+        ? LedgerModule.inDirectory(DataFolder.ledgers(settings.privateData().folder()))
+        : LedgerModule.none();
   }
 
   /** The events of all nodes. */
@@ -133,7 +123,7 @@ final class NodeFactory implements AutoCloseable {
   }
 
   /** The channels of all nodes. */
-  NodeChannels channels() {
+  ChannelManager channels() {
     return channels;
   }
 
@@ -147,24 +137,37 @@ final class NodeFactory implements AutoCloseable {
   Prepared prepare(int port) {
     List<Module> modules = new ArrayList<>(shared);
     modules.add(adapters.newCrypto());
-    TransportAdapter transport = adapters.transport(port);
-    modules.add(new TransportAdapterModule(transport));
-    return new Prepared(Assembly.assemble(modules), transport);
+    modules.add(adapters.transport(port));
+    PeerSettings.Endpoints endpoints = settings.endpoints();
+    Module node =
+        new HearsayModule(
+            new NodePlan(settings.node(), endpoints.internal(), endpoints.external()),
+            new StartupPlan(endpoints.bootstrap(), channels, settings.delivery()),
+            runtime,
+            modules);
+    return new Prepared(Assembly.injector(Modules.override(node).with(overrides)));
   }
 
   /** A node that has its keys and certificates, and was not started yet. */
   final class Prepared {
     private final AssembledNode assembled;
+    private final NodeStartup startup;
     private final TransportAdapter transport;
 
-    private Prepared(AssembledNode assembled, TransportAdapter transport) {
-      this.assembled = assembled;
-      this.transport = transport;
+    private Prepared(Injector injector) {
+      this.assembled = injector.getInstance(AssembledNode.class);
+      this.startup = injector.getInstance(NodeStartup.class);
+      this.transport = injector.getInstance(TransportAdapter.class);
     }
 
-    /** The node with its adapters. */
-    AssembledNode assembled() {
-      return assembled;
+    /** The adapters of the gossip node. */
+    NodePorts ports() {
+      return assembled.ports();
+    }
+
+    /** The adapters that commit blocks. */
+    CommitPorts commitPorts() {
+      return startup.commit();
     }
 
     /**
@@ -185,12 +188,7 @@ final class NodeFactory implements AutoCloseable {
         observer.starts(assembled.self(), assembled.crypto()::nameOf);
         own.register(observer::stopped);
         signing.watch(assembled.crypto()::sign);
-        NodeStartup.Started node =
-            startup.start(
-                () -> assembled.start(maker),
-                assembled.cryptoAdapter(),
-                service -> privateDataHandler(service, own)::committed,
-                own);
+        FullNode node = own.register(startup.start(maker));
         if (isFirst) {
           reportUnusedOrderers();
         }
@@ -201,7 +199,7 @@ final class NodeFactory implements AutoCloseable {
         int port = transport.port().getAsInt();
         ChannelStatuses statuses =
             new ChannelStatuses(
-                assembled.self().pkiId(), channels, leaders(service, own), node.deliveries());
+                assembled.self().pkiId(), channels, leaders(service, own), node::deliveries);
         return new NodeInstance(service, assembled.self(), port, admin, statuses, own);
       } catch (RuntimeException | Error e) {
         own.close();
@@ -213,20 +211,13 @@ final class NodeFactory implements AutoCloseable {
       return own.register(
           new DeclaredLeaders(service, settings.delivery().election().leaderAliveThreshold()));
     }
-
-    /** Nobody sends private data to a node without channels, so it needs no place for them. */
-    private PrivateDataHandler privateDataHandler(GossipService service, Closer own) {
-      return own.register(
-          NodePrivateData.handle(
-              service, assembled.crypto(), privateData(), settings.privateData()));
-    }
   }
 
   /** Tells the operator if there are orderers that the node never asks. */
   private void reportUnusedOrderers() {
     List<ChannelId> ordered =
         channels.all().stream()
-            .filter(channel -> !channel.ledger().orderers().orderers().isEmpty())
+            .filter(channel -> !channel.committer().orderers().orderers().isEmpty())
             .map(channel -> channel.follower().channel())
             .toList();
     if (settings.delivery().leadership() == Leadership.NONE && !ordered.isEmpty()) {
@@ -235,15 +226,6 @@ final class NodeFactory implements AutoCloseable {
               + " set peer.gossip.orgLeader or peer.gossip.useLeaderElection to true",
           ordered);
     }
-  }
-
-  private TransientStore privateData() {
-    TransientStore store = privateData;
-    if (store == null) {
-      store = closer.register(adapters.openTransientStore());
-      privateData = store;
-    }
-    return store;
   }
 
   @Override

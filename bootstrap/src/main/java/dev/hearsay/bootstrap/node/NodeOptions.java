@@ -6,12 +6,10 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.recording.Recorder;
-import dev.hearsay.bootstrap.base.NumberedFile;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
-import dev.hearsay.bootstrap.ledger.ChannelLedger.AppendListener;
-import dev.hearsay.bootstrap.ledger.LedgerLocation;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.routing.StrategyProvider;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.NumberedFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,21 +78,6 @@ record NodeOptions(
   /** Options to join a channel and append its blocks to {@code blockLog}. */
   static NodeOptions joining(ChannelFile channel, Path blockLog) {
     return new NodeOptions(List.of(channel), blockLog, null, List.of());
-  }
-
-  /** Print each block that a ledger has appended. */
-  List<AppendListener> appendListeners() {
-    return tails.stream().<AppendListener>map(tail -> tail::print).toList();
-  }
-
-  /** The ledgers of the channels: in the block log, if there is one. */
-  List<LedgerLocation> ledgers() {
-    return channels.stream()
-        .map(channel ->
-            blockLog == null
-                ? LedgerLocation.nowhere(channel)
-                : LedgerLocation.in(blockLog, "--block-log", channel))
-        .toList();
   }
 
   /**

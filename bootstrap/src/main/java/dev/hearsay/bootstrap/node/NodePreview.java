@@ -7,12 +7,11 @@ import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpSecurity;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.operations.OperationsTls;
-import dev.hearsay.bootstrap.wiring.AssembledNode;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,12 +34,12 @@ public final class NodePreview implements AutoCloseable {
       NodeFactory factory =
           closer.register(
               new NodeFactory(settings, options, new PrometheusGossipMetrics(), List.of(), false));
-      AssembledNode node = factory.prepare(settings.listen().port()).assembled();
+      NodeFactory.Prepared node = factory.prepare(settings.listen().port());
       this.ports = node.ports();
       closer.register(ports.comm());
       checkFiles(settings.operations().security());
       this.tlsRoots = new ArrayList<>(ports.tls().configured());
-      factory.channels().check(node.cryptoAdapter(), this::trust);
+      factory.channels().check(node.commitPorts(), this::trust);
       if (!(settings.admin().address() instanceof HttpAddress.Off)) {
         checkFiles(settings.admin().security());
       }

@@ -13,10 +13,10 @@ import dev.hearsay.bootstrap.admin.AdminServer;
 import dev.hearsay.bootstrap.admin.LedgerInfo;
 import dev.hearsay.bootstrap.admin.MapRoutes;
 import dev.hearsay.bootstrap.admin.NodeRoutes;
+import dev.hearsay.bootstrap.configuration.DataFolder;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
-import dev.hearsay.bootstrap.ledger.DataFolder;
 import dev.hearsay.bootstrap.observation.ObservedNode;
 import dev.hearsay.bootstrap.observation.ObservedNodes;
 import dev.hearsay.bootstrap.operations.OperationsEndpoint;
@@ -111,7 +111,7 @@ public final class NodeProcess implements AutoCloseable {
     return start(settings, options, List.of());
   }
 
-  /** Like {@link #start(PeerSettings, NodeOptions)}, with further modules, such as listeners. */
+  /** Like {@link #start(PeerSettings, NodeOptions)}, with modules that override bindings. */
   static NodeProcess start(PeerSettings settings, NodeOptions options, List<Module> more) {
     return new NodeProcess(settings, options, more);
   }

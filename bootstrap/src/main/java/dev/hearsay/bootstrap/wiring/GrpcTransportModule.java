@@ -7,6 +7,7 @@ import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.grpc.GrpcComm;
 import dev.hearsay.grpc.GrpcSettings;
 import dev.hearsay.grpc.GrpcTransports;
@@ -42,5 +43,11 @@ public final class GrpcTransportModule extends AbstractModule {
   @Singleton
   TlsTrust tls(GrpcComm grpc) {
     return grpc;
+  }
+
+  @Provides
+  @Singleton
+  TransportAdapter adapter(GrpcComm grpc) {
+    return TransportAdapter.of(grpc, grpc::port);
   }
 }

@@ -4,10 +4,14 @@ package dev.hearsay.bootstrap.wiring;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.multibindings.Multibinder;
+import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.List;
 
-/** Adds listeners to a node's events, such as a live view. */
+/**
+ * Adds listeners to a node's events, such as a live view. A listener that also implements {@link
+ * CommitListener} observes the committed blocks as well.
+ */
 public final class ListenerModule extends AbstractModule {
   private final List<GossipMetrics> listeners;
 
@@ -20,5 +24,11 @@ public final class ListenerModule extends AbstractModule {
   protected void configure() {
     Multibinder<GossipMetrics> all = Multibinder.newSetBinder(binder(), GossipMetrics.class);
     listeners.forEach(listener -> all.addBinding().toInstance(listener));
+    Multibinder<CommitListener> commits = Multibinder.newSetBinder(binder(), CommitListener.class);
+    for (GossipMetrics listener : listeners) {
+      if (listener instanceof CommitListener observer) {
+        commits.addBinding().toInstance(observer);
+      }
+    }
   }
 }

@@ -7,6 +7,7 @@ import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.multibindings.Multibinder;
 import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
@@ -21,10 +22,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Creates a node from its adapters. Other modules must bind {@link Comm}, {@link TlsTrust}, {@link
- * MessageCodec}, {@link MessageCryptoService}, {@link ChannelConfigurations} and {@link
- * SecurityAdvisor}. They may add to the set of {@link GossipMetrics}, which receive events in the
- * order of the modules.
+ * Creates a gossip node from its adapters, as Fabric's {@code gossip.New} does. Other modules must
+ * bind {@link Comm}, {@link TlsTrust}, {@link MessageCodec}, {@link MessageCryptoService}, {@link
+ * ChannelConfigurations} and {@link SecurityAdvisor}. They may add to the set of {@link
+ * GossipMetrics}, which receive events in the order of the modules.
  */
 public final class NodeModule extends AbstractModule {
   private final NodePlan plan;
@@ -42,6 +43,7 @@ public final class NodeModule extends AbstractModule {
 
   @Override
   protected void configure() {
+    install(new LoopModule(runtime));
     Multibinder.newSetBinder(binder(), GossipMetrics.class);
   }
 
@@ -68,7 +70,7 @@ public final class NodeModule extends AbstractModule {
 
   @Provides
   @Singleton
-  AssembledNode node(SelfDescription self, NodePorts ports) {
-    return new AssembledNode(plan.settings(), self, ports, runtime);
+  AssembledNode node(SelfDescription self, NodePorts ports, LoopPorts loop) {
+    return new AssembledNode(plan.settings(), self, ports, runtime, loop);
   }
 }

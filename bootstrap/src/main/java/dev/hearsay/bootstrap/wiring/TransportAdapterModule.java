@@ -17,6 +17,7 @@ public final class TransportAdapterModule extends AbstractModule {
 
   @Override
   protected void configure() {
+    bind(TransportAdapter.class).toInstance(transport);
     bind(Comm.class).toInstance(transport.comm());
     bind(TlsTrust.class).toInstance(transport.trust());
   }

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Creates nodes with Guice. There is one module for each adapter: to use another transport, crypto
- * library or listener, replace one module. {@link dev.hearsay.bootstrap.wiring.NodeModule} passes
- * the adapters to the node, and {@link dev.hearsay.bootstrap.wiring.Assembly} creates everything
- * before anything is started.
+ * Creates nodes with Guice. {@link dev.hearsay.bootstrap.wiring.HearsayModule} is the composition
+ * root, and there is one module for each adapter. {@link dev.hearsay.bootstrap.wiring.Assembly}
+ * creates all objects before anything is started.
  */
 @NullMarked
 package dev.hearsay.bootstrap.wiring;

@@ -5,7 +5,6 @@ package dev.hearsay.bootstrap.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.Main;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
@@ -16,6 +15,7 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.ConfigBlocks;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,10 +4,10 @@ package dev.hearsay.bootstrap.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings;
-import dev.hearsay.bootstrap.settings.DeliveryClientSettings.Leadership;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliverySettings;
@@ -50,12 +50,13 @@ class DeliverySectionTest {
 
   @Test
   void defaultsAreThoseOfFabricAndAskNoOrderer() {
-    DeliveryClientSettings delivery = config.read("peer: {}").delivery();
+    PeerSettings settings = config.read("peer: {}");
+    DeliveryClientSettings delivery = settings.delivery();
 
     assertThat(delivery.leadership()).isEqualTo(Leadership.NONE);
     assertThat(delivery.election()).isEqualTo(ElectionSettings.defaults());
     assertThat(delivery.patience()).isEqualTo(DeliverySettings.defaults());
-    assertThat(delivery.transport())
+    assertThat(settings.ordererTransport())
         .isEqualTo(GrpcOrdererSettings.defaults(new TransportSecurity.Plaintext()));
     assertThat(delivery.gossipsBlocks()).isTrue();
     assertThat(overridden(delivery)).containsExactly(ORDERER);
@@ -85,34 +86,33 @@ class DeliverySectionTest {
 
   @Test
   void allTimesAreRead() {
-    DeliveryClientSettings delivery =
-        config
-            .read(
-                """
-                peer:
-                  keepalive: {deliveryClient: {interval: 70s, timeout: 7s}}
-                  gossip:
-                    election:
-                      startupGracePeriod: 1s
-                      membershipSampleInterval: 2s
-                      leaderAliveThreshold: 3s
-                      leaderElectionDuration: 4s
-                  deliveryclient:
-                    blockGossipEnabled: false
-                    minimalReconnectInterval: 1s
-                    reConnectBackoffThreshold: 2s
-                    connTimeout: 3s
-                    reconnectTotalTimeThreshold: 4s
-                    blockCensorshipTimeoutKey: 5s
-                """)
-            .delivery();
+    PeerSettings settings =
+        config.read(
+            """
+            peer:
+              keepalive: {deliveryClient: {interval: 70s, timeout: 7s}}
+              gossip:
+                election:
+                  startupGracePeriod: 1s
+                  membershipSampleInterval: 2s
+                  leaderAliveThreshold: 3s
+                  leaderElectionDuration: 4s
+              deliveryclient:
+                blockGossipEnabled: false
+                minimalReconnectInterval: 1s
+                reConnectBackoffThreshold: 2s
+                connTimeout: 3s
+                reconnectTotalTimeThreshold: 4s
+                blockCensorshipTimeoutKey: 5s
+            """);
+    DeliveryClientSettings delivery = settings.delivery();
 
     assertThat(delivery.election())
         .isEqualTo(new ElectionSettings(seconds(1), seconds(2), seconds(3), seconds(4)));
     assertThat(delivery.patience())
         .isEqualTo(
             new DeliverySettings(seconds(1), seconds(2), seconds(3), seconds(4), seconds(5)));
-    assertThat(delivery.transport())
+    assertThat(settings.ordererTransport())
         .isEqualTo(
             new GrpcOrdererSettings(
                 new TransportSecurity.Plaintext(), seconds(3), seconds(70), seconds(7)));

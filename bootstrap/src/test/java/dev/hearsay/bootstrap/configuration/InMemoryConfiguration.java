@@ -45,7 +45,8 @@ public final class InMemoryConfiguration {
     new OperationsSection(values).read();
     new OperationsSection(values).admin();
     if (values.get(PeerKeys.ORDERER_ADDRESSES).isEmpty()) {
-      new DeliverySection(values).read(transport.security());
+      new DeliverySection(values).read();
+      new DeliverySection(values).transport(transport.security());
     }
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.doctor.TwoOrganizations.Diagnosis;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.bootstrap.node.StubOrderer;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -14,6 +13,7 @@ import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.service.ForkedBlockException;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
-import dev.hearsay.bootstrap.ledger.SealCrypto;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.SealCrypto;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -4,10 +4,10 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.testkit.contracts.GossipMetricsContract;
 import dev.hearsay.testkit.memory.RecordingMetrics;
@@ -34,8 +34,7 @@ class BlockTailTest extends GossipMetricsContract {
     ChannelId channel = ChannelId.of("mychannel");
     List<String> lines = new ArrayList<>();
 
-    new BlockTail(lines::add)
-        .print(channel, new BlockHeadline(channel, 7, Bytes.EMPTY, 1, 1, 0), 2101);
+    new BlockTail(lines::add).committed(new BlockSummary(channel, 7, 1, 1, 0), Bytes.EMPTY, 2101);
 
     assertThat(lines).containsExactly("mychannel #7 - 1 transaction, 2101 bytes");
   }

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.generate.CertificateAuthority;
@@ -25,6 +24,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.GenesisBlocks;
 import dev.hearsay.wire.config.NewChannel;
 import java.io.IOException;

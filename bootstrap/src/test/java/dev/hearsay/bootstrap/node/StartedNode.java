@@ -3,9 +3,9 @@
 package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It ends when it is closed, when the node stops, when the sink fails or {@linkplain
  * RefusedBlockException refuses a block}, or when the sink is so slow that the node closes the
- * subscription. It then closes the sink. {@code NodeChannels}, which starts it for a node of this
+ * subscription. It then closes the sink. {@code ChannelManager}, which starts it for a node of this
  * program, decides whether another one goes on.
  */
 public final class LedgerFollower implements AutoCloseable {

@@ -13,14 +13,14 @@ import java.util.TreeMap;
  * Puts blocks into the order of their unsigned numbers, and skips those that will not come. Bounded
  * by the limit for unread blocks of a channel.
  */
-final class ReorderBuffer {
+public final class ReorderBuffer {
 
   /**
    * A block that waits for lower ones.
    *
    * @param done run when the block was stored, or is not needed
    */
-  record Item(long number, Bytes block, Runnable done) {}
+  public record Item(long number, Bytes block, Runnable done) {}
 
   private final TreeMap<Long, Item> ahead = new TreeMap<>(BlockNumbers.ORDER);
 
@@ -36,36 +36,36 @@ final class ReorderBuffer {
    *
    * @param first the number of the first block
    */
-  ReorderBuffer(long first) {
+  public ReorderBuffer(long first) {
     this.next = first;
   }
 
   /** Adds a block. For a duplicate, {@code done} runs at once. */
-  void put(Item item) {
+  public void put(Item item) {
     if (isBelow(item.number(), next) || ahead.putIfAbsent(item.number(), item) != null) {
       item.done().run();
     }
   }
 
   /** Removes the blocks of a range that are still here. The end is exclusive. */
-  void withdraw(long from, long to) {
+  public void withdraw(long from, long to) {
     SortedMap<Long, Item> fork = ahead.subMap(from, to);
     fork.values().forEach(item -> item.done().run());
     fork.clear();
   }
 
   /** Skips the missing blocks of a range. The end is exclusive. */
-  void giveUp(long from, long to) {
+  public void giveUp(long from, long to) {
     givenUp.merge(from, to, BlockNumbers::higher);
   }
 
   /** The number of blocks that wait for a lower one. */
-  int size() {
+  public int size() {
     return ahead.size();
   }
 
   /** Takes the next block in order, if it is here. Skips blocks that will not come. */
-  Optional<Item> poll() {
+  public Optional<Item> poll() {
     Item item = ahead.remove(next);
     while (item == null && passOver()) {
       item = ahead.remove(next);

@@ -4,7 +4,6 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.log.EventLog;
 import dev.hearsay.application.loop.InputQueue;
 import dev.hearsay.application.loop.NodeThread;
-import dev.hearsay.application.loop.SecureRandomness;
 import dev.hearsay.application.loop.SystemTime;
 import dev.hearsay.application.node.AckReport;
 import dev.hearsay.application.node.ChannelMessage;
@@ -41,6 +40,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.Scheduler;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,9 +114,24 @@ public final class RunningNode implements GossipService {
       NodePorts ports,
       NodeRuntime runtime,
       NodeMaker maker) {
+    return start(settings, self, ports, runtime, maker, LoopPorts.defaults(runtime));
+  }
+
+  /**
+   * Like {@link #start(NodeSettings, SelfDescription, NodePorts, NodeRuntime, NodeMaker)}, with
+   * other adapters for slow work, timers and random numbers.
+   */
+  public static RunningNode start(
+      NodeSettings settings,
+      SelfDescription self,
+      NodePorts ports,
+      NodeRuntime runtime,
+      NodeMaker maker,
+      LoopPorts loop) {
     HeapLimits heap = HeapLimits.ofThisProcess();
     NodePorts logged = ports.metrics().replacesLog() ? ports : logged(ports, self.identity());
-    RunningNode running = new RunningNode(heap.applyTo(settings), self, logged, runtime, maker);
+    RunningNode running =
+        new RunningNode(heap.applyTo(settings), self, logged, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
     ports.comm().start(new Ingress(ports.codec(), running::put, logged.metrics()));
     running.thread.start();
@@ -146,7 +161,8 @@ public final class RunningNode implements GossipService {
       SelfDescription self,
       NodePorts ports,
       NodeRuntime runtime,
-      NodeMaker maker) {
+      NodeMaker maker,
+      LoopPorts loop) {
     this.ports = ports;
     this.runtime = runtime;
     this.sending = new DirectMessages(ports.codec(), commands, this::view);
@@ -158,18 +174,50 @@ public final class RunningNode implements GossipService {
         settings.channels().limits().maxStateInfoBytes() - MAX_BYTES_BESIDE_CHAINCODES;
     this.maxMetadataBytes = settings.discovery().limits().maxMetadataBytes();
     SystemTime clock = new SystemTime();
+    NodeInbox inbox = new Inbox(self.identity().pkiId());
     NodeEnvironment environment =
         new NodeEnvironment(
-            runtime
-                .offload()
-                .forNode(self.identity().pkiId(), queue::isEmpty, this::put, this::fail),
-            queue.mapping(timer -> timer),
-            new SecureRandomness(),
+            loop.offload().create(inbox),
+            loop.timers().create(inbox),
+            loop.randomness(),
             this::said);
     this.node = maker.make(settings, self, ports, environment, clock.get());
     node.readBlocksFrom(ledgers::of);
     this.thread =
         new NodeThread(self.identity().pkiId().toString(), node, queue, clock, this::onBug);
+  }
+
+  private final class Inbox implements NodeInbox {
+    private final PkiId self;
+
+    Inbox(PkiId self) {
+      this.self = self;
+    }
+
+    @Override
+    public PkiId node() {
+      return self;
+    }
+
+    @Override
+    public void put(Input input) {
+      RunningNode.this.put(input);
+    }
+
+    @Override
+    public boolean isEmpty() {
+      return queue.isEmpty();
+    }
+
+    @Override
+    public void fail(Throwable bug) {
+      RunningNode.this.fail(bug);
+    }
+
+    @Override
+    public Scheduler<Input.TimerDue> timers() {
+      return queue.mapping(timer -> timer);
+    }
   }
 
   private void put(Input input) {

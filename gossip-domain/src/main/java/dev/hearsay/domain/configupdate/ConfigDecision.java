@@ -2,9 +2,20 @@
 package dev.hearsay.domain.configupdate;
 
 import dev.hearsay.domain.config.ChannelConfig;
+import java.util.Optional;
 
 /** The result of validating a new configuration. Each reason is one line. */
 public sealed interface ConfigDecision {
+
+  /** The configuration that takes effect; empty if it is ignored or refused. */
+  default Optional<ChannelConfig> adopted() {
+    return switch (this) {
+      case Accepted accepted -> Optional.of(accepted.config());
+      case Unproven unproven -> Optional.of(unproven.config());
+      case Ignored ignored -> Optional.empty();
+      case Refused refused -> Optional.empty();
+    };
+  }
 
   /** The required administrators signed the update. It takes effect with the next block. */
   record Accepted(ChannelConfig config) implements ConfigDecision {}

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.lab.network;
 
 import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.cli.TemporaryFolder;
-import dev.hearsay.bootstrap.ledger.ChannelFile;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.generate.CryptoGenerator;
@@ -23,6 +22,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.NewChannel;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.ledger;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.ledger.BlockLogInUseException;
+import dev.hearsay.application.ledger.DurableFiles;
+import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.application.ledger.UnusableBlockLogException;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The default ledger store: one gapless block log per channel in a directory. The operator has not
+ * asked for these ledgers, so an unusable one never keeps the node from starting. It is moved
+ * aside, or the channel runs without a ledger. Not thread-safe.
+ */
+public final class BlockLogDirectory implements LedgerStore {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  /** The file name suffix of the block logs. */
+  public static final String SUFFIX = ".blocks";
+
+  private final Path directory;
+  private final CryptoAdapter crypto;
+  private final BlockFormat format;
+  private boolean isUnwritable;
+
+  /**
+   * Creates a store. The directory is created when the first ledger is opened.
+   *
+   * @param crypto of the node, which has not joined the channels yet
+   */
+  public BlockLogDirectory(Path directory, CryptoAdapter crypto, BlockFormat format) {
+    this.directory = directory;
+    this.crypto = crypto;
+    this.format = format;
+  }
+
+  @Override
+  public Ledger open(JoinBlock channel) {
+    isUnwritable = isUnwritable || !createDirectory();
+    if (isUnwritable) {
+      return LedgerStore.none().open(channel);
+    }
+    Path file = fileOf(channel);
+    return new BlockLogOrigin("hearsay.ledger", file, channel, crypto, format)
+        .open(configures -> new GaplessLedger(file, channel.block(), format, configures));
+  }
+
+  @Override
+  public boolean isOptional() {
+    return true;
+  }
+
+  private Path fileOf(JoinBlock channel) {
+    return directory.resolve(FileNames.withSuffix(channel.channel().toString(), SUFFIX));
+  }
+
+  /** Returns false, after a warning, if the node cannot write to the directory. */
+  private boolean createDirectory() {
+    try {
+      DurableFiles.createFolders(directory);
+      if (Files.isWritable(directory)) {
+        return true;
+      }
+      warnOfDirectory("access denied");
+    } catch (IOException e) {
+      warnOfDirectory(e.getClass().getSimpleName() + ": " + e.getMessage());
+    }
+    return false;
+  }
+
+  private void warnOfDirectory(String reason) {
+    LOG.warn(
+        "cannot write to {} ({}), so blocks are not stored, and come again after a restart: set"
+            + " peer.fileSystemPath to another folder, or hearsay.ledger to off",
+        directory,
+        reason);
+  }
+
+  /**
+   * Moves an unusable log aside and starts a new one. If another node uses the log, or the disk
+   * fails, the channel runs without a ledger instead.
+   */
+  @Override
+  public Ledger replace(JoinBlock channel, SetupException failure) {
+    if (isCausedBy(BlockLogInUseException.class, failure)) {
+      LOG.warn(
+          "blocks of channel '{}' are not stored, since another node does that in the same folder:"
+              + " give each its own peer.fileSystemPath ({})",
+          channel.channel(),
+          failure.getMessage());
+      return LedgerStore.none().open(channel);
+    }
+    if (isCausedBy(IOException.class, failure)
+        && !isCausedBy(UnusableBlockLogException.class, failure)) {
+      return withoutLedger(channel, failure);
+    }
+    Path aside;
+    try {
+      aside = GaplessLedger.putAside(fileOf(channel));
+    } catch (UncheckedIOException cannotMove) {
+      return withoutLedger(channel, cannotMove);
+    }
+    LOG.warn(
+        "the stored blocks of channel '{}' cannot be used, so they are in {} now, and the node"
+            + " gets all blocks again: {}",
+        channel.channel(),
+        aside,
+        failure.getMessage());
+    return open(channel);
+  }
+
+  private static Ledger withoutLedger(JoinBlock channel, RuntimeException reason) {
+    LOG.warn(
+        "blocks of channel '{}' are not stored before the node starts again: {}",
+        channel.channel(),
+        reason.getMessage());
+    return LedgerStore.none().open(channel);
+  }
+
+  private static boolean isCausedBy(Class<? extends IOException> type, Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (type.isInstance(cause)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.ledger;
+
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import java.nio.file.Path;
+
+/**
+ * Stores the only channel of a node in a block log that the user specifies. The log has gaps where
+ * blocks were skipped.
+ *
+ * @param file created if it does not exist
+ * @param option the option that specifies the file, for error messages
+ * @param crypto of the node, which has not joined the channel yet
+ * @param format reads the stored blocks
+ */
+public record BlockLogFile(Path file, String option, CryptoAdapter crypto, BlockFormat format)
+    implements LedgerStore {
+
+  @Override
+  public Ledger open(JoinBlock channel) {
+    BlockLogOrigin origin = new BlockLogOrigin(option, file, channel, crypto, format);
+    return origin.open(configures -> BlockLog.openLedger(file, origin.next(), configures));
+  }
+}

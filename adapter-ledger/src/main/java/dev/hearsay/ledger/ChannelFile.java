@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.ledger;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.ledger.DurableFiles;
+import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.crypto.block.BlockHeadline;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.config.ConfigBlocks;
+import dev.hearsay.wire.config.FileKind;
+import dev.hearsay.wire.config.GenesisBlocks;
+import dev.hearsay.wire.config.NewChannel;
+import dev.hearsay.wire.config.UnusableConfigException;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.UUID;
+
+/**
+ * A file with the block from which a node joins a channel: the genesis block or a later
+ * configuration block. Its signatures are not verified.
+ *
+ * @param file the file
+ * @param headline the number and hash of the block
+ * @param config the configuration in the block
+ */
+public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig config)
+    implements JoinBlock {
+  private static final int NONCE_BYTES = 24;
+  private static final int MAX_BYTES = 100 << 20;
+
+  /** How much memory a node needs for each byte of a configuration, to read and apply it. */
+  private static final int MEMORY_PER_BYTE = 8;
+
+  private static final String RIGHT_FILE =
+      "name the genesis block of the node's channel, or the block that 'peer channel fetch config'"
+          + " gets";
+  private static final String REMEDY =
+      "fetch it again, for example with 'peer channel fetch config'";
+
+  /**
+   * Creates the genesis block of a new channel, reads it as a node does, and writes it. The file
+   * appears when it is complete.
+   *
+   * @param file must not exist
+   * @throws IllegalArgumentException if a node could not join from it; the message is one line
+   * @throws SetupException if the file exists already or cannot be written
+   */
+  public static ChannelFile create(Path file, NewChannel channel) {
+    return create(file, channel, HashFunction.SHA256);
+  }
+
+  /** Likewise, for a network whose blocks have another hash function. */
+  public static ChannelFile create(Path file, NewChannel channel, HashFunction hash) {
+    byte[] nonce = new byte[NONCE_BYTES];
+    new SecureRandom().nextBytes(nonce);
+    Bytes block = GenesisBlocks.write(channel, Instant.now(), Bytes.wrap(nonce), hash);
+    ChannelFile created = read(channel.name(), file, block);
+    try {
+      writeNew(file, block);
+    } catch (FileAlreadyExistsException e) {
+      throw new SetupException(
+          file + ": exists already and is not overwritten; name another file", e);
+    } catch (IOException e) {
+      throw new SetupException(
+          "%s: cannot be written (%s); check the folder and its rights"
+              .formatted(file, e.getClass().getSimpleName()),
+          e);
+    }
+    return created;
+  }
+
+  /** Of several writers one succeeds. One that is killed leaves a hidden file of another name. */
+  private static void writeNew(Path file, Bytes block) throws IOException {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new FileAlreadyExistsException(file.toString());
+    }
+    Path hidden =
+        file.resolveSibling(
+            FileNames.withSuffix("." + file.getFileName(), "." + UUID.randomUUID()));
+    try {
+      Files.write(hidden, block.toArray(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+      DurableFiles.force(hidden);
+      link(file, hidden);
+    } finally {
+      Files.deleteIfExists(hidden);
+    }
+    DurableFiles.forceName(file);
+  }
+
+  /** A link never replaces a file, unlike a move. Some file systems know no links. */
+  private static void link(Path file, Path existing) throws IOException {
+    try {
+      Files.createLink(file, existing);
+    } catch (FileAlreadyExistsException e) {
+      throw e;
+    } catch (UnsupportedOperationException | FileSystemException e) {
+      Files.move(existing, file);
+    }
+  }
+
+  /**
+   * Reads the file that an option names as {@code NAME=FILE}.
+   *
+   * @throws SetupException if the file does not exist, or does not contain a complete configuration
+   *     block of the channel
+   */
+  public static ChannelFile named(String option, String text) {
+    int equals = text.indexOf('=');
+    if (equals < 1 || equals == text.length() - 1) {
+      throw new SetupException(
+          "%s %s: channel or file is missing; write both, such as %s mychannel=genesis.block"
+              .formatted(option, text, option));
+    }
+    Path file = Path.of(text.substring(equals + 1));
+    return read(ChannelId.of(text.substring(0, equals)), file, content(file));
+  }
+
+  /**
+   * Reads a file of any channel.
+   *
+   * @throws SetupException if the file does not exist, or does not contain a complete configuration
+   *     block
+   */
+  public static ChannelFile read(Path file) {
+    return read(file, content(file));
+  }
+
+  private static ChannelFile read(ChannelId channel, Path file, Bytes block) {
+    BlockHeadline headline = headline(file, block);
+    if (!headline.channel().equals(channel)) {
+      throw new SetupException(
+          "%s: the block belongs to channel '%s', not to '%s'; write %s=%s, or name another file"
+              .formatted(file, headline.channel(), channel, headline.channel(), file));
+    }
+    return new ChannelFile(file, headline, config(file, headline, block));
+  }
+
+  private static ChannelFile read(Path file, Bytes block) {
+    BlockHeadline headline = headline(file, block);
+    return new ChannelFile(file, headline, config(file, headline, block));
+  }
+
+  /** Makes sure that a file contains a complete block, and of a channel with peers. */
+  private static BlockHeadline headline(Path file, Bytes block) {
+    if (block.isEmpty()) {
+      throw error(file, "empty, so the block was lost, damaged or truncated");
+    }
+    BlockHeadline headline = BlockHeadline.of(block).orElseThrow(() -> noBlock(file, block));
+    if (headline.number() != 0 && headline.signatures() == 0) {
+      throw error(file, "block " + Long.toUnsignedString(headline.number()) + " has no signature");
+    }
+    if (ConfigBlocks.isOfSystemChannel(block)) {
+      throw new SetupException(
+          "%s: the block belongs to '%s', the system channel of the orderers, which peers cannot join; %s"
+              .formatted(file, headline.channel(), RIGHT_FILE));
+    }
+    return headline;
+  }
+
+  private static SetupException noBlock(Path file, Bytes content) {
+    return FileKind.of(content)
+        .map(kind ->
+            new SetupException(
+                "%s: contains %s, not a block; %s".formatted(file, kind, RIGHT_FILE)))
+        .orElseGet(() -> error(file, "not a block, or damaged or truncated"));
+  }
+
+  private static ChannelConfig config(Path file, BlockHeadline headline, Bytes block) {
+    try {
+      return ConfigBlocks.read(block)
+          .orElseThrow(() ->
+              new SetupException(
+                  "%s: block %s contains no configuration; %s"
+                      .formatted(file, Long.toUnsignedString(headline.number()), RIGHT_FILE)));
+    } catch (UnusableConfigException unusable) {
+      throw new SetupException(
+          "%s: the configuration cannot be used: %s; name the newest configuration block, as 'peer channel fetch config' gets it; if it is that one, an administrator of the channel must change it"
+              .formatted(file, unusable.getMessage()),
+          unusable);
+    }
+  }
+
+  private static Bytes content(Path file) {
+    if (Files.isDirectory(file)) {
+      throw new SetupException(
+          file + ": is a folder; name the file with the channel's genesis block");
+    }
+    long memory = Runtime.getRuntime().maxMemory();
+    int max = (int) Math.min(MAX_BYTES, memory / MEMORY_PER_BYTE);
+    try {
+      return WholeFile.read(file, max)
+          .map(Bytes::wrap)
+          .orElseThrow(() ->
+              max == MAX_BYTES
+                  ? error(file, "larger than any configuration block")
+                  : new SetupException(
+                      "%s: larger than %s MB, and so too large for the %s MB of memory that Java may use; if it is a configuration block, raise the limit with Java's option -Xmx"
+                          .formatted(file, max >> 20, memory >> 20)));
+    } catch (NoSuchFileException e) {
+      throw new SetupException(
+          file
+              + ": no such file; name the channel's genesis block, or create one with"
+              + " 'hearsay channel create'",
+          e);
+    } catch (IOException e) {
+      throw new SetupException(
+          "%s: cannot be read (%s); check the file and its rights"
+              .formatted(file, e.getClass().getSimpleName()),
+          e);
+    }
+  }
+
+  private static SetupException error(Path file, String reason) {
+    return new SetupException(file + ": " + reason + "; " + REMEDY);
+  }
+
+  /**
+   * Reads the block again.
+   *
+   * @throws SetupException if the file has changed
+   */
+  @Override
+  public Bytes block() {
+    Bytes block = content(file);
+    if (!BlockHeadline.of(block).filter(headline::equals).isPresent()) {
+      throw new SetupException(file + ": has another content now; start the node again");
+    }
+    return block;
+  }
+
+  @Override
+  public String source() {
+    return file.toString();
+  }
+}

@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.ledger;
+
+import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.application.ledger.DurableFiles;
+import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.application.ledger.UnusableBlockLogException;
+import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.Ledger;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A ledger in a block log without gaps. It starts with the configuration block from which the node
+ * has joined the channel. Where blocks are missing, it begins again in a new log, with the newest
+ * configuration, and keeps the old log under another name. Likewise it goes on behind the last
+ * block before a damage.
+ */
+final class GaplessLedger implements Ledger {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  private final Path file;
+
+  /** A complete log that takes the place of this one. */
+  private final Path copy;
+
+  /** The same log while it is made. */
+  private final Path unfinished;
+
+  private final BiPredicate<Ledger, Bytes> configures;
+  private final BlockFormat format;
+  private volatile BlockLog log;
+
+  /**
+   * Opens a log, or creates it.
+   *
+   * @param start the block from which the node joins the channel
+   * @param configures as for {@link BlockLog#openLedger}
+   * @throws UncheckedIOException as {@link BlockLog#openLedger} does
+   */
+  GaplessLedger(Path file, Bytes start, BlockFormat format, BiPredicate<Ledger, Bytes> configures) {
+    this.file = file;
+    this.copy = FileNames.sibling(file, ".new");
+    this.unfinished = FileNames.sibling(file, ".part");
+    this.configures = configures;
+    this.format = format;
+    this.log = openLog();
+    try {
+      BlockLog.delete(copy);
+      BlockLog.delete(unfinished);
+      start(start);
+    } catch (RuntimeException failure) {
+      log.close();
+      throw failure;
+    }
+  }
+
+  /** Opens the log, or the copy if a crash, or an error, has left it without its name. */
+  private BlockLog openLog() {
+    if (Files.notExists(file) && Files.exists(copy)) {
+      move(copy, file);
+    }
+    try {
+      return BlockLog.openLedger(file, 0, configures);
+    } catch (UncheckedIOException failure) {
+      if (failure.getCause() instanceof UnusableBlockLogException damaged
+          && damaged.intactBytes() > 0) {
+        keepIntact(damaged);
+        return BlockLog.openLedger(file, 0, configures);
+      }
+      throw failure;
+    }
+  }
+
+  /** Copies the blocks before a damage into a new log, which takes the place of this one. */
+  private void keepIntact(UnusableBlockLogException damaged) {
+    try {
+      copyStart(damaged.intactBytes());
+    } catch (IOException noSpace) {
+      BlockLog.delete(unfinished);
+      throw new UncheckedIOException(
+          "cannot copy the blocks in " + file + ": " + noSpace.getMessage(), damaged);
+    }
+    BlockLog.delete(copy);
+    move(unfinished, copy);
+    Path aside = putAside(file);
+    move(copy, file);
+    LOG.warn(
+        "the ledger in {} is damaged at byte {}: it goes on behind the block before that, and gets"
+            + " the others again; the damaged file is {} now",
+        file,
+        damaged.intactBytes(),
+        aside);
+  }
+
+  private void copyStart(long length) throws IOException {
+    BlockLog.delete(unfinished);
+    try (FileChannel from = FileChannel.open(file, StandardOpenOption.READ);
+        FileChannel to =
+            FileChannel.open(unfinished, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      for (long at = 0; at < length; ) {
+        long copied = from.transferTo(at, length - at, to);
+        if (copied == 0) {
+          throw new EOFException("it became shorter");
+        }
+        at += copied;
+      }
+    }
+    DurableFiles.force(unfinished);
+  }
+
+  private static void move(Path from, Path to) {
+    try {
+      BlockLog.move(from, to);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot rename " + from + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Gives a closed log another name beside the old one.
+   *
+   * @return its new name
+   * @throws UncheckedIOException if it keeps its name
+   */
+  static Path putAside(Path log) {
+    Path aside = NumberedFile.unused(log, ".old-", 1);
+    move(log, aside);
+    return aside;
+  }
+
+  private void start(Bytes block) {
+    if (log.size() == 0) {
+      log.append(numberOf(block), block, true);
+      log.force();
+    } else if (log.size() > log.height() - log.first() + 1) {
+      removeGaps();
+    }
+  }
+
+  /** If the disk is full or the index does not match, the ledger continues in its current log. */
+  private void removeGaps() {
+    long first = log.first();
+    try {
+      copy(first);
+    } catch (UncheckedIOException | IllegalArgumentException failure) {
+      LOG.warn(
+          "the ledger in {} keeps its gaps until the next start: {}", file, failure.getMessage());
+      return;
+    }
+    useCopy(first);
+  }
+
+  private long numberOf(Bytes block) {
+    return format
+        .summarize(block)
+        .orElseThrow(() -> new IllegalArgumentException("it holds data that is not a block"))
+        .number();
+  }
+
+  /**
+   * Copies the newest configuration, and the blocks from {@code first} on, into a new log. If that
+   * fails, nothing is left of it.
+   */
+  private void copy(long first) {
+    try (BlockLog target = BlockLog.openLedger(unfinished, 0, configures)) {
+      copyTo(target, first);
+    } catch (RuntimeException failure) {
+      BlockLog.delete(unfinished);
+      throw failure;
+    }
+    BlockLog.delete(copy);
+    move(unfinished, copy);
+  }
+
+  private void copyTo(BlockLog target, long first) {
+    Optional<Bytes> configuration = log.configuration();
+    Optional<Long> newest = configuration.map(this::numberOf);
+    configuration
+        .filter(block -> BlockNumbers.isBelow(numberOf(block), first))
+        .ifPresent(block -> target.append(numberOf(block), block, true));
+    for (long number = first; BlockNumbers.isBelow(number, log.height()); number++) {
+      target.appendFrom(log, number, newest.isPresent() && newest.get() == number);
+    }
+    target.force();
+  }
+
+  /** Continues in the copy, which has the blocks from {@code first} on. */
+  private void useCopy(long first) {
+    log.force();
+    log.close();
+    Path aside;
+    try {
+      aside = putAside(file);
+    } finally {
+      log = openLog();
+    }
+    LOG.warn(
+        "the ledger in {} begins again with block {}, since no peer has the one before it; older"
+            + " blocks are in {}",
+        file,
+        Long.toUnsignedString(first),
+        aside);
+  }
+
+  @Override
+  public long first() {
+    return log.first();
+  }
+
+  @Override
+  public long height() {
+    return log.height();
+  }
+
+  @Override
+  public Optional<Bytes> configuration() {
+    return log.configuration();
+  }
+
+  @Override
+  public Optional<Bytes> read(long number) {
+    return log.read(number);
+  }
+
+  @Override
+  public void append(long number, Bytes block, boolean configures) {
+    prepareFor(number);
+    log.append(number, block, configures);
+  }
+
+  @Override
+  public void appendInvalidConfiguration(long number, Bytes block) {
+    prepareFor(number);
+    log.appendInvalidConfiguration(number, block);
+  }
+
+  private void prepareFor(long number) {
+    boolean hasMoreThanItsStart = log.size() > 1;
+    if (BlockNumbers.isBelow(log.height(), number) && hasMoreThanItsStart) {
+      copy(number);
+      useCopy(number);
+    }
+  }
+
+  @Override
+  public void force() {
+    log.force();
+  }
+
+  @Override
+  public void close() {
+    log.close();
+  }
+}

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Keeps ledgers in block log files, and reads the configuration blocks from which a node joins its
+ * channels. {@link dev.hearsay.ledger.BlockLogDirectory} and {@link
+ * dev.hearsay.ledger.BlockLogFile} implement {@link dev.hearsay.application.commit.LedgerStore}.
+ */
+@NullMarked
+package dev.hearsay.ledger;
+
+import org.jspecify.annotations.NullMarked;

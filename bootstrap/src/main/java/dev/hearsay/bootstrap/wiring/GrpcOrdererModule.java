@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.wiring;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Provides;
+import dev.hearsay.application.delivery.RequestSigner;
+import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.application.service.HeapLimits;
+import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.grpc.GrpcLimits;
+import dev.hearsay.grpc.GrpcOrdererClient;
+import dev.hearsay.grpc.GrpcOrdererSettings;
+import dev.hearsay.grpc.GrpcTransports;
+import java.time.InstantSource;
+
+/** Binds {@link OrdererClient} to Fabric's Deliver service over gRPC. */
+public final class GrpcOrdererModule extends AbstractModule {
+  private final GrpcOrdererSettings settings;
+  private final GrpcTransports transports;
+
+  /**
+   * Creates the module for one node.
+   *
+   * @param transports threads that all nodes of the process share
+   */
+  public GrpcOrdererModule(GrpcOrdererSettings settings, GrpcTransports transports) {
+    this.settings = settings;
+    this.transports = transports;
+  }
+
+  /**
+   * Not a singleton, so that only a node that may lead creates a client. {@code
+   * peer.maxRecvMsgSize} does not limit its blocks, because the channel would stall at the first
+   * larger one.
+   */
+  @Provides
+  OrdererClient client(NodePorts node) {
+    return new GrpcOrdererClient(
+        settings,
+        transports,
+        node.crypto().self().identity(),
+        new RequestSigner(node.crypto(), node.metrics()),
+        InstantSource.system(),
+        GrpcLimits.DEFAULTS.capReceive(HeapLimits.ofThisProcess()::largestMessage).sizes(),
+        System.getenv());
+  }
+}

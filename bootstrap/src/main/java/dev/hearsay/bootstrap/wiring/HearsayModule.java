@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.wiring;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Module;
+import com.google.inject.Provider;
+import com.google.inject.Provides;
+import com.google.inject.Singleton;
+import com.google.inject.multibindings.Multibinder;
+import com.google.inject.multibindings.OptionalBinder;
+import dev.hearsay.application.commit.CommitListener;
+import dev.hearsay.application.commit.CommitPorts;
+import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.privatedata.PrivateDataHandler;
+import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.OrdererClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The composition root: a complete node, from gossip to the ledger. {@code hearsay node}, {@code
+ * demo} and {@code bench} differ only in the adapter modules that they pass in. To replace any
+ * port, override its binding:
+ *
+ * <pre>{@code
+ * Module node = Modules.override(new HearsayModule(plan, startup, runtime, adapters))
+ *     .with(binder -> binder.bind(OrdererClient.class).toInstance(myClient));
+ * FullNode running = Assembly.injector(node).getInstance(NodeStartup.class).start();
+ * }</pre>
+ */
+public final class HearsayModule extends AbstractModule {
+  private final NodePlan plan;
+  private final StartupPlan startup;
+  private final NodeRuntime runtime;
+  private final List<Module> adapters;
+
+  /**
+   * Creates the module for one node.
+   *
+   * @param runtime threads that all nodes of the process share
+   * @param adapters one module each for crypto ({@link BcCryptoModule}), the transport ({@link
+   *     GrpcTransportModule}) and the ledger ({@link LedgerModule}). Optional: the orderer client
+   *     ({@link GrpcOrdererModule}), which a leader needs; private data ({@link
+   *     PrivateDataModule}); and listeners ({@link MetricsModule}, {@link LogModule}, {@link
+   *     ListenerModule})
+   */
+  public HearsayModule(
+      NodePlan plan, StartupPlan startup, NodeRuntime runtime, List<? extends Module> adapters) {
+    this.plan = plan;
+    this.startup = startup;
+    this.runtime = runtime;
+    this.adapters = List.copyOf(adapters);
+  }
+
+  @Override
+  protected void configure() {
+    install(new NodeModule(plan, runtime));
+    install(new CodecModule());
+    adapters.forEach(this::install);
+    Multibinder.newSetBinder(binder(), CommitListener.class);
+    OptionalBinder.newOptionalBinder(binder(), OrdererClient.class);
+    OptionalBinder.newOptionalBinder(binder(), PrivateDataModule.Handlers.class);
+  }
+
+  @Provides
+  @Singleton
+  CommitPorts commitPorts(MessageCryptoService crypto, BlockFormat format, LedgerStore ledgers) {
+    return new CommitPorts(crypto, format, ledgers);
+  }
+
+  @Provides
+  @Singleton
+  NodeStartup startup(
+      AssembledNode gossip,
+      CommitPorts commit,
+      Optional<Provider<OrdererClient>> orderers,
+      Optional<PrivateDataModule.Handlers> privateData,
+      Set<CommitListener> listeners) {
+    return new NodeStartup(
+        startup,
+        gossip::start,
+        commit,
+        node -> Assembly.provide(orderers.orElseThrow(HearsayModule::noOrdererClient)),
+        (node, closer) -> {
+          List<CommitListener> all = new ArrayList<>(listeners);
+          privateData.ifPresent(
+              handlers -> all.add(listenerOf(closer.register(handlers.start(node)))));
+          return all;
+        });
+  }
+
+  private static IllegalStateException noOrdererClient() {
+    return new IllegalStateException(
+        "a node that may lead needs an OrdererClient: add a GrpcOrdererModule");
+  }
+
+  private static CommitListener listenerOf(PrivateDataHandler handler) {
+    return new CommitListener() {
+      @Override
+      public void committing(ChannelId channel, long number, Bytes block) {
+        handler.committed(channel, number, block);
+      }
+    };
+  }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.wiring;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Provides;
+import com.google.inject.Singleton;
+import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.ChannelConfigurations;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.ledger.BlockLogDirectory;
+import dev.hearsay.ledger.BlockLogFile;
+import java.nio.file.Path;
+import java.util.function.BiFunction;
+
+/** Binds {@link LedgerStore}, which opens the ledger of each channel, to block log files. */
+public final class LedgerModule extends AbstractModule {
+  private final BiFunction<CryptoAdapter, BlockFormat, LedgerStore> store;
+
+  private LedgerModule(BiFunction<CryptoAdapter, BlockFormat, LedgerStore> store) {
+    this.store = store;
+  }
+
+  /** Keeps one block log for each channel in a directory. */
+  public static LedgerModule inDirectory(Path directory) {
+    return new LedgerModule((crypto, format) -> new BlockLogDirectory(directory, crypto, format));
+  }
+
+  /**
+   * Keeps the only channel in this file.
+   *
+   * @param option the option that specifies the file, for error messages
+   */
+  public static LedgerModule inFile(Path file, String option) {
+    return new LedgerModule((crypto, format) -> new BlockLogFile(file, option, crypto, format));
+  }
+
+  /** Stores no blocks. */
+  public static LedgerModule none() {
+    return new LedgerModule((crypto, format) -> LedgerStore.none());
+  }
+
+  @Provides
+  @Singleton
+  LedgerStore ledgers(
+      MessageCryptoService service,
+      SecurityAdvisor advisor,
+      ChannelConfigurations channels,
+      BlockFormat format) {
+    return store.apply(new CryptoAdapter(service, advisor, channels), format);
+  }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.wiring;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Provides;
+import com.google.inject.Singleton;
+import dev.hearsay.application.service.LoopPorts;
+import dev.hearsay.application.service.LoopPorts.OffloadFactory;
+import dev.hearsay.application.service.LoopPorts.SchedulerFactory;
+import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.domain.port.Randomness;
+
+/** Binds the ports of the node loop to shared threads, the system clock and secure randomness. */
+final class LoopModule extends AbstractModule {
+  private final NodeRuntime runtime;
+
+  LoopModule(NodeRuntime runtime) {
+    this.runtime = runtime;
+  }
+
+  @Override
+  protected void configure() {
+    LoopPorts defaults = LoopPorts.defaults(runtime);
+    bind(OffloadFactory.class).toInstance(defaults.offload());
+    bind(SchedulerFactory.class).toInstance(defaults.timers());
+    bind(Randomness.class).toInstance(defaults.randomness());
+  }
+
+  @Provides
+  @Singleton
+  LoopPorts ports(OffloadFactory offload, SchedulerFactory timers, Randomness randomness) {
+    return new LoopPorts(offload, timers, randomness);
+  }
+}

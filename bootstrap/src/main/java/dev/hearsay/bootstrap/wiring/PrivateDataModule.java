@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.wiring;
+
+import com.google.inject.AbstractModule;
+import com.google.inject.Provider;
+import com.google.inject.Provides;
+import com.google.inject.Singleton;
+import dev.hearsay.application.privatedata.PrivateDataFormat;
+import dev.hearsay.application.privatedata.PrivateDataHandler;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.TransientStore;
+import java.util.function.Supplier;
+
+/** Binds {@link TransientStore}, and makes a node that has channels keep private data in it. */
+public final class PrivateDataModule extends AbstractModule {
+  private final Supplier<TransientStore> store;
+  private final long maxBlockRetention;
+
+  /** Starts handling the private data of a node that is about to join its channels. */
+  @FunctionalInterface
+  interface Handlers {
+    PrivateDataHandler start(GossipService node);
+  }
+
+  /**
+   * Creates the module for one node.
+   *
+   * @param store called when the node joins its channels; the caller closes the store
+   * @param maxBlockRetention for how many blocks after its endorsement private data is kept
+   */
+  public PrivateDataModule(Supplier<TransientStore> store, long maxBlockRetention) {
+    this.store = store;
+    this.maxBlockRetention = maxBlockRetention;
+  }
+
+  /** Not a singleton, so that a node without channels opens no file. */
+  @Provides
+  TransientStore store() {
+    return store.get();
+  }
+
+  @Provides
+  @Singleton
+  Handlers handlers(
+      MessageCryptoService crypto, Provider<TransientStore> stores, PrivateDataFormat format) {
+    return node ->
+        PrivateDataHandler.start(node, crypto, Assembly.provide(stores), format, maxBlockRetention);
+  }
+}

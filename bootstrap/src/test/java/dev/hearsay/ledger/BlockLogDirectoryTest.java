@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.CommitPorts;
+import dev.hearsay.application.commit.Committer;
+import dev.hearsay.bootstrap.channel.OrganizationFiles;
+import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.wire.config.FabricBlockFormat;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A ledger that a node has stored, and what happens to it at the next start. */
+class BlockLogDirectoryTest {
+  @TempDir private Path temporary;
+  private CryptoAdapter crypto;
+  private ChannelFile genesis;
+  private Path folder;
+  private Path log;
+
+  /** The newest block with a configuration. */
+  private Bytes configuration;
+
+  @BeforeEach
+  void storeBlocks() {
+    NodeFolder network = new NodeFolder(temporary);
+    crypto = network.crypto();
+    genesis = network.channels("mychannel").getFirst();
+    folder = temporary.resolve("ledgers");
+    log = folder.resolve("mychannel.blocks");
+    BlockMaker orderer =
+        new BlockMaker(
+                ChannelId.of("mychannel"),
+                new OrganizationFiles("OrdererMSP", network.ordererOrganization()).firstOrderer(),
+                new SplittableRandom(1))
+            .after(0, genesis.headline().hash(), 0);
+    Bytes first = orderer.next(10).serialized();
+    configuration = orderer.next(10).serialized();
+    open().close();
+    try (GaplessLedger ledger =
+        new GaplessLedger(
+            log, genesis.block(), new FabricBlockFormat(), (before, block) -> false)) {
+      ledger.append(1, first, false);
+      ledger.append(2, configuration, true);
+      ledger.append(3, orderer.next(10).serialized(), false);
+      ledger.force();
+    }
+  }
+
+  private Committer open() {
+    BlockFormat format = new FabricBlockFormat();
+    return Committer.open(
+        genesis,
+        new CommitPorts(crypto.service(), format, new BlockLogDirectory(folder, crypto, format)));
+  }
+
+  private Path aside() {
+    return log.resolveSibling("mychannel.blocks.old-1");
+  }
+
+  @Test
+  void ledgerWithADamagedConfigurationIsPutAside() throws IOException {
+    byte[] bytes = Files.readAllBytes(log);
+    int start = text(bytes).indexOf(text(configuration.toArray()));
+    bytes[start + 5] ^= 1;
+    Files.write(log, bytes);
+
+    try (Committer ledger = open()) {
+      assertThat(ledger.position())
+          .isEqualTo(new Committer.Position(1, genesis.headline().hash(), 0));
+    }
+    assertThat(aside()).hasBinaryContent(bytes);
+  }
+
+  private static String text(byte[] bytes) {
+    return new String(bytes, StandardCharsets.ISO_8859_1);
+  }
+
+  @Test
+  void ledgerStaysInPlaceIfTheFileOfTheChannelHasChanged() throws IOException {
+    byte[] bytes = Files.readAllBytes(log);
+    Files.writeString(genesis.file(), "something else");
+
+    assertThatThrownBy(this::open)
+        .isInstanceOf(SetupException.class)
+        .hasMessageContaining("has another content now");
+    assertThat(log).hasBinaryContent(bytes);
+    assertThat(aside()).doesNotExist();
+  }
+}

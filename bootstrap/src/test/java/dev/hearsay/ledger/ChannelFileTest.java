@@ -1,0 +1,249 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.bootstrap.channel.OrganizationFiles;
+import dev.hearsay.bootstrap.node.NewConfigurations;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.generate.CryptoGenerator;
+import dev.hearsay.crypto.generate.GeneratedNetwork;
+import dev.hearsay.crypto.generate.GeneratorSettings;
+import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.generate.OrganizationPlan;
+import dev.hearsay.domain.config.ChannelLevel;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.wire.common.Block;
+import dev.hearsay.wire.common.Config;
+import dev.hearsay.wire.common.ConfigEnvelope;
+import dev.hearsay.wire.common.ConfigGroup;
+import dev.hearsay.wire.common.ConfigUpdate;
+import dev.hearsay.wire.common.Envelope;
+import dev.hearsay.wire.common.Payload;
+import dev.hearsay.wire.config.ConfigUpdates;
+import dev.hearsay.wire.config.NewChannel;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChannelFileTest {
+  @TempDir private static Path folder;
+  private static Path genesis = Path.of("");
+  private static OrganizationFiles orderer = new OrganizationFiles("", genesis);
+
+  @BeforeAll
+  static void writeGenesisBlock() {
+    GeneratedNetwork keys =
+        new CryptoGenerator(Clock.systemUTC())
+            .generate(
+                new GeneratorSettings(
+                    folder.resolve("crypto"),
+                    List.of(OrganizationPlan.of("Org1MSP", 1)),
+                    List.of(OrganizationPlan.of("OrdererMSP", 1)),
+                    KeyAlgorithm.P256,
+                    List.of()));
+    OrganizationFiles member = files(keys.peerOrganizations().getFirst());
+    orderer = files(keys.ordererOrganizations().getFirst());
+    ChannelLevel level = ChannelLevel.V1_4_3;
+    genesis = folder.resolve("genesis.block");
+    var _ =
+        ChannelFile.create(
+            genesis,
+            new NewChannel(
+                ChannelId.of("mychannel"),
+                level,
+                List.of(member.inChannel(List.of())),
+                List.of(orderer.ordering(List.of()))));
+  }
+
+  @Test
+  void nothingButTheFileIsWritten() {
+    assertThat(folder).isDirectoryNotContaining("glob:**/.*");
+    assertThat(genesis).isRegularFile();
+  }
+
+  private static OrganizationFiles files(GeneratedNetwork.Organization organization) {
+    return new OrganizationFiles(
+        organization.plan().mspId(), organization.mspFolder().resolveSibling(""));
+  }
+
+  /** Writes a changed copy of the genesis block. */
+  private static Path changed(String name, UnaryOperator<Block.Builder> change) throws IOException {
+    Block block = Block.parseFrom(Files.readAllBytes(genesis));
+    return Files.write(folder.resolve(name), change.apply(block.toBuilder()).build().toByteArray());
+  }
+
+  private static void assertRejected(String channel, Path file, String... parts) {
+    assertThatThrownBy(() -> ChannelFile.named("--channel", channel + "=" + file))
+        .isInstanceOf(SetupException.class)
+        .hasMessageContainingAll(parts)
+        .hasMessageStartingWith(file + ": ")
+        .message()
+        .doesNotContain("\n");
+  }
+
+  @Test
+  void readsAGenesisBlock() {
+    ChannelFile file = ChannelFile.named("--channel", "mychannel=" + genesis);
+
+    assertThat(file.channel()).isEqualTo(ChannelId.of("mychannel"));
+    assertThat(file.headline().number()).isZero();
+    assertThat(file.headline().signatures()).isZero();
+  }
+
+  @Test
+  void blockOfAnotherChannelIsRejected() {
+    assertRejected(
+        "yours", genesis, "the block belongs to channel 'mychannel', not to 'yours'", "mychannel=");
+  }
+
+  @Test
+  void truncatedBlockIsRejected() throws IOException {
+    byte[] whole = Files.readAllBytes(genesis);
+    Path file = folder.resolve("short.block");
+    for (int length = 0; length < whole.length; length += 1 + whole.length / 50) {
+      Files.write(file, Arrays.copyOf(whole, length));
+      assertRejected("mychannel", file, "damaged or truncated", "fetch it again");
+    }
+    Path cut = changed("cut.block", block -> block.clearMetadata());
+    assertRejected("mychannel", cut, "damaged or truncated");
+  }
+
+  @Test
+  void damagedBlockIsRejected() throws IOException {
+    byte[] bytes = Files.readAllBytes(genesis);
+    bytes[bytes.length / 2] ^= 1;
+    assertRejected(
+        "mychannel", Files.write(folder.resolve("damaged.block"), bytes), "damaged or truncated");
+  }
+
+  @Test
+  void laterBlockWithoutSignatureIsRejected() throws IOException {
+    Path unsigned =
+        changed(
+            "unsigned.block", block -> block.setHeader(block.getHeader().toBuilder().setNumber(7)));
+
+    assertRejected("mychannel", unsigned, "block 7 has no signature", "fetch it again");
+  }
+
+  @Test
+  void missingFileIsRejected() {
+    assertRejected(
+        "mychannel", folder.resolve("nowhere"), "no such file", "hearsay channel create");
+    assertRejected("mychannel", folder, "is a folder", "name the file");
+  }
+
+  // ---- other files
+
+  /** The transaction in the genesis block. */
+  private static Envelope transaction() throws IOException {
+    return Envelope.parseFrom(Block.parseFrom(genesis().toArray()).getData().getData(0));
+  }
+
+  private static Config configuration() throws IOException {
+    return ConfigEnvelope.parseFrom(Payload.parseFrom(transaction().getPayload()).getData())
+        .getConfig();
+  }
+
+  private static Bytes genesis() throws IOException {
+    return Bytes.wrap(Files.readAllBytes(genesis));
+  }
+
+  private static BlockMaker blocksOf(String channel) {
+    return new BlockMaker(ChannelId.of(channel), orderer.firstOrderer(), new SplittableRandom(1));
+  }
+
+  private static Path written(Bytes content) throws IOException {
+    return Files.write(folder.resolve("other"), content.toArray());
+  }
+
+  @Test
+  void systemChannelOfTheOrderersIsRejectedByItsName() throws IOException {
+    ConfigGroup.Builder root = configuration().getChannelGroup().toBuilder();
+    root.putGroups("Consortiums", root.getGroupsOrThrow("Application")).removeGroups("Application");
+    ConfigEnvelope system =
+        ConfigEnvelope.newBuilder().setConfig(Config.newBuilder().setChannelGroup(root)).build();
+    Path file = written(blocksOf("system-channel").configuring(system).serialized());
+
+    for (String name : List.of("mychannel", "system-channel")) {
+      assertRejected(
+          name,
+          file,
+          "belongs to 'system-channel', the system channel of the orderers",
+          "name the");
+    }
+  }
+
+  @Test
+  void blockWithoutConfigurationIsRejected() throws IOException {
+    assertRejected(
+        "mychannel",
+        written(blocksOf("mychannel").next("transaction").serialized()),
+        "contains no configuration",
+        "peer channel fetch config");
+    assertRejected(
+        "mychannel",
+        written(blocksOf("yours").next("transaction").serialized()),
+        "the block belongs to channel 'yours', not to 'mychannel'");
+  }
+
+  @Test
+  void filesThatAreNoBlocksAreRejectedByTheirKind() throws IOException {
+    ConfigUpdate update = ConfigUpdates.compute(genesis(), NewConfigurations::addPolicy);
+    Map<Bytes, String> kinds =
+        Map.of(
+            Bytes.utf8("{\"channel_group\": {}}"),
+            "contains JSON",
+            Bytes.wrap("\ufeff{ }".getBytes(StandardCharsets.UTF_16LE)),
+            "contains JSON",
+            Bytes.utf8("-----BEGIN CERTIFICATE-----\n"),
+            "contains a key or certificate in PEM",
+            Bytes.utf8("peer:\n  id: Jürgen\n"),
+            "contains text",
+            Bytes.wrap(transaction().toByteArray()),
+            "contains a transaction",
+            Bytes.wrap(configuration().toByteArray()),
+            "contains a bare configuration",
+            Bytes.wrap(update.toByteArray()),
+            "or an update of one",
+            Bytes.EMPTY,
+            "empty");
+    for (Map.Entry<Bytes, String> kind : kinds.entrySet()) {
+      assertRejected(
+          "mychannel", written(kind.getKey()), kind.getValue(), "peer channel fetch config");
+    }
+  }
+
+  @Test
+  void fileWithoutEndIsReadInPart() throws IOException {
+    Path endless = Path.of("/dev/zero");
+    assumeTrue(Files.exists(endless));
+
+    assertThat(WholeFile.read(endless, 10)).isEmpty();
+    assertThat(WholeFile.read(written(Bytes.utf8("0123456789")), 10)).isPresent();
+    assertThat(WholeFile.read(written(Bytes.utf8("0123456789a")), 10)).isEmpty();
+  }
+
+  @Test
+  void optionNeedsChannelAndFile() {
+    for (String text : List.of("mychannel", "mychannel=", "=genesis.block")) {
+      assertThatThrownBy(() -> ChannelFile.named("--channel", text))
+          .hasMessageContaining("write both, such as --channel mychannel=genesis.block");
+    }
+  }
+}

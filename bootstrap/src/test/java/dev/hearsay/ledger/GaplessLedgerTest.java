@@ -1,0 +1,297 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.bootstrap.channel.OrganizationFiles;
+import dev.hearsay.bootstrap.node.LogCapture;
+import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.wire.config.FabricBlockFormat;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GaplessLedgerTest {
+  private static final int BLOCKS = 20;
+
+  @TempDir private Path temporary;
+
+  /** The blocks of the channel by their numbers. */
+  private final List<Bytes> blocks = new ArrayList<>();
+
+  private Path folder;
+
+  @BeforeEach
+  void makeBlocks() throws IOException {
+    folder = Files.createDirectory(temporary.resolve("ledgers"));
+    NodeFolder network = new NodeFolder(temporary);
+    ChannelFile genesis = network.channels("mychannel").getFirst();
+    BlockMaker orderer =
+        new BlockMaker(
+            ChannelId.of("mychannel"),
+            new OrganizationFiles("OrdererMSP", network.ordererOrganization()).firstOrderer(),
+            new SplittableRandom(1));
+    orderer.after(0, genesis.headline().hash(), 0);
+    blocks.add(genesis.block());
+    for (int i = 1; i < BLOCKS; i++) {
+      blocks.add(orderer.next(10).serialized());
+    }
+  }
+
+  private Path file() {
+    return folder.resolve("mychannel.blocks");
+  }
+
+  private GaplessLedger open() {
+    return new GaplessLedger(
+        file(), blocks.getFirst(), new FabricBlockFormat(), (before, block) -> false);
+  }
+
+  /** Appends blocks; that with the number {@code configuration} has one. */
+  private void append(GaplessLedger ledger, int from, int to, int configuration) {
+    for (int number = from; number < to; number++) {
+      ledger.append(number, blocks.get(number), number == configuration);
+    }
+    ledger.force();
+  }
+
+  private void assertHas(GaplessLedger ledger, int first, int height, int configuration) {
+    assertThat(ledger.first()).isEqualTo(first);
+    assertThat(ledger.height()).isEqualTo(height);
+    assertThat(ledger.configuration()).contains(blocks.get(configuration));
+    assertThat(IntStream.range(first, height))
+        .allSatisfy(number -> assertThat(ledger.read(number)).contains(blocks.get(number)));
+  }
+
+  private List<String> logs() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> !name.endsWith(".index"))
+          .sorted()
+          .toList();
+    }
+  }
+
+  @Test
+  void ledgerStartsWithTheConfigurationOfTheChannel() {
+    try (GaplessLedger ledger = open()) {
+      assertHas(ledger, 0, 1, 0);
+      append(ledger, 1, 5, -1);
+    }
+    try (GaplessLedger ledger = open()) {
+      assertHas(ledger, 0, 5, 0);
+    }
+  }
+
+  @Test
+  void blocksBeforeTheFirstOneMayBeMissing() throws IOException {
+    try (GaplessLedger ledger = open()) {
+      append(ledger, 7, 10, -1);
+
+      assertHas(ledger, 7, 10, 0);
+      assertThat(logs()).containsExactly("mychannel.blocks");
+    }
+  }
+
+  @Test
+  void ledgerBeginsAgainBehindMissingBlocksAndKeepsTheOldOnes() throws IOException {
+    try (LogCapture log = new LogCapture("hearsay.node");
+        GaplessLedger ledger = open()) {
+      append(ledger, 1, 5, 3);
+      append(ledger, 10, 15, -1);
+
+      assertHas(ledger, 10, 15, 3);
+      assertThat(ledger.read(4)).isEmpty();
+      assertThat(log.contains("begins again with block 10, since no peer has", 1)).isTrue();
+    }
+    try (GaplessLedger ledger = open()) {
+      assertHas(ledger, 10, 15, 3);
+    }
+    assertThat(logs()).containsExactly("mychannel.blocks", "mychannel.blocks.old-1");
+    try (BlockLog old = BlockLog.open(folder.resolve("mychannel.blocks.old-1"), 0)) {
+      assertThat(old.height()).isEqualTo(5);
+    }
+  }
+
+  @Test
+  void logWithGapsIsTakenOverFromTheLastGapOn() throws IOException {
+    try (BlockLog old = BlockLog.open(file(), 1)) {
+      for (int number : new int[] {1, 2, 3, 6, 7, 12, 13, 14}) {
+        old.append(number, blocks.get(number));
+      }
+    }
+
+    try (GaplessLedger ledger =
+        new GaplessLedger(
+            file(),
+            blocks.getFirst(),
+            new FabricBlockFormat(),
+            (before, block) -> block.equals(blocks.get(6)))) {
+      assertHas(ledger, 12, 15, 6);
+      append(ledger, 15, 17, -1);
+    }
+
+    try (GaplessLedger ledger = open()) {
+      assertHas(ledger, 12, 17, 6);
+    }
+    assertThat(logs()).containsExactly("mychannel.blocks", "mychannel.blocks.old-1");
+  }
+
+  @Test
+  void logWithGapsIsContinuedIfItsBlocksCannotBeCopied() throws IOException {
+    try (BlockLog old = BlockLog.openLedger(file(), 1, (before, block) -> false)) {
+      for (int number : new int[] {1, 2, 6, 7, 8, 9}) {
+        old.append(number, blocks.get(number), number == 2);
+      }
+      old.force();
+    }
+    damage(blocks.get(7));
+
+    try (LogCapture log = new LogCapture("hearsay.node");
+        GaplessLedger ledger = open()) {
+      assertThat(log.contains("keeps its gaps", 1)).isTrue();
+      append(ledger, 10, 12, -1);
+
+      assertThat(ledger.height()).isEqualTo(12);
+      assertThat(ledger.read(11)).contains(blocks.get(11));
+      assertThat(ledger.configuration()).contains(blocks.get(2));
+    }
+    assertThat(logs()).containsExactly("mychannel.blocks");
+  }
+
+  /** Changes a byte of a block in the file. */
+  private void damage(Bytes block) throws IOException {
+    byte[] bytes = Files.readAllBytes(file());
+    String all = new String(bytes, StandardCharsets.ISO_8859_1);
+    int start = all.indexOf(new String(block.toArray(), StandardCharsets.ISO_8859_1));
+    bytes[start + 5] ^= 1;
+    Files.write(file(), bytes);
+  }
+
+  @Test
+  void damagedLedgerGoesOnBehindTheLastBlockBeforeTheDamage() throws IOException {
+    try (GaplessLedger ledger = open()) {
+      append(ledger, 1, 9, 3);
+    }
+    damage(blocks.get(6));
+    byte[] damaged = Files.readAllBytes(file());
+    BiPredicate<Ledger, Bytes> configures = (before, block) -> block.equals(blocks.get(3));
+    try (GaplessLedger ledger =
+        new GaplessLedger(file(), blocks.getFirst(), new FabricBlockFormat(), configures)) {
+      assertThatThrownBy(() -> ledger.read(6)).hasMessageContaining("damaged");
+    }
+
+    try (LogCapture log = new LogCapture("hearsay.node");
+        GaplessLedger ledger =
+            new GaplessLedger(file(), blocks.getFirst(), new FabricBlockFormat(), configures)) {
+      assertThat(log.contains("it goes on behind the block before that", 1)).isTrue();
+      assertHas(ledger, 0, 6, 3);
+      append(ledger, 6, 9, -1);
+    }
+
+    assertThat(logs()).containsExactly("mychannel.blocks", "mychannel.blocks.old-1");
+    assertThat(folder.resolve("mychannel.blocks.old-1")).hasBinaryContent(damaged);
+  }
+
+  @Test
+  void invalidConfigurationStaysInvalidInTheNewLog() throws IOException {
+    BiPredicate<Ledger, Bytes> hasConfiguration =
+        (before, block) -> block.equals(blocks.get(2)) || block.equals(blocks.get(7));
+    try (BlockLog old = BlockLog.openLedger(file(), 1, hasConfiguration)) {
+      old.append(2, blocks.get(2), true);
+      old.append(6, blocks.get(6), false);
+      old.appendInvalidConfiguration(7, blocks.get(7));
+      old.force();
+    }
+
+    for (int run = 0; run < 2; run++) {
+      try (GaplessLedger ledger =
+          new GaplessLedger(file(), blocks.getFirst(), new FabricBlockFormat(), hasConfiguration)) {
+        assertHas(ledger, 6, 8, 2);
+      }
+      Files.delete(folder.resolve("mychannel.blocks.index"));
+    }
+  }
+
+  @Test
+  void newLogIsUsedAfterACrashBeforeItGotItsName() throws IOException {
+    try (GaplessLedger ledger = open()) {
+      append(ledger, 1, 5, 3);
+    }
+    BlockLog.move(file(), folder.resolve("mychannel.blocks.new"));
+
+    try (GaplessLedger ledger = open()) {
+      assertHas(ledger, 0, 5, 3);
+    }
+    assertThat(logs()).containsExactly("mychannel.blocks");
+  }
+
+  @Test
+  void unfinishedAndUnneededCopiesAreRemoved() throws IOException {
+    for (String suffix : List.of(".part", ".new")) {
+      try (GaplessLedger ledger = open()) {
+        append(ledger, 1, 5, 3);
+      }
+      BlockLog.move(file(), folder.resolve("mychannel.blocks" + suffix));
+      if (suffix.equals(".new")) {
+        BlockLog.open(file(), 0).close();
+      }
+
+      try (GaplessLedger ledger = open()) {
+        assertHas(ledger, 0, 1, 0);
+      }
+      assertThat(logs()).containsExactly("mychannel.blocks");
+      BlockLog.delete(file());
+    }
+  }
+
+  @Test
+  void logWithoutGapsIsTakenOverAsItIs() throws IOException {
+    try (BlockLog old = BlockLog.open(file(), 1)) {
+      for (int number = 1; number < 5; number++) {
+        old.append(number, blocks.get(number));
+      }
+    }
+
+    try (GaplessLedger ledger = open()) {
+      append(ledger, 5, 7, -1);
+      assertThat(ledger.first()).isEqualTo(1);
+      assertThat(ledger.height()).isEqualTo(7);
+    }
+    assertThat(logs()).containsExactly("mychannel.blocks");
+  }
+
+  @Test
+  void progressIsLoggedWhileALargeLogIsRead() throws IOException {
+    try (BlockLog log = BlockLog.open(file(), 0)) {
+      for (int number = 0; number < 10; number++) {
+        log.appendLater(number, Bytes.wrap(new byte[7 << 20]));
+      }
+    }
+
+    try (LogCapture lines = new LogCapture("dev.hearsay.application.ledger");
+        BlockLog log = BlockLog.openLedger(file(), 0, (before, block) -> false)) {
+      assertThat(log.size()).isEqualTo(10);
+      assertThat(lines.contains("since its index does not cover it", 10)).isTrue();
+      assertThat(lines.contains(": 50 %", 1)).isTrue();
+    }
+  }
+}

@@ -1,0 +1,325 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.commit;
+
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.ledger.LedgerFollower;
+import dev.hearsay.application.ledger.RefusedBlockException;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.MessageCryptoService;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Owns the {@link Committer} of each channel, and connects it to the current gossip node. A process
+ * runs one node at a time, and replaces it when its certificate is renewed; the committers and
+ * their ledgers stay open. Thread-safe.
+ */
+public final class ChannelManager implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final long LAST_BLOCK_SECONDS = 10;
+  private static final long RETRY_SECONDS = 2;
+
+  private final List<JoinBlock> joinBlocks;
+  private final Closer ledgers = new Closer();
+  private final CompletableFuture<Void> failure = new CompletableFuture<>();
+  private final Map<ChannelId, OpenChannel> opened = new HashMap<>();
+  private final Map<ChannelId, JoinedChannel> joined = new ConcurrentHashMap<>();
+
+  /** Held while channels are being joined. */
+  private final Lock joining = new ReentrantLock();
+
+  /** The node that receives the blocks; null while there is none. */
+  private @Nullable CurrentNode node;
+
+  /** Runs each attempt to resume a stalled channel, after a delay. */
+  private final Executor attempts;
+
+  private volatile boolean closed;
+
+  private record CurrentNode(
+      GossipService service,
+      MessageCryptoService crypto,
+      List<CommitListener> listeners,
+      Consumer<JoinedChannel> whenJoined) {}
+
+  /** A channel whose ledger is open. For {@code isOptional}, see {@link LedgerStore#isOptional}. */
+  private record OpenChannel(JoinBlock start, Committer committer, boolean isOptional) {
+    boolean admitsNode() {
+      return committer.isMember(committer.config());
+    }
+  }
+
+  /** A channel that a node has joined, with the thread that passes its blocks to the committer. */
+  public record JoinedChannel(Committer committer, LedgerFollower follower) {
+
+    /** Why the channel commits no more blocks; empty if it does. */
+    public Optional<Throwable> failure() {
+      CompletableFuture<Void> end = follower.termination().toCompletableFuture();
+      return end.isCompletedExceptionally() ? Optional.of(end.exceptionNow()) : Optional.empty();
+    }
+
+    private boolean isStalled() {
+      return failure().filter(LedgerWriteException.class::isInstance).isPresent();
+    }
+  }
+
+  /** Creates a manager for these channels. No ledger is opened before a node joins them. */
+  public ChannelManager(List<? extends JoinBlock> channels) {
+    this(
+        channels,
+        CompletableFuture.delayedExecutor(
+            RETRY_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread));
+  }
+
+  ChannelManager(List<? extends JoinBlock> channels, Executor attempts) {
+    this.joinBlocks = List.copyOf(channels);
+    this.attempts = attempts;
+  }
+
+  /**
+   * Joins the channels one after the other, and returns when the node has joined them all. Stops at
+   * the first one that fails.
+   *
+   * @param ports the node's adapters; its ledger store opens only ledgers that are not open yet
+   * @param listeners observe all blocks that this node commits
+   * @param whenJoined gets each channel that the node has joined, and again after a stall
+   * @throws SetupException if the heap is too small for the channels, or a channel or its ledger
+   *     cannot be used
+   */
+  public void join(
+      GossipService service,
+      CommitPorts ports,
+      List<CommitListener> listeners,
+      Consumer<JoinedChannel> whenJoined) {
+    requireMemory();
+    joining.lock();
+    try {
+      node = new CurrentNode(service, ports.crypto(), listeners, whenJoined);
+      for (JoinBlock start : joinBlocks) {
+        OpenChannel channel = opened.computeIfAbsent(start.channel(), name -> open(start, ports));
+        if (channel.admitsNode()
+            && find(start.channel()).filter(JoinedChannel::isStalled).isEmpty()) {
+          join(channel, node);
+        }
+      }
+    } finally {
+      joining.unlock();
+    }
+  }
+
+  private void requireMemory() {
+    ChannelMemory.require(joinBlocks.stream().map(JoinBlock::config).toList());
+  }
+
+  private OpenChannel open(JoinBlock start, CommitPorts ports) {
+    Committer committer = ledgers.register(Committer.open(start, ports));
+    OpenChannel channel = new OpenChannel(start, committer, ports.ledgers().isOptional());
+    OrgId org = ports.crypto().self().org();
+    if (!channel.admitsNode() && channel.isOptional() && committer.isMember(start.config())) {
+      LOG.warn(
+          "{} was removed from channel '{}', so the node does not join it: start it without this"
+              + " channel from now on, or with a newer configuration block",
+          org,
+          start.channel());
+    } else if (!channel.admitsNode()) {
+      throw new SetupException(
+          "%s: %s is not a member of channel '%s'; start the node without this channel, or with a newer configuration block"
+              .formatted(start.source(), org, start.channel()));
+    }
+    return channel;
+  }
+
+  private void join(OpenChannel channel, CurrentNode by) {
+    LedgerFollower follower = follow(channel, by);
+    JoinedChannel now = new JoinedChannel(channel.committer(), follower);
+    try {
+      by.whenJoined().accept(now);
+    } catch (RuntimeException | Error failed) {
+      end(List.of(follower));
+      throw failed;
+    }
+    joined.put(channel.start().channel(), now);
+    var ignored =
+        follower
+            .termination()
+            .whenComplete((ended, thrown) ->
+                now.failure().ifPresent(reason -> failed(channel, by.service(), reason)));
+  }
+
+  private static LedgerFollower follow(OpenChannel channel, CurrentNode by) {
+    Committer committer = channel.committer();
+    try {
+      committer.attach(by.crypto(), by.listeners());
+      return LedgerFollower.join(
+              by.service(), committer.config(), new CommitterSink(committer, by.service()))
+          .toCompletableFuture()
+          .join();
+    } catch (CompletionException | IllegalArgumentException e) {
+      Throwable reason = e.getCause() == null ? e : e.getCause();
+      throw unusable(channel.start(), String.valueOf(reason.getMessage()), e);
+    }
+  }
+
+  private static SetupException unusable(JoinBlock start, String reason, RuntimeException cause) {
+    return new SetupException(
+        "%s: channel %s cannot be joined: %s".formatted(start.source(), start.channel(), reason),
+        cause);
+  }
+
+  /** A refused block, or a full disk under an optional ledger, affects only its channel. */
+  private void failed(OpenChannel channel, GossipService service, Throwable reason) {
+    if (reason instanceof LedgerWriteException && channel.isOptional()) {
+      ChannelId name = channel.start().channel();
+      LOG.warn(
+          "channel '{}' stands still until its blocks can be stored again: {}",
+          name,
+          reason.getMessage());
+      var ignored = service.leaveChan(name);
+      resumeLater(channel, "");
+    } else if (!(reason instanceof RefusedBlockException)) {
+      failure.completeExceptionally(reason);
+    }
+  }
+
+  private void resumeLater(OpenChannel channel, String reported) {
+    if (!closed) {
+      attempts.execute(() -> resume(channel, reported));
+    }
+  }
+
+  /**
+   * Joins a stalled channel again, and schedules another attempt if that fails for any reason.
+   *
+   * @param reported the last reason that was logged
+   */
+  private void resume(OpenChannel channel, String reported) {
+    ChannelId name = channel.start().channel();
+    joining.lock();
+    try {
+      if (node == null) {
+        resumeLater(channel, reported);
+        return;
+      }
+      channel.committer().recover();
+      if (channel.admitsNode()) {
+        join(channel, node);
+        LOG.info("channel '{}' goes on: its blocks are stored again", name);
+      }
+    } catch (LedgerWriteException notYet) {
+      resumeLater(channel, reported);
+    } catch (RuntimeException | Error failed) {
+      String reason = failed.toString();
+      if (!reason.equals(reported)) {
+        LOG.warn("channel '{}' cannot be joined again yet", name, failed);
+      }
+      resumeLater(channel, reason);
+    } finally {
+      joining.unlock();
+    }
+  }
+
+  /**
+   * Opens the ledgers and checks the configurations of the channels, without a running node.
+   *
+   * @param trust accepts a configuration, or throws an {@link IllegalArgumentException}
+   * @throws SetupException if a node with these adapters could not join a channel
+   */
+  public void check(CommitPorts ports, Consumer<ChannelConfig> trust) {
+    requireMemory();
+    for (JoinBlock start : joinBlocks) {
+      var ignored = open(start, ports);
+      try {
+        trust.accept(start.config());
+      } catch (IllegalArgumentException e) {
+        String reason =
+            "the configuration of channel '%s' cannot be used: %s"
+                .formatted(start.channel(), e.getMessage());
+        throw unusable(start, reason, e);
+      }
+    }
+  }
+
+  /** Whether there is no channel to join. */
+  public boolean isEmpty() {
+    return joinBlocks.isEmpty();
+  }
+
+  /** The channel with this name; empty if no node has joined it. */
+  public Optional<JoinedChannel> find(ChannelId channel) {
+    return Optional.ofNullable(joined.get(channel));
+  }
+
+  /** The channels that a node has joined. */
+  public List<JoinedChannel> all() {
+    return List.copyOf(joined.values());
+  }
+
+  /**
+   * Fails when the ledger of a channel fails, and never completes otherwise. A refused block is not
+   * such a failure: it stops only its channel.
+   */
+  public CompletionStage<Void> failure() {
+    return failure;
+  }
+
+  /**
+   * Disconnects the current node from the committers, so that another node can continue. Call this
+   * before the node is closed, because committing a configuration block needs the node.
+   *
+   * @throws IllegalStateException if a channel does not finish its last block in time
+   */
+  public void detach() {
+    joining.lock();
+    try {
+      node = null;
+    } finally {
+      joining.unlock();
+    }
+    end(joined.values().stream().map(JoinedChannel::follower).toList());
+  }
+
+  /** Returns when the followers have stored their last blocks. */
+  private static void end(List<LedgerFollower> followers) {
+    followers.forEach(LedgerFollower::close);
+    for (LedgerFollower follower : followers) {
+      try {
+        follower.termination().toCompletableFuture().get(LAST_BLOCK_SECONDS, TimeUnit.SECONDS);
+      } catch (ExecutionException reported) {
+        // failure() has it
+      } catch (TimeoutException e) {
+        throw new IllegalStateException(
+            "the ledger of a channel does not finish its last block", e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IllegalStateException("interrupted while a ledger stores its last block", e);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    detach();
+    ledgers.close();
+  }
+}

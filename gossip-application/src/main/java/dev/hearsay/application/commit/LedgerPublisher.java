@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.commit;
+
+import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
+import dev.hearsay.application.ledger.RefusedBlockException;
+import dev.hearsay.application.service.ForkedBlockException;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+
+/** Publishes blocks of an operator or a program through a node. Thread-safe. */
+public final class LedgerPublisher {
+  private final GossipService service;
+  private final MessageCryptoService crypto;
+  private final BlockFormat format;
+  private final ChannelManager channels;
+
+  /** Publishes through a node that has joined {@code channels}. */
+  public LedgerPublisher(GossipService service, CommitPorts ports, ChannelManager channels) {
+    this.service = service;
+    this.crypto = ports.crypto();
+    this.format = ports.format();
+    this.channels = channels;
+  }
+
+  /**
+   * Verifies a block as other peers will, and publishes it. Returns when the network can take the
+   * next one.
+   *
+   * @return why the block was rejected; empty if it was published
+   * @throws ForkedBlockException if it does not continue the chain of the channel
+   */
+  public Optional<String> publish(ChannelId channel, Bytes block) {
+    Optional<BlockSummary> summary = format.summarize(block);
+    if (summary.isEmpty()) {
+      return Optional.of("not a block, or a damaged one; send it again");
+    }
+    Optional<String> refusal = channels.find(channel).flatMap(LedgerPublisher::refusal);
+    if (refusal.isPresent()) {
+      return refusal;
+    }
+    long number = summary.get().number();
+    return switch (crypto.verifyBlock(channel, number, block)) {
+      case BlockVerdict.Refused(String detail) ->
+          Optional.of("rejected block %s: %s".formatted(Long.toUnsignedString(number), detail));
+      case BlockVerdict.Valid ignored -> {
+        requireSameAsStored(channel, number, block);
+        yield publish(channel, number, block);
+      }
+    };
+  }
+
+  /** Why the channel has stopped before a refused block; empty if it has not. */
+  private static Optional<String> refusal(JoinedChannel joined) {
+    return joined
+        .failure()
+        .filter(RefusedBlockException.class::isInstance)
+        .map(Throwable::getMessage);
+  }
+
+  private Optional<String> publish(ChannelId channel, long number, Bytes block) {
+    try {
+      channels
+          .find(channel)
+          .map(joined -> joined.follower().publish(number, block))
+          .orElseGet(() -> service.gossipBlock(channel, number, block))
+          .toCompletableFuture()
+          .join();
+      return Optional.empty();
+    } catch (CompletionException failed) {
+      return switch (failed.getCause()) {
+        case RefusedBlockException refused -> Optional.ofNullable(refused.getMessage());
+        case LedgerWriteException unstored -> Optional.ofNullable(unstored.getMessage());
+        case RuntimeException reason -> throw reason;
+        case null, default -> throw failed;
+      };
+    }
+  }
+
+  /** The node drops blocks below its height without a look at them. */
+  private void requireSameAsStored(ChannelId channel, long number, Bytes block) {
+    channels
+        .find(channel)
+        .flatMap(joined -> joined.committer().read(number))
+        .filter(stored -> format.summarize(stored).isPresent())
+        .filter(stored -> !crypto.linkOf(stored).hash().equals(crypto.linkOf(block).hash()))
+        .ifPresent(other -> {
+          throw new ForkedBlockException(
+              channel, number, "the ledger has another block with this number");
+        });
+  }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.commit;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.InvalidConfigException;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
+import dev.hearsay.domain.port.Ledger;
+import java.util.Optional;
+
+/** Reads blocks that were verified earlier, such as those in a ledger. */
+public final class StoredBlocks {
+  private final BlockFormat format;
+
+  /** Reads blocks in this format. */
+  public StoredBlocks(BlockFormat format) {
+    this.format = format;
+  }
+
+  /**
+   * Whether a stored block has a configuration that took effect. A ledger that rebuilds its index
+   * calls this for each block, except for blocks that were appended as invalid.
+   *
+   * @param before the ledger up to the previous block
+   * @throws SetupException if the block has a configuration that this version cannot use
+   */
+  public boolean tookEffect(Ledger before, Bytes block) {
+    return configuration(block)
+        .filter(next ->
+            before
+                .configuration()
+                .flatMap(this::configuration)
+                .filter(old -> !isNewer(next, old))
+                .isEmpty())
+        .isPresent();
+  }
+
+  BlockSummary summary(Bytes block) {
+    return format
+        .summarize(block)
+        .orElseThrow(() -> new IllegalArgumentException("a verified block cannot be decoded"));
+  }
+
+  Optional<ChannelConfig> configuration(Bytes block) {
+    try {
+      return format.configuration(block);
+    } catch (InvalidConfigException unusable) {
+      BlockSummary summary = summary(block);
+      throw new SetupException(
+          "block %s of channel '%s' has a configuration that cannot be used: %s; a newer version of this program may support it"
+              .formatted(
+                  Long.toUnsignedString(summary.number()),
+                  summary.channel(),
+                  unusable.getMessage()),
+          unusable);
+    }
+  }
+
+  static boolean isNewer(ChannelConfig one, ChannelConfig other) {
+    return Long.compareUnsigned(one.sequence(), other.sequence()) > 0;
+  }
+}

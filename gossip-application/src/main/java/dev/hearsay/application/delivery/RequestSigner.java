@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.delivery;
+
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.SigningException;
+import java.util.function.UnaryOperator;
+
+/**
+ * Signs requests to orderers. It reports failures as events, because a leader without peers signs
+ * nothing else that would reveal an unusable key.
+ */
+public record RequestSigner(MessageCryptoService crypto, GossipMetrics metrics)
+    implements UnaryOperator<Bytes> {
+  @Override
+  public Bytes apply(Bytes request) {
+    try {
+      return crypto.sign(request);
+    } catch (SigningException failure) {
+      metrics.on(new GossipEvent.SigningFailed(String.valueOf(failure.getMessage())));
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.startup;
+
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.CommitListener;
+import dev.hearsay.application.commit.LedgerPublisher;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.delivery.DeliveryView;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * A running gossip node that also commits blocks and fetches them from orderers. {@link
+ * NodeStartup} creates it.
+ */
+public final class FullNode implements AutoCloseable {
+  private final Closer closer = new Closer();
+  private final GossipService service;
+  private final NodeStartup startup;
+  private final LedgerPublisher publisher;
+  private volatile Supplier<List<DeliveryView>> deliveries = List::of;
+
+  FullNode(GossipService service, NodeStartup startup) {
+    this.service = closer.register(service);
+    this.startup = startup;
+    this.publisher = new LedgerPublisher(service, startup.commit(), startup.plan().channels());
+  }
+
+  /** Completes the startup after {@link NodeStartup#serve}. Call it once. */
+  public void joinChannels() {
+    ChannelManager channels = startup.plan().channels();
+    if (channels.isEmpty()) {
+      return;
+    }
+    List<CommitListener> listeners = startup.listeners().apply(service, closer);
+    closer.register(channels::detach);
+    LeaderDelivery delivery =
+        new LeaderDelivery(
+            startup.plan().delivery(),
+            service,
+            startup.commit().crypto(),
+            () -> startup.orderers().apply(service),
+            closer);
+    deliveries = delivery::views;
+    channels.join(service, startup.commit(), listeners, delivery::fetch);
+  }
+
+  /** The gossip node. */
+  public GossipService service() {
+    return service;
+  }
+
+  /** Verifies, publishes and commits blocks that do not come from peers or orderers. */
+  public LedgerPublisher publisher() {
+    return publisher;
+  }
+
+  /** The state of each channel whose blocks this node fetches as a leader. Thread-safe. */
+  public List<DeliveryView> deliveries() {
+    return deliveries.get();
+  }
+
+  /**
+   * Stops the node in the reverse order of its startup: it stops fetching blocks, the ledgers store
+   * their last blocks, and only then does gossip stop, because a configuration block needs it.
+   */
+  @Override
+  public void close() {
+    closer.close();
+  }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.commit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.domain.config.ChannelConfig;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChannelMemoryTest {
+  private static final int MEGABYTE = 1 << 20;
+
+  /**
+   * With three organizations in each channel, 26 MB were measured for 100 channels, 92 for 1000.
+   */
+  @Test
+  void memoryGrowsWithTheChannelsAndTheirOrganizations(@TempDir Path folder) {
+    ChannelConfig channel = new NodeFolder(folder).channels("mychannel").getFirst().config();
+
+    assertThat(neededBy(100, channel)).isBetween(25, 28);
+    assertThat(neededBy(1_000, channel)).isBetween(88, 97);
+  }
+
+  private static int neededBy(int channels, ChannelConfig each) {
+    List<ChannelConfig> all = Collections.nCopies(channels, each);
+    return (int) (ChannelMemory.of(all) / MEGABYTE);
+  }
+
+  @Test
+  void heapThatIsTooSmallIsNamedWithTheOneThatIsNeeded() {
+    ChannelMemory.require(1_000, 95L * MEGABYTE, 128L * MEGABYTE, 95L * MEGABYTE);
+
+    assertThatThrownBy(
+            () -> ChannelMemory.require(1_000, 95L * MEGABYTE, 128L * MEGABYTE, 85L * MEGABYTE))
+        .isInstanceOf(SetupException.class)
+        .hasMessage(
+            "1000 channels need 95 MB of memory, but a heap of 128 MB has room for 85 MB;"
+                + " start with -Xmx190m, or with fewer channels");
+  }
+}
