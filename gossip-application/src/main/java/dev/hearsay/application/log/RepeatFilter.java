@@ -74,7 +74,7 @@ final class RepeatFilter<K> {
   synchronized Optional<Suppressed> tryPass(K subject, long elapsedNanos) {
     LastPass last = passed.get(subject);
     if (last == null) {
-      if (hasCapacity(elapsedNanos)) {
+      if (tryMakeRoom(elapsedNanos)) {
         return pass(subject, new LastPass(elapsedNanos, 1), 0);
       }
       suppressedOthers++;
@@ -103,7 +103,7 @@ final class RepeatFilter<K> {
   }
 
   /** If the filter is full, removes the subject that passed first, unless that was just now. */
-  private boolean hasCapacity(long elapsedNanos) {
+  private boolean tryMakeRoom(long elapsedNanos) {
     if (passed.size() < capacity) {
       return true;
     }

@@ -55,7 +55,11 @@ final class AcknowledgedSends {
   /** Counts an acknowledgement, or the error that came instead. Ignored after the report. */
   void acknowledged(long token, String error) {
     Sending sending = running.get(token);
-    if (sending != null && sending.isOverAfter(error)) {
+    if (sending == null) {
+      return;
+    }
+    sending.count(error);
+    if (sending.isComplete()) {
       running.remove(token);
       outputs.accept(new Output.Replied(sending.ticket, new Reply.Acked(sending.report())));
     }
@@ -75,13 +79,16 @@ final class AcknowledgedSends {
       this.minAck = minAck;
     }
 
-    boolean isOverAfter(String error) {
+    void count(String error) {
       missing--;
       if (error.isEmpty()) {
         successes++;
       } else {
         failures.merge(error, 1, Integer::sum);
       }
+    }
+
+    boolean isComplete() {
       return missing == 0 || (minAck > 0 && successes == minAck);
     }
 

@@ -78,7 +78,11 @@ final class StateInfoAdmission {
   }
 
   private void element(Envelope envelope, PkiId from, Now now) {
-    if (store.containsBytes(envelope.key()) || isOversized(envelope, from)) {
+    if (store.containsBytes(envelope.key())) {
+      return;
+    }
+    if (isOversized(envelope)) {
+      rejectOversized(envelope, from);
       return;
     }
     switch (codec.decode(envelope)) {
@@ -124,7 +128,9 @@ final class StateInfoAdmission {
       rejections.add(Rejection.STALE_STATE_INFO, from, "of " + info.pkiId());
     } else if (!store.hasRoomFor(info.pkiId())) {
       rejections.add(Rejection.CHANNEL_FULL, from, "no room for " + info.pkiId());
-    } else if (!isOversized(message.envelope(), from)) {
+    } else if (isOversized(message.envelope())) {
+      rejectOversized(message.envelope(), from);
+    } else {
       admitNew(message, info, from, pushed, now);
     }
   }
@@ -132,7 +138,7 @@ final class StateInfoAdmission {
   private void admitNew(
       SignedMessage message, StateInfo info, PkiId from, boolean pushed, Now now) {
     Optional<ValidatedIdentity> author = node.identities().get(info.pkiId(), now);
-    if (hasPlace(message, info, author, from)) {
+    if (!rejectIfNotAdmissible(message, info, author, from)) {
       verify(message, author.orElseThrow(), from, pushed, now);
     } else if (author.isEmpty()) {
       node.listener().unknownAuthor(info.pkiId(), now);
@@ -140,12 +146,14 @@ final class StateInfoAdmission {
   }
 
   /**
-   * Rejects a StateInfo whose author has no place in the channel. Asked again after the
-   * verification, since identities, organizations and the store may change meanwhile.
+   * Rejects a StateInfo if its author is unknown, is not in the channel, or belongs to an
+   * organization that has used up its share of the store. Called again after verification, because
+   * identities, organizations and the store may have changed.
    *
    * @param author empty if its identity is not known
+   * @return whether the StateInfo was rejected
    */
-  private boolean hasPlace(
+  private boolean rejectIfNotAdmissible(
       SignedMessage message, StateInfo info, Optional<ValidatedIdentity> author, PkiId from) {
     if (author.isEmpty()) {
       rejections.add(Rejection.UNKNOWN_IDENTITY, from, "of " + info.pkiId());
@@ -154,9 +162,9 @@ final class StateInfoAdmission {
     } else if (!store.hasRoomFor(info.pkiId(), author.get().org(), message.weight())) {
       rejections.add(Rejection.CHANNEL_FULL, from, "too many of " + author.get().org());
     } else {
-      return true;
+      return false;
     }
-    return false;
+    return true;
   }
 
   /**
@@ -172,13 +180,13 @@ final class StateInfoAdmission {
     }
   }
 
-  private boolean isOversized(Envelope envelope, PkiId from) {
-    boolean oversized = envelope.weight() > node.limits().maxStateInfoBytes();
-    if (oversized) {
-      rejections.add(
-          Rejection.OVERSIZED_MESSAGE, from, "state info of " + envelope.weight() + " bytes");
-    }
-    return oversized;
+  private boolean isOversized(Envelope envelope) {
+    return envelope.weight() > node.limits().maxStateInfoBytes();
+  }
+
+  private void rejectOversized(Envelope envelope, PkiId from) {
+    rejections.add(
+        Rejection.OVERSIZED_MESSAGE, from, "state info of " + envelope.weight() + " bytes");
   }
 
   // ---- verification
@@ -204,7 +212,8 @@ final class StateInfoAdmission {
       if (own.raiseIncarnation(info.time(), now)) {
         publisher.publish(now);
       }
-    } else if (hasPlace(message.signed(), info, node.identities().get(info.pkiId(), now), from)) {
+    } else if (!rejectIfNotAdmissible(
+        message.signed(), info, node.identities().get(info.pkiId(), now), from)) {
       store(message, info, from, pushed, now);
     }
   }

@@ -102,31 +102,34 @@ final class UnjoinedChannels {
       rejections.add(Rejection.STALE_STATE_INFO, from, "of " + info.pkiId());
     } else if (message.signed().envelope().weight() > node.limits().maxStateInfoBytes()) {
       rejections.add(Rejection.OVERSIZED_MESSAGE, from, "of " + info.pkiId());
-    } else if (isWithinShare(message.signed(), from)) {
+    } else if (!isWithinShare(message.signed())) {
+      rejectOverShare(message.signed(), from);
+    } else {
       MessageCheck check =
           new MessageCheck(message.signed(), author.get().pkiId(), new Signer.Known(author.get()));
       node.verifications().verify(check, from, now, rejections.unlessFailed(from, "", callback));
     }
   }
 
-  /** Rejects a StateInfo that would crowd out other authors. Asked again after the verification. */
-  private boolean isWithinShare(SignedMessage message, PkiId from) {
+  /** Whether a StateInfo leaves enough room for other authors. Checked again after verification. */
+  private boolean isWithinShare(SignedMessage message) {
     Key key = keyOf(message);
     Optional<SignedMessage> former = newest.get(key);
     int formerWeight = former.map(SignedMessage::weight).orElse(0);
-    boolean isWithin =
-        shares.permits(key.author(), former.isPresent() ? 0 : 1, message.weight() - formerWeight);
-    if (!isWithin) {
-      rejections.add(Rejection.CHANNEL_FULL, from, "too many of " + key.author());
-    }
-    return isWithin;
+    return shares.permits(
+        key.author(), former.isPresent() ? 0 : 1, message.weight() - formerWeight);
+  }
+
+  private void rejectOverShare(SignedMessage message, PkiId from) {
+    rejections.add(Rejection.CHANNEL_FULL, from, "too many of " + keyOf(message).author());
   }
 
   /** Stores and relays a verified StateInfo, unless a newer one came meanwhile. */
   void take(VerifiedMessage message, PkiId from, Now now) {
     StateInfo info = stateInfo(message.signed());
     StateInfoEntry entry = StateInfoEntry.of(message.signed(), info, message.author().org());
-    if (!isWithinShare(entry.message(), from)) {
+    if (!isWithinShare(entry.message())) {
+      rejectOverShare(entry.message(), from);
       return;
     }
     switch (newest.add(entry.message(), now)) {

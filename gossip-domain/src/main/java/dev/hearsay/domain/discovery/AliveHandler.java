@@ -186,7 +186,7 @@ final class AliveHandler {
     ValidatedIdentity requester = origin.requester().peer();
     if (!alive.author().equals(requester.pkiId())) {
       reject(Rejection.SENDER_MISMATCH, origin, "introduces " + alive.author());
-    } else if (isWellFormed(message, alive, origin)) {
+    } else if (!rejectIfMalformed(message, alive, origin)) {
       verify(message, alive, signer(alive, requester), origin, now);
     }
   }
@@ -202,27 +202,30 @@ final class AliveHandler {
       reject(reason, origin, "introduces this node");
     } else if (origin instanceof Origin.ListedDead && !own.isOutdatedBy(alive.time())) {
       return; // Others may list an earlier start of this node as dead.
-    } else if (isNewOwn(alive.time(), origin, now) && isWellFormed(message, alive, origin)) {
+    } else if (!rejectIfKnownOwn(alive.time(), origin, now)
+        && !rejectIfMalformed(message, alive, origin)) {
       verify(message, alive, new Signer.Known(node.self().identity()), origin, now);
     }
   }
 
   /**
-   * Rejects a message with this node's PKI-ID that is known. Asked again after the verification.
+   * Rejects an already known message with this node's PKI-ID, and returns whether it did. Called
+   * again after verification.
    */
-  private boolean isNewOwn(PeerTime time, Origin origin, Now now) {
-    boolean isNew = !own.hasSent(time) && other.isNew(time);
-    if (!isNew) {
+  private boolean rejectIfKnownOwn(PeerTime time, Origin origin, Now now) {
+    boolean isKnown = own.hasSent(time) || !other.isNew(time);
+    if (isKnown) {
       reject(Rejection.STALE_ALIVE, origin, "own alive message");
       other.onKnown(time, now);
     }
-    return isNew;
+    return isKnown;
   }
 
-  private boolean isWellFormed(SignedMessage message, AliveMessage alive, Origin origin) {
+  /** Rejects a malformed message, and returns whether it did. */
+  private boolean rejectIfMalformed(SignedMessage message, AliveMessage alive, Origin origin) {
     Optional<Rejection> defect = findDefect(message.envelope(), alive);
     defect.ifPresent(reason -> reject(reason, origin, "alive message of " + alive.author()));
-    return defect.isEmpty();
+    return defect.isPresent();
   }
 
   private Optional<Rejection> findDefect(Envelope envelope, AliveMessage alive) {
@@ -253,7 +256,7 @@ final class AliveHandler {
   // ---- verification ----
 
   private void verifyByAuthor(SignedMessage message, AliveMessage alive, Origin origin, Now now) {
-    if (!isWellFormed(message, alive, origin)) {
+    if (rejectIfMalformed(message, alive, origin)) {
       return;
     }
     Optional<ValidatedIdentity> known = node.identities().get(alive.author(), now);
@@ -404,7 +407,7 @@ final class AliveHandler {
   }
 
   private void applyOwn(VerifiedMessage message, AliveMessage alive, Origin origin, Now now) {
-    if (isNewOwn(alive.time(), origin, now)) {
+    if (!rejectIfKnownOwn(alive.time(), origin, now)) {
       boolean isDead = origin instanceof Origin.ListedDead;
       reject(Rejection.OWN_PKI_ID, origin, other.update(message, alive, isDead, now));
     }

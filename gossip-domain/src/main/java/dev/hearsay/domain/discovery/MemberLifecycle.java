@@ -186,7 +186,9 @@ final class MemberLifecycle {
    * after a pause of this process, because their messages may still be unread.
    */
   void expireSilentMembers(Now now) {
-    if (!checkPauses.isLate(now)) {
+    boolean wasPaused = checkPauses.isOverdue(now);
+    checkPauses.recordCheck(now);
+    if (!wasPaused) {
       table
           .silentFor(settings.aliveExpirationTimeout(), now)
           .forEach(entry -> markDead(entry, DeathCause.SILENT, now));
@@ -214,7 +216,9 @@ final class MemberLifecycle {
    * pause of this process.
    */
   void forgetExpiredMembers(Now now) {
-    if (sweepPauses.isLate(now)) {
+    boolean wasPaused = sweepPauses.isOverdue(now);
+    sweepPauses.recordCheck(now);
+    if (wasPaused) {
       return;
     }
     Duration retention = settings.memoryOfSilent();

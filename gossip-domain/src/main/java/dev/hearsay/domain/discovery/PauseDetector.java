@@ -24,19 +24,18 @@ final class PauseDetector {
     tolerated = interval.multipliedBy(INTERVALS_TOLERATED);
   }
 
-  /** Notes a check; returns whether more than three intervals have passed since the last one. */
-  boolean isLate(Now now) {
-    boolean late = isOverdue(now);
-    lastNanos = now.elapsedNanos();
-    if (late || !started) {
-      resumedNanos = lastNanos;
-    }
-    started = true;
-    return late;
+  /** Whether more than three intervals have passed since the last recorded check. */
+  boolean isOverdue(Now now) {
+    return started && now.since(lastNanos).compareTo(tolerated) > 0;
   }
 
-  private boolean isOverdue(Now now) {
-    return started && now.since(lastNanos).compareTo(tolerated) > 0;
+  /** Records that the periodic check is running, which ends a pause. */
+  void recordCheck(Now now) {
+    if (!started || isOverdue(now)) {
+      resumedNanos = now.elapsedNanos();
+    }
+    lastNanos = now.elapsedNanos();
+    started = true;
   }
 
   /** For how long checks have been on time; zero while one is overdue. */

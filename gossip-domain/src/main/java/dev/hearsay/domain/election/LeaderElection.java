@@ -110,7 +110,9 @@ public final class LeaderElection {
     }
     boolean precedes = message.pkiId().compareTo(self) < 0;
     if (message.declaration()) {
-      if (!silent.contains(message.pkiId(), peers.blocks())) {
+      BlockProgress progress = peers.blocks();
+      silent.recordDeclaration(message.pkiId(), progress);
+      if (!silent.contains(message.pkiId(), progress)) {
         declared(precedes);
       }
     } else {

@@ -22,13 +22,18 @@ final class SilentLeaders {
   private long pushed;
   private long newest;
 
-  /** Whether the leader that declares itself now is one of them. */
-  boolean contains(PkiId leader, BlockProgress now) {
+  /** Records a leadership declaration. */
+  void recordDeclaration(PkiId leader, BlockProgress now) {
     if (now.pushed() != pushed) {
       pushed = now.pushed();
       heard.clear();
     }
-    return now.newest() - heard.computeIfAbsent(leader, first -> now.newest()) >= BLOCKS;
+    heard.putIfAbsent(leader, now.newest());
+  }
+
+  /** Whether too many blocks have appeared without a push since the leader declared itself. */
+  boolean contains(PkiId leader, BlockProgress now) {
+    return now.newest() - heard.getOrDefault(leader, now.newest()) >= BLOCKS;
   }
 
   /**

@@ -116,7 +116,7 @@ final class PullInitiator {
     PullRound active = round;
     Optional<Asked> asked = askedWith(digest.nonce(), from).filter(a -> !a.hasAnswered());
     if (active == null || asked.isEmpty()) {
-      if (isNoLongerNeeded(digest, from)) {
+      if (discardLateDigest(digest, from)) {
         return;
       }
       rejections.add(Rejection.UNSOLICITED, from, "digest that was not requested");
@@ -362,10 +362,12 @@ final class PullInitiator {
   }
 
   /**
-   * Whether this is the first answer to a hello of the last round, which ended without waiting for
-   * it.
+   * Marks a hello of the last round as answered, if the round ended without waiting for this
+   * digest.
+   *
+   * @return whether the digest is the first answer to such a hello
    */
-  private boolean isNoLongerNeeded(Content.DataDigest digest, ConnectionInfo from) {
+  private boolean discardLateDigest(Content.DataDigest digest, ConnectionInfo from) {
     Optional<Asked> asked =
         Optional.ofNullable(endedEarly)
             .flatMap(last -> last.asked(digest.nonce(), from.peer().pkiId()))

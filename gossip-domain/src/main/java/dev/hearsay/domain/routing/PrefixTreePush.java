@@ -91,12 +91,13 @@ public final class PrefixTreePush implements DisseminationStrategy {
       return List.of();
     }
     return blocks.stream()
-        .filter(this::isNeeded)
+        .filter(this::admit)
         .flatMap(block -> block.copiesFor(targetsOf(block, eligible, randomness)).stream())
         .toList();
   }
 
-  private boolean isNeeded(OutgoingMessage message) {
+  /** Remembers a relayed block, and refuses a local block that this node has already relayed. */
+  private boolean admit(OutgoingMessage message) {
     BlockId block = new BlockId(numberOf(message), message.channel());
     if (message.isOwn()) {
       return !pushed.contains(block);
