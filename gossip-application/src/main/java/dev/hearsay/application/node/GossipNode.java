@@ -33,6 +33,7 @@ public final class GossipNode implements DrivenNode {
   private static final Duration IDENTITY_RETRY_DELAY = Duration.ofSeconds(5);
 
   private final NodeComponents components;
+  private final CommandHandler commands;
   private Function<ChannelId, BlockReader> ledgers = channel -> number -> Optional.empty();
   private final NodePorts ports;
   private final NodeEnvironment environment;
@@ -72,15 +73,9 @@ public final class GossipNode implements DrivenNode {
     this.now = created;
     this.components =
         new NodeComponents(
-            settings,
-            strategies,
-            self,
-            ports,
-            environment,
-            this::ledgerOf,
-            created,
-            () -> now,
-            this::stop);
+            settings, strategies, self, ports, environment, this::ledgerOf, created, () -> now);
+    this.commands = new CommandHandler(components, ports, environment, this::stop);
+    components.connectListeners(commands);
     this.view = snapshot();
   }
 
@@ -141,15 +136,13 @@ public final class GossipNode implements DrivenNode {
       case Input.Revalidated(var identity, var verdict) ->
           components.identities.revalidated(identity, verdict, now);
       case Input.ConfigAccepted(long ticket, var config) ->
-          components.commands.configAccepted(ticket, config, now);
+          commands.configAccepted(ticket, config, now);
       case Input.ConfigRefused(long ticket, var config, String detail) ->
-          components.commands.rejectConfig(ticket, config, detail);
+          commands.rejectConfig(ticket, config, detail);
       case Input.ConfigsSettled(long ticket, var channel) ->
-          components.commands.configsSettled(ticket, channel, now);
-      case Input.TrustEnded(var channel, boolean ended) ->
-          components.commands.trustEnded(ended, now);
-      case Input.Commanded(long ticket, Command command) ->
-          components.commands.handle(ticket, command, now);
+          commands.configsSettled(ticket, channel, now);
+      case Input.TrustEnded(var channel, boolean ended) -> commands.trustEnded(ended, now);
+      case Input.Commanded(long ticket, Command command) -> commands.handle(ticket, command, now);
     }
     if (!stopped) {
       components.verifications.deliverReady(now);

@@ -24,10 +24,15 @@ import java.util.List;
 final class MessageRouter implements ConnectionListener {
 
   private final Rejections rejections;
-  private final NodeComponents components;
 
-  MessageRouter(Rejections rejections, NodeComponents components) {
+  @SuppressWarnings("NullAway.Init") // set by connect, before the first event
+  private NodeComponents components;
+
+  MessageRouter(Rejections rejections) {
     this.rejections = rejections;
+  }
+
+  void connect(NodeComponents components) {
     this.components = components;
   }
 

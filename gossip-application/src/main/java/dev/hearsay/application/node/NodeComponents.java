@@ -35,7 +35,12 @@ import dev.hearsay.domain.trust.SigningQueue;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Creates the components of a node in dependency order, and connects them. */
+/**
+ * Creates the components of a node in dependency order, and connects them.
+ *
+ * <p>Components reach those that are created later through {@link NodeEvents} and {@link
+ * MessageRouter}. These two listeners work only after {@link #connectListeners} has been called.
+ */
 final class NodeComponents {
 
   final OrgId ownOrg;
@@ -49,11 +54,13 @@ final class NodeComponents {
   final BlockVerificationQueue blockVerifications;
   final StateTransferResponder transferResponder;
   final ChannelState channels;
-  final CommandHandler commands;
   final OutputBuffer outputs;
   final Subscribers subscribers;
   final AcknowledgedSends acknowledgedSends;
   final PublishBackpressure backpressure;
+
+  private final NodeEvents events = new NodeEvents();
+  private final MessageRouter router;
 
   NodeComponents(
       NodeSettings settings,
@@ -63,17 +70,14 @@ final class NodeComponents {
       NodeEnvironment environment,
       Function<ChannelId, BlockReader> ledgers,
       Now created,
-      Supplier<Now> now,
-      Runnable stop) {
+      Supplier<Now> now) {
     this.ownOrg = ownOrg(ports);
     Randomness randomness = environment.randomness();
     MessageSigner signer = new MessageSigner(ports.crypto(), ports.codec());
     MessageVerifier verifier = new MessageVerifier(ports.crypto(), ports.codec());
-    NodeEvents events = new NodeEvents(this);
     Rejections rejections = new Rejections(ports.metrics());
-    MessageRouter router = new MessageRouter(rejections, this);
+    router = new MessageRouter(rejections);
     outputs = new OutputBuffer(environment.replies()::accept);
-    commands = new CommandHandler(this, ports, environment, stop);
     subscribers =
         new Subscribers(
             settings.service(),
@@ -81,9 +85,7 @@ final class NodeComponents {
             outputs,
             rejections,
             environment.timers().mapping(Input.SubscriberDue::new),
-            commands::admissionChanged);
-    backpressure =
-        new PublishBackpressure(settings.service(), this::unpushed, this::unsplit, now, outputs);
+            events::admissionChanged);
 
     identities =
         new IdentityMapper(
@@ -180,17 +182,28 @@ final class NodeComponents {
                 transferResponder,
                 events,
                 push.strategy().isPrefixTree()));
+    backpressure =
+        new PublishBackpressure(
+            settings.service(), unpushed(push, connections), unsplit(channels), now, outputs);
     push.start(discovery, channels);
   }
 
-  /** The blocks that wait to be pushed, or to be written to a peer; each copy counts. */
-  private Load unpushed() {
-    return new Load(push.pendingBlocks(), push.pendingBlockBytes())
-        .plus(new Load(connections.backlogCount(Lane.BLOCKS), connections.backlog(Lane.BLOCKS)));
+  /** Completes the wiring. Must be called before any component is started. */
+  void connectListeners(CommandHandler commands) {
+    events.connect(this, commands);
+    router.connect(this);
   }
 
-  private Load unsplit() {
-    return new Load(0, channels.unsplitBytes());
+  /** The blocks that wait to be pushed, or to be written to a peer; each copy counts. */
+  private static Supplier<Load> unpushed(PushGossip push, Connections connections) {
+    return () ->
+        new Load(push.pendingBlocks(), push.pendingBlockBytes())
+            .plus(
+                new Load(connections.backlogCount(Lane.BLOCKS), connections.backlog(Lane.BLOCKS)));
+  }
+
+  private static Supplier<Load> unsplit(ChannelState channels) {
+    return () -> new Load(0, channels.unsplitBytes());
   }
 
   /** With the missing blocks that are accepted after that, before the lowest one comes. */

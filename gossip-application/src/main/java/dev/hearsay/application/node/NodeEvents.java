@@ -14,13 +14,18 @@ import dev.hearsay.domain.identity.IdentityListener;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedMessage;
 
-/** Passes events of discovery, identities and channels to the components that they concern. */
+/** Passes events of discovery, identities, channels and subscribers to the affected components. */
 final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelListener {
 
-  private final NodeComponents components;
+  @SuppressWarnings("NullAway.Init") // set by connect, before the first event
+  private NodeComponents components;
 
-  NodeEvents(NodeComponents components) {
+  @SuppressWarnings("NullAway.Init") // set by connect, before the first event
+  private CommandHandler commands;
+
+  void connect(NodeComponents components, CommandHandler commands) {
     this.components = components;
+    this.commands = commands;
   }
 
   // ---- discovery
@@ -76,11 +81,17 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
 
   @Override
   public void released(ChannelId channel, Now now) {
-    components.commands.channelReleased(channel);
+    commands.channelReleased(channel);
   }
 
   @Override
   public void unknownAuthor(PkiId author, Now now) {
     components.certStore.requestSoon(author, now);
+  }
+
+  // ---- subscribers
+
+  void admissionChanged(Now now) {
+    commands.admissionChanged(now);
   }
 }
