@@ -1,115 +1,50 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.privatedata;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.hearsay.domain.privatedata.TransientTables.transactionKey;
 import static java.util.Comparator.comparing;
 
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.Sha256;
 import dev.hearsay.domain.limit.Recent;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
 import dev.hearsay.domain.port.TransientStore.Purge;
 import dev.hearsay.domain.port.TransientStore.WriteSets;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.util.HexFormat;
+import dev.hearsay.domain.privatedata.TransientTables.Place;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Private data in two tables, with the rules of {@link dev.hearsay.domain.port.TransientStore}. All
- * state but {@link #recent} is in the tables, so whoever saves them together can continue with them
- * later.
+ * The retention and purge rules of {@link dev.hearsay.domain.port.TransientStore}: what is
+ * admitted, evicted and purged. All state except {@link #recent} is in two tables, whose layout
+ * {@link TransientTables} defines. An adapter that saves both together can resume from them.
  *
- * <p>Used by one thread at a time. The changes of one call belong together.
- *
- * <p>Keys consist of parts of fixed length, or ending in a zero, so that none is the beginning of
- * another one. The index holds, by the first part of its keys:
- *
- * <pre>
- *   block     transaction                 its block, position, and number in the order of removal
- *   position  channel, block, position    transaction
- *   order     number                      transaction: the first one is removed first
- *   end       channel, block, number      key of the data that are removed with this block
- *   written   channel, name, number       key of the data that write a key with this name
- *   names     key of data                 the names of all keys that they write
- *   purged    channel, name               block that purged the key, and number of the purge
- *   purge     number                      its key in the index: the first one is forgotten first
- *   total     name                        a counter
- * </pre>
- *
- * <p>The name of a key of a collection is a part of its hash. Where the keys that data write are
- * not known, or too many, the name of their collection stands for them.
- *
- * <p>All of the index but {@code block} and {@code purged} follows from the data, so {@link
- * #repair} can complete it.
+ * <p>Not thread-safe.
  */
 public final class TransientData {
 
   /** What the keys and the index of an entry need, roughly. */
   private static final int OVERHEAD_BYTES = 512;
 
-  /** What the index needs for each key that an entry writes, roughly. */
-  private static final int NAME_BYTES = 256;
-
   /** Data that write more keys are found by their collection. */
   private static final int MAX_NAMES = 1_000;
-
-  /** How many purges are remembered for data that come late. */
-  private static final int MAX_PURGES = 100_000;
 
   /** How many transactions are remembered for data that come late. */
   private static final int MAX_RECENT = 10_000;
 
-  private static final String SEPARATOR = "\0";
-
-  private static final String BLOCK = "block\0";
-  private static final String POSITION = "position\0";
-  private static final String ORDER = "order\0";
-  private static final String END = "end\0";
-  private static final String WRITTEN = "written\0";
-  private static final String NAMES = "names\0";
-  private static final String PURGED = "purged\0";
-  private static final String PURGE = "purge\0";
-
-  /** The size of everything. */
-  private static final String BYTES = "total\0bytes";
-
-  /** The size of the data whose transactions are in a block. */
-  private static final String REMOVABLE_BYTES = "total\0removable";
-
-  private static final String NEXT_NUMBER = "total\0next";
-
-  /** How many purges are remembered. */
-  private static final String PURGES = "total\0purges";
-
-  /** The other totals when {@link #seal} was called. */
-  private static final String SEAL = "total\0seal";
-
-  private static final int DIGITS = 16;
-
-  private final Table<Entry> data;
-  private final Table<String> index;
+  private final TransientTables tables;
   private final long maxBytes;
-  private final Runnable maySave;
 
   /**
    * Where the last transactions are of which nothing is here. An endorser can be slower than all
    * others, and send its data when the transaction is in a block already.
    */
   private final Map<String, Place> recent = Recent.map(MAX_RECENT);
-
-  /** Whether {@link #repair} is at work. */
-  private boolean incomplete;
 
   /**
    * Continues with the content of the tables.
@@ -130,16 +65,14 @@ public final class TransientData {
    *     can change many entries
    */
   public TransientData(Table<Entry> data, Table<String> index, long maxBytes, Runnable maySave) {
-    this.data = data;
-    this.index = index;
+    this.tables = new TransientTables(data, index, maySave);
     this.maxBytes = maxBytes;
-    this.maySave = maySave;
   }
 
   /** The data of one collection in one transaction, and how long they are kept. */
   public record Entry(PrivatePayload payload, Lifetime lifetime) {
 
-    private long bytes() {
+    long bytes() {
       return (long) OVERHEAD_BYTES
           + payload.rwset().length()
           + payload.collectionConfigs().length()
@@ -165,34 +98,16 @@ public final class TransientData {
     }
 
     /** Whether another endorser has sent the same, if perhaps at another height. */
-    private boolean says(PrivatePayload other) {
+    private boolean hasSameContentAs(PrivatePayload other) {
       return belongsTo(other.namespace(), other.collection())
           && payload.rwset().equals(other.rwset())
           && payload.collectionConfigs().equals(other.collectionConfigs());
     }
   }
 
-  /** Where a transaction is in the ledger, and its number in the order of removal. */
-  private record Place(long block, long position, long order) {
-
-    String text() {
-      return digits(block) + digits(position) + digits(order);
-    }
-
-    static Place parse(String text) {
-      return new Place(number(text, 0), number(text, DIGITS), number(text, 2 * DIGITS));
-    }
-
-    /** Whether the transaction is not behind that at a position of a block. */
-    boolean isUpTo(long otherBlock, long otherPosition) {
-      return BlockNumbers.isBelow(block, otherBlock)
-          || (block == otherBlock && position <= otherPosition);
-    }
-  }
-
   /** The size of everything, as it counts for the limit. */
   public long bytes() {
-    return total(BYTES);
+    return tables.bytes();
   }
 
   // ---- adding and finding
@@ -207,7 +122,7 @@ public final class TransientData {
       ChannelId channel, PrivatePayload payload, Lifetime lifetime, WriteSets writeSets) {
     Entry entry = new Entry(payload, lifetime);
     Optional<List<String>> names = namesIn(entry, writeSets);
-    return purgedSince(channel, payload.simulationHeight(), indexed(entry, names))
+    return purgedSince(channel, payload.simulationHeight(), TransientTables.indexed(entry, names))
         .<Outcome>map(block ->
             new Outcome.Refused(
                 "block %s purges a key of these data, which were endorsed before"
@@ -219,76 +134,39 @@ public final class TransientData {
     PrivatePayload payload = entry.payload();
     String transaction = transactionKey(channel, payload.txId());
     Optional<String> known =
-        keysOf(transaction).stream().filter(key -> entry(key).says(payload)).findFirst();
+        tables.keysOf(transaction).stream()
+            .filter(key -> tables.entry(key).hasSameContentAs(payload))
+            .findFirst();
     if (known.isPresent()) {
-      renew(channel, transaction, known.get(), entry);
+      // the same data from a later endorsement is kept longer
+      long height = tables.entry(known.get()).lifetime().height();
+      if (BlockNumbers.isBelow(height, entry.lifetime().height())) {
+        tables.renew(channel, known.get(), entry);
+      }
       return new Outcome.Kept();
     }
-    long bytes = entry.bytes() + bytes(names);
-    if (total(BYTES) + bytes - maxBytes > total(REMOVABLE_BYTES)) {
+    long bytes = TransientTables.bytes(entry, names);
+    if (tables.bytes() + bytes - maxBytes > tables.removableBytes()) {
       return new Outcome.Refused(
           "the transient store is full: %s more bytes are needed, and only %s of its %s may be removed"
-              .formatted(bytes, total(REMOVABLE_BYTES), maxBytes));
+              .formatted(bytes, tables.removableBytes(), maxBytes));
     }
-    while (total(BYTES) + bytes > maxBytes) {
-      removeOldest();
+    while (tables.bytes() + bytes > maxBytes) {
+      tables.removeOldest();
     }
-    add(channel, transaction, entry, names);
-    return new Outcome.Kept();
-  }
-
-  /** The same data from a later endorsement are kept longer. */
-  private void renew(ChannelId channel, String transaction, String key, Entry entry) {
-    Entry former = entry(key);
-    if (BlockNumbers.isBelow(former.lifetime().height(), entry.lifetime().height())) {
-      Optional<Place> place = placeOf(transaction);
-      index.remove(endKey(channel, endOf(former, place), numberOf(key)));
-      index.put(endKey(channel, endOf(entry, place), numberOf(key)), key);
-      data.put(key, entry);
-    }
-  }
-
-  private void add(
-      ChannelId channel, String transaction, Entry entry, Optional<List<String>> names) {
-    long number = nextNumber();
-    String key = transaction + digits(number);
-    Optional<Place> place = placeOf(transaction);
-    data.put(key, entry);
-    index.put(endKey(channel, endOf(entry, place), number), key);
-    addNames(channel, key, entry, names);
-    addBytes(key, entry, 1);
+    tables.add(channel, transaction, entry, names);
     Place missed = recent.remove(transaction);
     if (missed != null) {
-      place(
-          channel,
-          transaction,
-          List.of(key),
-          new Place(missed.block(), missed.position(), nextNumber()));
+      tables.place(channel, transaction, missed.block(), missed.position());
     }
-  }
-
-  /** Counts the size of an entry, or of its absence if {@code sign} is -1. */
-  private void addBytes(String key, Entry entry, int sign) {
-    long bytes = sign * bytes(key, entry);
-    addTotal(BYTES, bytes);
-    if (placeOf(transactionOf(key)).isPresent()) {
-      addTotal(REMOVABLE_BYTES, bytes);
-    }
-  }
-
-  private long bytes(String key, Entry entry) {
-    return entry.bytes() + bytes(namesOf(key));
-  }
-
-  private static long bytes(Optional<List<String>> names) {
-    return (long) NAME_BYTES * names.map(List::size).orElse(0);
+    return new Outcome.Kept();
   }
 
   /** As {@link dev.hearsay.domain.port.TransientStore#find}. */
   public List<PrivatePayload> find(
       ChannelId channel, String txId, String namespace, String collection) {
-    return keysOf(transactionKey(channel, txId)).stream()
-        .map(this::entry)
+    return tables.keysOf(transactionKey(channel, txId)).stream()
+        .map(tables::entry)
         .filter(entry -> entry.belongsTo(namespace, collection))
         .map(Entry::payload)
         .sorted(comparing(PrivatePayload::simulationHeight, BlockNumbers.ORDER.reversed()))
@@ -297,10 +175,10 @@ public final class TransientData {
 
   /** As {@link dev.hearsay.domain.port.TransientStore#txIdAt}. */
   public Optional<String> txIdAt(ChannelId channel, long block, long position) {
-    return index
-        .get(positionKey(channel, block, position))
-        .flatMap(transaction -> keysOf(transaction).stream().findFirst())
-        .map(key -> entry(key).payload().txId());
+    return tables
+        .transactionAt(channel, block, position)
+        .flatMap(transaction -> tables.keysOf(transaction).stream().findFirst())
+        .map(key -> tables.entry(key).payload().txId());
   }
 
   // ---- blocks
@@ -309,77 +187,13 @@ public final class TransientData {
   public void committed(ChannelId channel, long block, List<String> txIds) {
     for (int position = 0; position < txIds.size(); position++) {
       String transaction = transactionKey(channel, txIds.get(position));
-      List<String> keys = keysOf(transaction);
-      if (keys.isEmpty()) {
+      if (tables.keysOf(transaction).isEmpty()) {
         recent.putIfAbsent(transaction, new Place(block, position, 0));
-      } else if (placeOf(transaction).isEmpty()) {
-        place(channel, transaction, keys, new Place(block, position, nextNumber()));
+      } else if (tables.placeOf(transaction).isEmpty()) {
+        tables.place(channel, transaction, block, position);
       }
     }
-    removeEnding(channel, block);
-  }
-
-  private void place(ChannelId channel, String transaction, List<String> keys, Place place) {
-    for (String key : keys) {
-      Entry entry = entry(key);
-      long number = numberOf(key);
-      index.remove(endKey(channel, endOf(entry, Optional.empty()), number));
-      index.put(endKey(channel, endOf(entry, Optional.of(place)), number), key);
-      addTotal(REMOVABLE_BYTES, bytes(key, entry));
-    }
-    index.put(BLOCK + transaction, place.text());
-    index.put(ORDER + digits(place.order()), transaction);
-    index.put(positionKey(channel, place.block(), place.position()), transaction);
-  }
-
-  private static long endOf(Entry entry, Optional<Place> place) {
-    return place
-        .map(known -> entry.lifetime().endAfter(known.block()))
-        .orElse(entry.lifetime().height());
-  }
-
-  // ---- removing
-
-  /** Removes all data whose lifetime ends with a block, or ended before. */
-  private void removeEnding(ChannelId channel, long block) {
-    String first = END + channel + SEPARATOR;
-    String last = first + digits(block) + digits(BlockNumbers.HIGHEST);
-    for (var end = index.ceilingKey(first);
-        end.isPresent() && end.get().compareTo(last) <= 0;
-        end = index.ceilingKey(first)) {
-      remove(channel, index.get(end.get()).orElseThrow());
-    }
-  }
-
-  /** Removes the data of the transaction that has been in a block for the longest time. */
-  private void removeOldest() {
-    String oldest = index.ceilingKey(ORDER).flatMap(index::get).orElseThrow();
-    List<String> keys = keysOf(oldest);
-    if (keys.isEmpty()) {
-      // removing nothing would make the caller loop forever
-      throw new NoSuchElementException("the index lists a transaction that has no data");
-    }
-    keys.forEach(key -> remove(channelOf(oldest), key));
-  }
-
-  private void remove(ChannelId channel, String key) {
-    Entry entry = entry(key);
-    String transaction = transactionOf(key);
-    Optional<Place> place = placeOf(transaction);
-    addBytes(key, entry, -1);
-    removeNames(channel, key, entry);
-    data.remove(key);
-    index.remove(endKey(channel, endOf(entry, place), numberOf(key)));
-    if (place.isPresent() && keysOf(transaction).isEmpty()) {
-      forget(channel, transaction, place.get());
-    }
-    maySave.run();
-  }
-
-  private void forget(ChannelId channel, String transaction, Place place) {
-    index.remove(BLOCK + transaction);
-    index.remove(ORDER + digits(place.order()));
-    index.remove(positionKey(channel, place.block(), place.position()));
+    tables.removeEnding(channel, block);
   }
 
   // ---- purging
@@ -393,9 +207,8 @@ public final class TransientData {
     boolean removed = false;
     for (Purge purge : purges) {
       for (String name : (Iterable<String>) names(purge)::iterator) {
-        rememberPurge(channel, name, block);
-        for (String written : (Iterable<String>) keys(index, writtenKey(channel, name))::iterator) {
-          String key = index.get(written).orElseThrow();
+        tables.rememberPurge(channel, name, block);
+        for (String key : (Iterable<String>) tables.keysWriting(channel, name)::iterator) {
           removed |= purge(channel, key, block, purge, writeSets);
         }
       }
@@ -406,7 +219,7 @@ public final class TransientData {
   /** The names of the purged keys, and that of their collection. */
   private static Stream<String> names(Purge purge) {
     return Stream.concat(Stream.of(Bytes.EMPTY), purge.keys().keySet().stream())
-        .map(keyHash -> name(purge.namespace(), purge.collection(), keyHash));
+        .map(keyHash -> TransientTables.name(purge.namespace(), purge.collection(), keyHash));
   }
 
   /**
@@ -415,17 +228,18 @@ public final class TransientData {
    */
   private boolean purge(
       ChannelId channel, String key, long block, Purge purge, WriteSets writeSets) {
-    Entry entry = entry(key);
+    Entry entry = tables.entry(key);
     Bytes rwset = entry.payload().rwset();
     Bytes left =
-        placeOf(transactionOf(key))
+        tables
+            .placeOf(TransientTables.transactionOf(key))
             .filter(place -> entry.belongsTo(purge.namespace(), purge.collection()))
             .map(place -> writeSets.without(rwset, hash -> isPurged(hash, place, block, purge)))
             .orElse(rwset);
     boolean removed = left.length() < rwset.length();
-    if (removed || namesOf(key).isEmpty()) {
+    if (removed || tables.namesOf(key).isEmpty()) {
       Entry changed = entry.with(left);
-      replace(channel, key, changed, namesIn(changed, writeSets));
+      tables.replace(channel, key, changed, namesIn(changed, writeSets));
     }
     return removed;
   }
@@ -435,47 +249,13 @@ public final class TransientData {
     return position != null && place.isUpTo(block, position);
   }
 
-  private void replace(ChannelId channel, String key, Entry entry, Optional<List<String>> names) {
-    Entry former = entry(key);
-    if (!entry.equals(former) || names.isPresent()) {
-      addBytes(key, former, -1);
-      removeNames(channel, key, former);
-      data.put(key, entry);
-      addNames(channel, key, entry, names);
-      addBytes(key, entry, 1);
-      maySave.run();
-    }
-  }
-
-  private void rememberPurge(ChannelId channel, String name, long block) {
-    String key = PURGED + channel + SEPARATOR + name;
-    index.get(key).ifPresent(former -> forgetPurge(PURGE + former.substring(DIGITS)));
-    if (total(PURGES) == MAX_PURGES) {
-      forgetPurge(index.ceilingKey(PURGE).orElseThrow());
-    }
-    long number = nextNumber();
-    index.put(key, digits(block) + digits(number));
-    index.put(PURGE + digits(number), key);
-    addTotal(PURGES, 1);
-    maySave.run();
-  }
-
-  private void forgetPurge(String purge) {
-    index.remove(index.get(purge).orElseThrow());
-    index.remove(purge);
-    addTotal(PURGES, -1);
-  }
-
   /** A block that has purged one of the keys, if it is not below a height. */
   private Optional<Long> purgedSince(ChannelId channel, long height, List<String> names) {
     return names.stream()
-        .flatMap(name -> index.get(PURGED + channel + SEPARATOR + name).stream())
-        .map(purge -> number(purge, 0))
+        .flatMap(name -> tables.purgingBlock(channel, name).stream())
         .filter(block -> !BlockNumbers.isBelow(block, height))
         .findFirst();
   }
-
-  // ---- names of keys
 
   /** The names of all keys that an entry writes; empty if there are too many. */
   private static Optional<List<String>> namesIn(Entry entry, WriteSets writeSets) {
@@ -484,235 +264,20 @@ public final class TransientData {
         writeSets
             .keyHashes(payload.rwset())
             .limit(MAX_NAMES + 1L)
-            .map(hash -> name(payload.namespace(), payload.collection(), hash))
+            .map(hash -> TransientTables.name(payload.namespace(), payload.collection(), hash))
             .toList();
     return Optional.of(names).filter(known -> known.size() <= MAX_NAMES);
   }
 
-  /** The names by which an entry is found. */
-  private static List<String> indexed(Entry entry, Optional<List<String>> names) {
-    PrivatePayload payload = entry.payload();
-    return names.orElseGet(
-        () -> List.of(name(payload.namespace(), payload.collection(), Bytes.EMPTY)));
-  }
+  // ---- recovery
 
-  private void addNames(ChannelId channel, String key, Entry entry, Optional<List<String>> names) {
-    names.ifPresent(known -> index.put(NAMES + key, String.join("", known)));
-    writtenKeys(channel, key, entry).forEach(written -> index.put(written, key));
-  }
-
-  private void removeNames(ChannelId channel, String key, Entry entry) {
-    writtenKeys(channel, key, entry).forEach(index::remove);
-    index.remove(NAMES + key);
-  }
-
-  /** The names of all keys that an entry writes; empty if they are not known. */
-  private Optional<List<String>> namesOf(String key) {
-    return index
-        .get(NAMES + key)
-        .map(names ->
-            IntStream.range(0, names.length() / DIGITS)
-                .mapToObj(i -> names.substring(i * DIGITS, (i + 1) * DIGITS))
-                .toList());
-  }
-
-  private List<String> writtenKeys(ChannelId channel, String key, Entry entry) {
-    return indexed(entry, namesOf(key)).stream()
-        .map(name -> writtenKey(channel, name) + digits(numberOf(key)))
-        .toList();
-  }
-
-  private static String writtenKey(ChannelId channel, String name) {
-    return WRITTEN + channel + SEPARATOR + name;
-  }
-
-  /** The name of a key, or of its collection if the hash is empty. */
-  private static String name(String namespace, String collection, Bytes keyHash) {
-    MessageDigest digest = Sha256.digest();
-    digest.update((namespace + SEPARATOR + collection + SEPARATOR).getBytes(UTF_8));
-    digest.update(keyHash.asByteBuffer());
-    return digits(ByteBuffer.wrap(digest.digest()).getLong());
-  }
-
-  // ---- repair
-
-  /** Marks the tables as complete. To be called before they are saved. */
+  /** Marks the tables as consistent. Call this before saving them. */
   public void seal() {
-    if (!incomplete && !isSealed()) {
-      index.put(SEAL, totals());
-    }
+    tables.seal();
   }
 
-  private boolean isSealed() {
-    return index.get(SEAL).equals(Optional.of(totals()));
-  }
-
-  private String totals() {
-    return Stream.of(BYTES, REMOVABLE_BYTES, NEXT_NUMBER, PURGES)
-        .map(name -> digits(total(name)))
-        .collect(Collectors.joining());
-  }
-
-  /**
-   * Completes what was saved without {@link #seal}, perhaps in the middle of a change, as earlier
-   * versions of this program did, which knew no names of keys either. This reads everything.
-   */
+  /** Rebuilds the index, reading all data, if the tables were saved without {@link #seal}. */
   public void repair() {
-    if (!isSealed()) {
-      incomplete = true;
-      keys(index, WRITTEN).forEach(index::remove);
-      keys(index, NAMES).forEach(this::removeUnlessOfData);
-      keys(index, BLOCK).forEach(this::repairPlace);
-      keys(index, ORDER).forEach(this::removeUnlessOfPlace);
-      keys(index, POSITION).forEach(this::removeUnlessOfPlace);
-      if (repairEnds() < keys(index, END).count()) {
-        keys(index, END).forEach(this::removeUnlessEnd);
-      }
-      incomplete = false;
-    }
-  }
-
-  private void removeUnlessOfData(String names) {
-    String key = names.substring(NAMES.length());
-    if (!data.ceilingKey(key).equals(Optional.of(key))) {
-      index.remove(names);
-    }
-  }
-
-  private void repairPlace(String blockKey) {
-    String transaction = blockKey.substring(BLOCK.length());
-    if (keysOf(transaction).isEmpty()) {
-      index.remove(blockKey);
-    } else {
-      Place place = placeOf(transaction).orElseThrow();
-      complete(ORDER + digits(place.order()), transaction);
-      complete(positionKey(channelOf(transaction), place.block(), place.position()), transaction);
-    }
-  }
-
-  private void complete(String key, String value) {
-    if (index.get(key).isEmpty()) {
-      index.put(key, value);
-    }
-  }
-
-  private void removeUnlessOfPlace(String key) {
-    String transaction = index.get(key).orElseThrow();
-    boolean isRight =
-        placeOf(transaction)
-            .filter(place ->
-                key.equals(ORDER + digits(place.order()))
-                    || key.equals(
-                        positionKey(channelOf(transaction), place.block(), place.position())))
-            .isPresent();
-    if (!isRight) {
-      index.remove(key);
-    }
-  }
-
-  /** Also finds the totals. Returns the number of entries, each of which has its end then. */
-  private long repairEnds() {
-    long entries = 0;
-    long bytes = 0;
-    long removable = 0;
-    for (var keys = keys(data, "").iterator(); keys.hasNext(); entries++) {
-      String key = keys.next();
-      Entry entry = entry(key);
-      complete(endKey(key, entry), key);
-      writtenKeys(channelOf(key), key, entry).forEach(written -> index.put(written, key));
-      bytes += bytes(key, entry);
-      removable += placeOf(transactionOf(key)).isPresent() ? bytes(key, entry) : 0;
-      maySave.run();
-    }
-    index.put(BYTES, digits(bytes));
-    index.put(REMOVABLE_BYTES, digits(removable));
-    return entries;
-  }
-
-  private void removeUnlessEnd(String key) {
-    String dataKey = index.get(key).orElseThrow();
-    if (data.get(dataKey).filter(entry -> key.equals(endKey(dataKey, entry))).isEmpty()) {
-      index.remove(key);
-    }
-  }
-
-  // ---- keys
-
-  /** The length stands before the ID, since an ID from the network may contain anything. */
-  private static String transactionKey(ChannelId channel, String txId) {
-    return channel + SEPARATOR + digits(txId.length()) + txId;
-  }
-
-  private static String positionKey(ChannelId channel, long block, long position) {
-    return POSITION + channel + SEPARATOR + digits(block) + digits(position);
-  }
-
-  private static String endKey(ChannelId channel, long block, long number) {
-    return END + channel + SEPARATOR + digits(block) + digits(number);
-  }
-
-  /** Where the end of an entry is in the index. */
-  private String endKey(String key, Entry entry) {
-    String transaction = transactionOf(key);
-    return endKey(channelOf(transaction), endOf(entry, placeOf(transaction)), numberOf(key));
-  }
-
-  /** All keys that begin in the same way, in order. Each may be removed when it is there. */
-  private static Stream<String> keys(Table<?> table, String beginning) {
-    return Stream.iterate(
-            table.ceilingKey(beginning),
-            key -> key.isPresent() && key.get().startsWith(beginning),
-            key -> table.ceilingKey(key.orElseThrow() + SEPARATOR))
-        .map(Optional::orElseThrow);
-  }
-
-  /** The keys of all data of a transaction. */
-  private List<String> keysOf(String transaction) {
-    return keys(data, transaction).toList();
-  }
-
-  private static String transactionOf(String key) {
-    return key.substring(0, key.length() - DIGITS);
-  }
-
-  private static ChannelId channelOf(String transaction) {
-    return ChannelId.of(transaction.substring(0, transaction.indexOf(SEPARATOR)));
-  }
-
-  private Entry entry(String key) {
-    return data.get(key).orElseThrow();
-  }
-
-  private static long numberOf(String key) {
-    return number(key, key.length() - DIGITS);
-  }
-
-  private Optional<Place> placeOf(String transaction) {
-    return index.get(BLOCK + transaction).map(Place::parse);
-  }
-
-  /** Text that sorts like the unsigned number. */
-  private static String digits(long number) {
-    return HexFormat.of().toHexDigits(number);
-  }
-
-  private static long number(String text, int from) {
-    return HexFormat.fromHexDigitsToLong(text, from, from + DIGITS);
-  }
-
-  // ---- totals
-
-  private long total(String name) {
-    return index.get(name).map(text -> number(text, 0)).orElse(0L);
-  }
-
-  private void addTotal(String name, long difference) {
-    index.put(name, digits(total(name) + difference));
-  }
-
-  private long nextNumber() {
-    long number = total(NEXT_NUMBER);
-    addTotal(NEXT_NUMBER, 1);
-    return number;
+    tables.repair();
   }
 }
