@@ -3,10 +3,18 @@ package dev.hearsay.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class BoundedCacheTest {
+
+  private static final int THREADS = 8;
+  private static final int KEYS = 500_000;
 
   private final BoundedCache<Integer, String> cache = new BoundedCache<>(10, 1000, String::length);
 
@@ -37,14 +45,40 @@ final class BoundedCacheTest {
   }
 
   @Test
-  void cacheCanBeUsedByManyThreads() {
-    IntStream.range(0, 10_000)
-        .parallel()
-        .forEach(i -> {
-          cache.put(i % 50, "value");
-          assertThat(cache.get(i % 7).orElse("value")).isEqualTo("value");
-        });
-    assertThat(cache.size()).isLessThanOrEqualTo(10 + 50);
+  void concurrentWritersLoseNoEntry() {
+    var roomy = new BoundedCache<Integer, String>(4 * KEYS, Long.MAX_VALUE, String::length);
+
+    putConcurrently(roomy);
+
+    assertThat(IntStream.range(0, KEYS).filter(key -> roomy.get(key).isEmpty()).count()).isZero();
+  }
+
+  @Test
+  void eachConcurrentWriterExceedsTheMaximumByAtMostOneEntryPerGeneration() {
+    var small = new BoundedCache<Integer, String>(10, Long.MAX_VALUE, String::length);
+
+    putConcurrently(small);
+
+    assertThat(small.size()).isLessThanOrEqualTo(10 + 2 * THREADS);
+  }
+
+  /** Adds each key once. Uses its own threads, because the common pool may have only one. */
+  private static void putConcurrently(BoundedCache<Integer, String> target) {
+    Phaser start = new Phaser(THREADS);
+    AtomicInteger next = new AtomicInteger();
+    Runnable writer =
+        () -> {
+          start.arriveAndAwaitAdvance();
+          for (int key = next.getAndIncrement(); key < KEYS; key = next.getAndIncrement()) {
+            target.put(key, "value");
+          }
+        };
+    try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
+      IntStream.range(0, THREADS)
+          .mapToObj(thread -> CompletableFuture.runAsync(writer, threads))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
   }
 
   @Test
