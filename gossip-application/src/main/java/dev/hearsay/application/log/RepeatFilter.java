@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * Lets each subject pass once per interval and counts what it suppresses. The interval of a subject
- * doubles each time that it passes, up to {@value #LONGEST} times the first one, until the subject
- * is quiet for two intervals.
+ * doubles each time that it passes, up to {@value #MAX_INTERVALS} times the first one, until the
+ * subject is quiet for two intervals.
  *
  * <p>It remembers a limited number of subjects. If that many have passed within the first interval,
  * all others are suppressed, so that a peer cannot cause more lines by inventing names.
@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param <K> a subject, with value equality
  */
 final class RepeatFilter<K> {
-  static final int LONGEST = 64;
+  static final int MAX_INTERVALS = 64;
 
   private final long intervalNanos;
   private final int capacity;
@@ -85,8 +85,8 @@ final class RepeatFilter<K> {
       return Optional.empty();
     }
     passed.remove(subject);
-    boolean goesOn = isWithin(2 * last.intervals, last, elapsedNanos);
-    int intervals = goesOn ? Math.min(2 * last.intervals, LONGEST) : 1;
+    boolean isRecurring = isWithin(2 * last.intervals, last, elapsedNanos);
+    int intervals = isRecurring ? Math.min(2 * last.intervals, MAX_INTERVALS) : 1;
     return pass(subject, new LastPass(elapsedNanos, intervals), last.suppressed);
   }
 

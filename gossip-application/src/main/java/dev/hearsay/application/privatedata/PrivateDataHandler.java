@@ -72,7 +72,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   private static final int MAX_DIGESTS = 10_000;
 
   /** How long a ledger waits for the store. */
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration STORE_TIMEOUT = Duration.ofSeconds(1);
 
   private final GossipService service;
   private final MessageCryptoService crypto;
@@ -314,11 +314,11 @@ public final class PrivateDataHandler implements AutoCloseable {
         CompletableFuture.runAsync(
             () -> waiting.forEach(this::tellStore), Thread::startVirtualThread);
     try {
-      call.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      call.get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       works = true;
     } catch (TimeoutException tooLong) {
       late = call;
-      blockMissed(channel, "it takes longer than " + PATIENCE);
+      blockMissed(channel, "it takes longer than " + STORE_TIMEOUT);
     } catch (ExecutionException failed) {
       blockMissed(channel, String.valueOf(failed.getCause()));
     } catch (InterruptedException interrupted) {

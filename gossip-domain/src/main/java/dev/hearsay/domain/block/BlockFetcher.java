@@ -38,7 +38,7 @@ import java.util.Optional;
 final class BlockFetcher {
 
   /** The pull waits this many times as long as the lazy push, which can ask a peer or two. */
-  private static final int LAZY_PATIENCES = 4;
+  private static final int PUSH_TIMEOUTS_BEFORE_PULL = 4;
 
   /** Takes the results. */
   interface Receiver {
@@ -100,7 +100,7 @@ final class BlockFetcher {
     this.receiver = receiver;
     this.missing =
         new MissingBlocks(
-            delivered, pending, receiver::comesInParts, this::gapPatience, services.timers());
+            delivered, pending, receiver::comesInParts, this::gapTimeout, services.timers());
     TransferPeers ranges = new TransferPeers(peers, services.randomness());
     this.lost = new LostBlocks(delivered, peers, ranges, settings);
     this.largePushes = new LargePushes(delivered);
@@ -149,8 +149,8 @@ final class BlockFetcher {
         || (largePushes.await(number, now) && !missing.isLowestGapLong());
   }
 
-  private Duration gapPatience() {
-    Duration lazy = lazyPush.patience().multipliedBy(LAZY_PATIENCES);
+  private Duration gapTimeout() {
+    Duration lazy = lazyPush.pushTimeout().multipliedBy(PUSH_TIMEOUTS_BEFORE_PULL);
     boolean isUsed = !peers.inTree().isEmpty();
     return isUsed && lazy.compareTo(settings.gapPatience()) > 0 ? lazy : settings.gapPatience();
   }

@@ -71,7 +71,7 @@ final class BlockPull implements PullMediator {
   private final ChannelId channel;
   private final int maxBlockBytes;
   private final int maxNames;
-  private final int mayBeUnderWay;
+  private final int inFlightLimit;
   private final MessageCodec codec;
   private final Rejections rejections;
   private final BlockPeers peers;
@@ -92,7 +92,7 @@ final class BlockPull implements PullMediator {
     this.channel = channel;
     this.maxBlockBytes = settings.checks().maxBlockBytes();
     this.maxNames = settings.pull().limits().maxDigests();
-    this.mayBeUnderWay = Math.max(1, settings.checks().maxNumbers() / 2);
+    this.inFlightLimit = Math.max(1, settings.checks().maxNumbers() / 2);
     this.codec = services.codec();
     this.rejections = services.rejections();
     this.peers = peers;
@@ -122,8 +122,8 @@ final class BlockPull implements PullMediator {
    * Fewer if blocks are large, because a Fabric peer returns all of them in one message.
    */
   @Override
-  public int maxUnderWay() {
-    return lookAhead.blocksUpTo(mayBeUnderWay);
+  public int maxInFlight() {
+    return lookAhead.blocksUpTo(inFlightLimit);
   }
 
   @Override

@@ -29,7 +29,7 @@ final class BlockStore {
    * How many blocks a Fabric peer stores. If it gets more at a time, it keeps the excess until it
    * ends: pitfalls §A.5.
    */
-  private static final int MOST_FOR_FABRIC = 11;
+  private static final int MAX_OFFERED_TO_FABRIC = 11;
 
   private record Item(long number, Bytes name, Envelope envelope) {}
 
@@ -87,8 +87,8 @@ final class BlockStore {
       return List.of();
     }
     long highest = newest.getFirst().number();
-    long lowest = highest - BlockNumbers.lower(highest, MOST_FOR_FABRIC - 1);
-    return window.from(lowest, MOST_FOR_FABRIC).stream().map(Item::name).toList();
+    long lowest = highest - BlockNumbers.lower(highest, MAX_OFFERED_TO_FABRIC - 1);
+    return window.from(lowest, MAX_OFFERED_TO_FABRIC).stream().map(Item::name).toList();
   }
 
   /** The highest numbers, the highest first. */

@@ -29,18 +29,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A block is expected when a peer says that it has it, or when a later one was verified. If no
  * push brings it within the {@link PushPatience}, a peer is asked for it, and the next one after
- * twice that time. After {@value #MOST_TRIES} peers it is left to the pull. A block that is in
+ * twice that time. After {@value #MAX_ATTEMPTS} peers it is left to the pull. A block that is in
  * transit is not asked for.
  *
- * <p>Peers can name any number, so only {@value #MOST_AHEAD} above the own height count.
+ * <p>Peers can name any number, so only {@value #MAX_AHEAD} above the own height count.
  */
 final class ExpectedBlocks {
 
-  private static final int MOST_AHEAD = 1_024;
-  private static final int MOST_TRIES = 4;
+  private static final int MAX_AHEAD = 1_024;
+  private static final int MAX_ATTEMPTS = 4;
 
   /** More at a time would delay the blocks that are pushed meanwhile. */
-  private static final int MOST_ASKED = 4;
+  private static final int MAX_IN_FLIGHT = 4;
 
   /** How often a block that is on its way is looked at again. */
   private static final Duration RECHECK = Duration.ofMillis(100);
@@ -69,7 +69,7 @@ final class ExpectedBlocks {
       return now.elapsedNanos() >= dueNanos;
     }
 
-    boolean isUnderWay(Now now) {
+    boolean isInFlight(Now now) {
       return !asked.isEmpty() && !isDue(now);
     }
   }
@@ -77,7 +77,7 @@ final class ExpectedBlocks {
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
   private final BlockGate gate;
-  private final PushPatience patience;
+  private final PushPatience pushTimeout;
 
   private final BlockFetcher.InTransit inTransit;
 
@@ -87,12 +87,12 @@ final class ExpectedBlocks {
       DeliveredBlocks delivered,
       PendingBlocks pending,
       BlockGate gate,
-      PushPatience patience,
+      PushPatience pushTimeout,
       BlockFetcher.InTransit inTransit) {
     this.delivered = delivered;
     this.pending = pending;
     this.gate = gate;
-    this.patience = patience;
+    this.pushTimeout = pushTimeout;
     this.inTransit = inTransit;
   }
 
@@ -101,7 +101,7 @@ final class ExpectedBlocks {
   /** A peer says that it has a block. */
   void offered(long number, PkiId owner, Now now) {
     expect(number, now)
-        .filter(block -> block.owners.size() < MOST_TRIES && !block.asked.contains(owner))
+        .filter(block -> block.owners.size() < MAX_ATTEMPTS && !block.asked.contains(owner))
         .ifPresent(block -> block.owners.add(owner));
   }
 
@@ -123,7 +123,7 @@ final class ExpectedBlocks {
   private Optional<Expected> expect(long number, Now now) {
     if (!gate.wants(number)
         || pending.contains(number)
-        || !BlockNumbers.isBelow(number - delivered.height(), MOST_AHEAD)) {
+        || !BlockNumbers.isBelow(number - delivered.height(), MAX_AHEAD)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -131,7 +131,7 @@ final class ExpectedBlocks {
             number,
             ignored -> {
               Expected block = new Expected(now.elapsedNanos());
-              wait(block, patience.get(), now);
+              wait(block, pushTimeout.get(), now);
               return block;
             }));
   }
@@ -147,10 +147,10 @@ final class ExpectedBlocks {
     Expected block = byNumber.get(number);
     boolean isUnheardOf = block == null && gate.wants(number) && !pending.contains(number);
     if (isUnheardOf) {
-      patience.learn(Duration.ZERO);
+      pushTimeout.learn(Duration.ZERO);
     } else if (block != null && block.pusher == null) {
       block.pusher = from;
-      patience.learn(now.since(block.sinceNanos));
+      pushTimeout.learn(now.since(block.sinceNanos));
     }
   }
 
@@ -179,7 +179,7 @@ final class ExpectedBlocks {
   Map<PkiId, List<Long>> ask(Function<Set<PkiId>, Optional<PkiId>> anybody, Now now) {
     Map<PkiId, List<Long>> due = new LinkedHashMap<>();
     byNumber.keySet().removeIf(number -> !gate.wants(number));
-    long free = MOST_ASKED - byNumber.values().stream().filter(b -> b.isUnderWay(now)).count();
+    long free = MAX_IN_FLIGHT - byNumber.values().stream().filter(b -> b.isInFlight(now)).count();
     for (Map.Entry<Long, Expected> entry : List.copyOf(byNumber.entrySet())) {
       long number = entry.getKey();
       Expected block = entry.getValue();
@@ -187,7 +187,7 @@ final class ExpectedBlocks {
         continue;
       }
       if (pending.contains(number)) {
-        wait(block, patience.get(), now);
+        wait(block, pushTimeout.get(), now);
         continue;
       }
       if (inTransit.contains(number, now)) {
@@ -200,7 +200,7 @@ final class ExpectedBlocks {
       } else {
         block.owners.remove(owner.get());
         block.asked.add(owner.get());
-        wait(block, patience.get().multipliedBy(2), now);
+        wait(block, pushTimeout.get().multipliedBy(2), now);
         due.computeIfAbsent(owner.get(), ignored -> new ArrayList<>()).add(number);
         free--;
       }
@@ -210,7 +210,7 @@ final class ExpectedBlocks {
 
   private static Optional<PkiId> nextOwner(
       Expected block, Function<Set<PkiId>, Optional<PkiId>> anybody) {
-    if (block.asked.size() == MOST_TRIES) {
+    if (block.asked.size() == MAX_ATTEMPTS) {
       return Optional.empty();
     }
     Optional<PkiId> owner = block.owners.stream().findFirst();

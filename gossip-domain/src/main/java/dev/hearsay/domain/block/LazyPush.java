@@ -51,10 +51,10 @@ final class LazyPush {
   /** The nonce of all messages. */
   private static final long NO_HELLO = 0;
 
-  private static final int TOLD = 3;
-  private static final int MOST_NAMES = 16;
+  private static final int FANOUT = 3;
+  private static final int MAX_NAMES = 16;
   private static final Duration PAUSE = Duration.ofMillis(50);
-  private static final int MOST_PULLED = 1_024;
+  private static final int MAX_PULLED = 1_024;
 
   private final PullTopic topic;
   private final Messenger messenger;
@@ -66,11 +66,11 @@ final class LazyPush {
   private final DeliveredBlocks delivered;
   private final BlockPull pull;
   private final PullEngine engine;
-  private final PushPatience patience = new PushPatience();
+  private final PushPatience pushTimeout = new PushPatience();
   private final ExpectedBlocks expected;
 
   /** Blocks that were pulled and not pushed so far. */
-  private final Set<Long> onlyPulled = Recent.set(MOST_PULLED);
+  private final Set<Long> onlyPulled = Recent.set(MAX_PULLED);
 
   /** Whether no new block has come for a while. */
   private boolean isPause = true;
@@ -109,12 +109,12 @@ final class LazyPush {
     this.delivered = delivered;
     this.pull = pull;
     this.engine = engine;
-    this.expected = new ExpectedBlocks(delivered, pending, gate, patience, inTransit);
+    this.expected = new ExpectedBlocks(delivered, pending, gate, pushTimeout, inTransit);
   }
 
   /** How long pushes usually take after the first evidence of their blocks. */
-  Duration patience() {
-    return patience.get();
+  Duration pushTimeout() {
+    return pushTimeout.get();
   }
 
   // ---- what this node has
@@ -149,7 +149,7 @@ final class LazyPush {
       onlyPulled.add(number);
     }
     for (long before = number - 1;
-        delivered.hasGap() && before != -1 && number - before <= MOST_NAMES;
+        delivered.hasGap() && before != -1 && number - before <= MAX_NAMES;
         before--) {
       expected.proven(before, now);
     }
@@ -164,7 +164,7 @@ final class LazyPush {
   private boolean hasClosedOldGap(long number) {
     return delivered.hasGap()
         && BlockNumbers.isBelow(number, delivered.height())
-        && delivered.proven() - delivered.height() > MOST_NAMES;
+        && delivered.proven() - delivered.height() > MAX_NAMES;
   }
 
   /** A copy of a block is invalid. */
@@ -210,14 +210,14 @@ final class LazyPush {
 
   private void nameNewest(Now now) {
     List<Reachable> circle = peers.inTree();
-    List<Long> newest = circle.isEmpty() ? List.of() : store.newest(MOST_NAMES);
+    List<Long> newest = circle.isEmpty() ? List.of() : store.newest(MAX_NAMES);
     if (newest.isEmpty()) {
       return;
     }
     DataDigest digest =
         new DataDigest(NO_HELLO, newest.stream().map(BlockName::of).toList(), PullType.BLOCK);
     int size = circle.size();
-    int told = Math.min(TOLD, size);
+    int told = Math.min(FANOUT, size);
     int first = (int) Long.remainderUnsigned(BlockNumbers.scatter(newest.getFirst()), size);
     for (int step = 0; step < told; step++) {
       send(circle.get((first + step * size / told) % size).address(), digest, now);
@@ -235,7 +235,7 @@ final class LazyPush {
   private void ask(Now now) {
     List<Reachable> tree = peers.inTree();
     expected
-        .ask(asked -> anybodyBut(asked, tree), now)
+        .ask(asked -> randomPeerExcept(asked, tree), now)
         .forEach((owner, numbers) -> {
           List<Bytes> names = numbers.stream().map(BlockName::of).toList();
           pull.onRequest(owner, names, now);
@@ -246,7 +246,7 @@ final class LazyPush {
     scheduleQuestion(now);
   }
 
-  private Optional<PkiId> anybodyBut(Set<PkiId> asked, List<Reachable> tree) {
+  private Optional<PkiId> randomPeerExcept(Set<PkiId> asked, List<Reachable> tree) {
     return randomness.choose(tree, 1, peer -> !asked.contains(peer.pkiId())).stream()
         .map(Reachable::pkiId)
         .findFirst();
@@ -305,7 +305,7 @@ final class LazyPush {
   }
 
   private void told(List<Bytes> names, ConnectionInfo from, Now now) {
-    if (names.size() > MOST_NAMES) {
+    if (names.size() > MAX_NAMES) {
       rejections.add(Rejection.TOO_MANY_ELEMENTS, from, names.size() + " names in a digest");
       return;
     }

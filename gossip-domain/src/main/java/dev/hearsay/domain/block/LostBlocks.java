@@ -42,7 +42,7 @@ final class LostBlocks {
   private final DeliveredBlocks delivered;
   private final BlockPeers peers;
   private final TransferPeers ranges;
-  private final Duration patience;
+  private final Duration lossTimeout;
   private final Duration lifetime;
   private final Map<PkiId, Long> lowestOffers = new LinkedHashMap<>();
   private Set<PkiId> presentPeers = new LinkedHashSet<>();
@@ -69,7 +69,7 @@ final class LostBlocks {
     this.delivered = delivered;
     this.peers = peers;
     this.ranges = ranges;
-    this.patience = settings.lossPatience();
+    this.lossTimeout = settings.lossPatience();
     this.lifetime = settings.store().ttl();
   }
 
@@ -156,7 +156,7 @@ final class LostBlocks {
             && presentPeers.stream()
                 .allMatch(
                     peer -> lowestOffers.containsKey(peer) || ranges.lacks(peer, stuckAt, now));
-    return now.hasPassed(patience, sinceNanos) && allHaveAnswered
+    return now.hasPassed(lossTimeout, sinceNanos) && allHaveAnswered
         ? higher(stuckAt, lower(firstDelivered, lower(returned, lowestOffer())))
         : stuckAt;
   }

@@ -52,7 +52,7 @@ final class MissingBlocks {
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
   private final LongPredicate comesInParts;
-  private final Supplier<Duration> patience;
+  private final Supplier<Duration> gapTimeout;
   private final Scheduler<BlockTimer> timers;
 
   /** The greatest height that a peer of the own organization has published. */
@@ -74,19 +74,19 @@ final class MissingBlocks {
    * Nothing is missing yet.
    *
    * @param comesInParts whether a block is arriving in parts, which counts like being verified
-   * @param patience how long a push may take
+   * @param gapTimeout how long a push may take
    * @param timers bring {@link BlockTimer.GapDue} back to {@link #gapDue}
    */
   MissingBlocks(
       DeliveredBlocks delivered,
       PendingBlocks pending,
       LongPredicate comesInParts,
-      Supplier<Duration> patience,
+      Supplier<Duration> gapTimeout,
       Scheduler<BlockTimer> timers) {
     this.delivered = delivered;
     this.pending = pending;
     this.comesInParts = comesInParts;
-    this.patience = patience;
+    this.gapTimeout = gapTimeout;
     this.timers = timers;
   }
 
@@ -119,7 +119,7 @@ final class MissingBlocks {
     if (waitingSince == null
         && (isBelow(height, claimedOrProven()) || isFarBelow(height, claimedByOtherOrg))) {
       waitingSince = new Heights(height, delivered.proven(), claimedOrProven());
-      timers.schedule(patience.get(), new BlockTimer.GapDue());
+      timers.schedule(gapTimeout.get(), new BlockTimer.GapDue());
     }
   }
 

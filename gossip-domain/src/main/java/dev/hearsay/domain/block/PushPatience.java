@@ -13,9 +13,9 @@ import java.time.Duration;
 final class PushPatience {
 
   private static final long INITIAL_NANOS = Duration.ofMillis(50).toNanos();
-  private static final long LEAST_NANOS = Duration.ofMillis(5).toNanos();
+  private static final long MIN_NANOS = Duration.ofMillis(5).toNanos();
 
-  private static final long MOST_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long MAX_NANOS = Duration.ofMillis(500).toNanos();
 
   private final DelayEstimate delayNanos = new DelayEstimate(INITIAL_NANOS);
 
@@ -25,13 +25,13 @@ final class PushPatience {
    */
   void learn(Duration delay) {
     long nanos = delay.toNanos();
-    if (nanos < MOST_NANOS) {
+    if (nanos < MAX_NANOS) {
       delayNanos.add(nanos);
     }
   }
 
   /** Between 5 and 500 ms. */
   Duration get() {
-    return Duration.ofNanos(Math.clamp(delayNanos.bound(), LEAST_NANOS, MOST_NANOS));
+    return Duration.ofNanos(Math.clamp(delayNanos.bound(), MIN_NANOS, MAX_NANOS));
   }
 }

@@ -52,18 +52,18 @@ final class RangeReader {
    * @param from the requester
    * @param nonce returned with the response
    * @param numbers the blocks to return, ascending
-   * @param atHand the blocks of the range that are in memory, by their numbers
+   * @param inMemory the blocks of the range that are in memory, by their numbers
    */
   record Request(
       ConnectionInfo from,
       ChannelId channel,
       long nonce,
       List<Long> numbers,
-      Map<Long, Envelope> atHand) {
+      Map<Long, Envelope> inMemory) {
 
     /** The same request for no more than its first block. */
     Request forOneBlock() {
-      return new Request(from, channel, nonce, numbers.stream().limit(1).toList(), atHand);
+      return new Request(from, channel, nonce, numbers.stream().limit(1).toList(), inMemory);
     }
 
     GossipMessage response(List<Payload> blocks) {
@@ -132,9 +132,9 @@ final class RangeReader {
   }
 
   private Optional<Payload> blockOf(Request request, long number) {
-    Envelope atHand = request.atHand().get(number);
-    if (atHand != null
-        && codec.decode(atHand) instanceof Decoded.Value<SignedMessage>(var message)
+    Envelope inMemory = request.inMemory().get(number);
+    if (inMemory != null
+        && codec.decode(inMemory) instanceof Decoded.Value<SignedMessage>(var message)
         && message.content() instanceof DataMessage data) {
       return Optional.of(new Payload(number, data.payload().block(), List.of()));
     }

@@ -25,7 +25,7 @@ final class TransferPeer {
   private static final int ANSWERS_BEFORE_GROWTH = 2;
   private static final int LATER_GROWTH_FACTOR = 16;
   private static final int MAX_ANSWERS_BEFORE_GROWTH = 8_192;
-  private static final long LONGEST_PAUSE_MILLIS = 60_000;
+  private static final long MAX_PAUSE_MILLIS = 60_000;
   private static final int MAX_DOUBLINGS = 6;
   private static final int JITTER_FRACTION = 4;
 
@@ -136,7 +136,7 @@ final class TransferPeer {
 
   /** It is not to be asked for a moment: for one second first, then twice as long each time. */
   void pause(Now now) {
-    long millis = Math.min(1_000L << Math.min(pauses, MAX_DOUBLINGS), LONGEST_PAUSE_MILLIS);
+    long millis = Math.min(1_000L << Math.min(pauses, MAX_DOUBLINGS), MAX_PAUSE_MILLIS);
     pause = Duration.ofMillis(millis - randomness.nextInt((int) millis / JITTER_FRACTION));
     pausedNanos = now.elapsedNanos();
     pauses++;

@@ -51,14 +51,14 @@ final class TransferPeers {
    * The next request for a missing range; empty if no peer can be asked at the moment.
    *
    * @param most how many blocks may be requested
-   * @param underWay the requests that are not answered yet
+   * @param inFlight the requests that are not answered yet
    */
-  Optional<Target> next(BlockRange missing, long most, RangeRequests underWay, Now now) {
+  Optional<Target> next(BlockRange missing, long most, RangeRequests inFlight, Now now) {
     List<Reachable> suitable = best(missing, missing.from() + 1, now);
-    if (suitable.isEmpty() && underWay.isEmpty()) {
+    if (suitable.isEmpty() && inFlight.isEmpty()) {
       return search(missing, now);
     }
-    return anyOf(suitable, peer -> !underWay.isAsked(peer.pkiId()))
+    return anyOf(suitable, peer -> !inFlight.isAsked(peer.pkiId()))
         .map(peer -> {
           long span = lower(of(peer).span(), lower(most, missing.to() - missing.from()) - 1);
           return new Target(peer, new RemoteStateRequest(missing.from(), missing.from() + span));

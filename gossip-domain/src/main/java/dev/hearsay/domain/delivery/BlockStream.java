@@ -40,7 +40,7 @@ public final class BlockStream {
   private static final Duration IDLE_TIME = Duration.ofMillis(100);
 
   /** A connection that ends sooner has failed, even if no block is missing. */
-  private static final Duration SHORTEST_SERVICE = Duration.ofSeconds(2);
+  private static final Duration MIN_CONNECTION_LIFETIME = Duration.ofSeconds(2);
 
   private static final int MAX_DOUBLINGS = 5;
   private static final int SILENCES_PER_TIMEOUT = 3;
@@ -181,7 +181,7 @@ public final class BlockStream {
     if (source == null) {
       choice.next(now).ifPresent(orderer -> open(orderer, now));
     }
-    if (!isStatic && now.hasPassed(patience(), servedNanos)) {
+    if (!isStatic && now.hasPassed(giveUpTimeout(), servedNanos)) {
       stop();
       owner.gaveUp();
     } else {
@@ -209,7 +209,7 @@ public final class BlockStream {
     return orderers.orderers().stream().anyMatch(orderer -> orderer.endpoint().equals(endpoint));
   }
 
-  private Duration patience() {
+  private Duration giveUpTimeout() {
     boolean isBehind = isBelow(owner.height(), owner.statedHeight());
     boolean isShort = settings.giveUpAfter().compareTo(GIVE_UP_IF_BEHIND) < 0;
     return isBehind && !isShort ? GIVE_UP_IF_BEHIND : settings.giveUpAfter();
@@ -298,7 +298,7 @@ public final class BlockStream {
    * end connections on which nothing is sent, often before the first keepalive.
    */
   private boolean hasServed(Source ended, Now now) {
-    return now.hasPassed(SHORTEST_SERVICE, ended.openedNanos)
+    return now.hasPassed(MIN_CONNECTION_LIFETIME, ended.openedNanos)
         && !isBelow(ended.next, heightOfOthers(ended));
   }
 

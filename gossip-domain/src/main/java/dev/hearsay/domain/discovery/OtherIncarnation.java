@@ -69,18 +69,18 @@ final class OtherIncarnation {
       node.services().metrics().on(new GossipEvent.DuplicateIdentity(endpoint));
     }
     String description = describe(alive.time(), elsewhere);
-    goAboveUnlessAlive(alive.time(), now);
+    supersedeUnlessAlive(alive.time(), now);
     return description;
   }
 
   /** A peer shows a message again. If it is the newest one, its author may have ended. */
   void onKnown(PeerTime time, Now now) {
     if (time.equals(newest)) {
-      goAboveUnlessAlive(time, now);
+      supersedeUnlessAlive(time, now);
     }
   }
 
-  private void goAboveUnlessAlive(PeerTime time, Now now) {
+  private void supersedeUnlessAlive(PeerTime time, Now now) {
     boolean isAlive = heard && !now.hasPassed(node.settings().aliveExpirationTimeout(), heardNanos);
     if (!isAlive && own.raiseIncarnation(time, now)) {
       raises++;

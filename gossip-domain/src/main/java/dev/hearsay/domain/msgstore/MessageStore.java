@@ -31,7 +31,7 @@ public final class MessageStore<K, M> {
   private final MessageStoreSettings settings;
   private final MessageRules<K, M> rules;
   private final Consumer<M> onGone;
-  private final LinkedHashMap<K, Entry<M>> living = new LinkedHashMap<>();
+  private final LinkedHashMap<K, Entry<M>> live = new LinkedHashMap<>();
   private final LinkedHashMap<K, Entry<M>> expired = new LinkedHashMap<>();
   private long bytes;
   private long expiredBytes;
@@ -65,7 +65,7 @@ public final class MessageStore<K, M> {
     }
     Optional<M> superseded = get(key);
     forget(key);
-    living.put(key, fresh);
+    live.put(key, fresh);
     bytes += fresh.weight();
     dropExpiredForRoom();
     superseded.ifPresent(onGone);
@@ -83,17 +83,17 @@ public final class MessageStore<K, M> {
 
   /** The living message with {@code key}. */
   public Optional<M> get(K key) {
-    return Optional.ofNullable(living.get(key)).map(Entry::message);
+    return Optional.ofNullable(live.get(key)).map(Entry::message);
   }
 
   /** The living messages, in the order in which they were added. */
   public List<M> live() {
-    return living.values().stream().map(Entry::message).toList();
+    return live.values().stream().map(Entry::message).toList();
   }
 
   /** The number of living messages. */
   public int size() {
-    return living.size();
+    return live.size();
   }
 
   /** The size of all messages in bytes, expired ones included. */
@@ -113,8 +113,8 @@ public final class MessageStore<K, M> {
     if (!settings.expires()) {
       return;
     }
-    for (K key : outlived(living, settings.ttl(), now)) {
-      Optional.ofNullable(living.remove(key)).ifPresent(entry -> moveToExpired(key, entry));
+    for (K key : outlived(live, settings.ttl(), now)) {
+      Optional.ofNullable(live.remove(key)).ifPresent(entry -> moveToExpired(key, entry));
     }
     outlived(expired, settings.ttl().multipliedBy(2), now).forEach(this::forget);
   }
@@ -134,12 +134,12 @@ public final class MessageStore<K, M> {
   }
 
   private @Nullable Entry<M> find(K key) {
-    Entry<M> entry = living.get(key);
+    Entry<M> entry = live.get(key);
     return entry != null ? entry : expired.get(key);
   }
 
   private void forget(K key) {
-    Entry<M> removed = living.remove(key);
+    Entry<M> removed = live.remove(key);
     if (removed != null) {
       bytes -= removed.weight();
       return;
@@ -153,14 +153,14 @@ public final class MessageStore<K, M> {
 
   /** Whether a message fits beside the living ones, replacing the one with {@code key}. */
   private boolean couldFit(K key, Entry<M> fresh) {
-    Entry<M> stored = living.get(key);
-    int entries = living.size() + (stored == null ? 1 : 0);
+    Entry<M> stored = live.get(key);
+    int entries = live.size() + (stored == null ? 1 : 0);
     long weight = bytes - expiredBytes + fresh.weight() - (stored == null ? 0 : stored.weight());
     return entries <= settings.maxEntries() && weight <= settings.maxBytes();
   }
 
   private void dropExpiredForRoom() {
-    while (living.size() + expired.size() > settings.maxEntries() || bytes > settings.maxBytes()) {
+    while (live.size() + expired.size() > settings.maxEntries() || bytes > settings.maxBytes()) {
       forget(expired.firstEntry().getKey());
     }
   }

@@ -20,7 +20,7 @@ public record MessageStoreSettings(int maxEntries, long maxBytes, Duration ttl) 
   private static final int SCANS_PER_TTL = 100;
 
   /** About 146 years, so that twice the time still fits into a {@code long} of nanoseconds. */
-  private static final Duration LONGEST_TTL = Duration.ofNanos(Long.MAX_VALUE / 2);
+  private static final Duration MAX_TTL = Duration.ofNanos(Long.MAX_VALUE / 2);
 
   /**
    * Checks the values.
@@ -32,10 +32,10 @@ public record MessageStoreSettings(int maxEntries, long maxBytes, Duration ttl) 
     Require.positive("maxBytes", maxBytes);
     Require.positive("ttl", ttl);
     Require.that(
-        ttl.equals(FOREVER) || ttl.compareTo(LONGEST_TTL) <= 0,
+        ttl.equals(FOREVER) || ttl.compareTo(MAX_TTL) <= 0,
         "ttl",
         ttl,
-        "be FOREVER, or at most " + LONGEST_TTL);
+        "be FOREVER, or at most " + MAX_TTL);
   }
 
   /** Limits without expiry. */

@@ -18,7 +18,7 @@ final class RelayChoice {
 
   private static final int MAX_MEMBERS = 1_024;
   private static final int FIRST_SUSPENSION = 2;
-  private static final int LONGEST_SUSPENSION = 128;
+  private static final int MAX_SUSPENSION = 128;
 
   /** A failure in one of this many blocks after a suspension continues the earlier failure. */
   private static final int PROBATION = 2;
@@ -56,7 +56,7 @@ final class RelayChoice {
       Suspension before = suspensions.get(relay);
       int length =
           before != null && failedTurn <= before.last() + PROBATION
-              ? Math.min(4 * before.length(), LONGEST_SUSPENSION)
+              ? Math.min(4 * before.length(), MAX_SUSPENSION)
               : FIRST_SUSPENSION;
       suspensions.put(relay, new Suspension(length, turn + length));
     }

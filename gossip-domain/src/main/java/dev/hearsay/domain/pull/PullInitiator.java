@@ -322,13 +322,13 @@ final class PullInitiator {
   }
 
   private Quota quota() {
-    return new Quota(mediator.maxUnderWay(), settings.limits().maxRequestsPerHello());
+    return new Quota(mediator.maxInFlight(), settings.limits().maxRequestsPerHello());
   }
 
   /** Ends the round if nothing is missing, or nobody is left who could deliver it. */
   private void endIfDone(PullRound active, Now now) {
     boolean noOwnerLeft =
-        active.hasNothingUnderWay() && (active.allAnswered() || mediator.isBehind());
+        active.hasNothingInFlight() && (active.allAnswered() || mediator.isBehind());
     if (active.isFetching() && (active.wantsNothing() || noOwnerLeft)) {
       end(active, now);
     }

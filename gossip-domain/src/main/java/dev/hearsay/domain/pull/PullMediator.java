@@ -42,7 +42,7 @@ public interface PullMediator {
    * How many items may be under way at a time. More are requested only while at most half as many
    * are in verification.
    */
-  default int maxUnderWay() {
+  default int maxInFlight() {
     return Integer.MAX_VALUE;
   }
 

@@ -113,7 +113,7 @@ final class PullRound {
   /** Missing items that were not requested yet from all owners. */
   private final SequencedSet<Bytes> assignable = new LinkedHashSet<>();
 
-  private int underWay;
+  private int inFlight;
 
   /** The items under way that have arrived, and are in verification. */
   private int verifying;
@@ -172,8 +172,8 @@ final class PullRound {
   }
 
   /** Whether nothing is requested or in verification. */
-  boolean hasNothingUnderWay() {
-    return underWay == 0;
+  boolean hasNothingInFlight() {
+    return inFlight == 0;
   }
 
   boolean wants(Bytes digest) {
@@ -208,7 +208,7 @@ final class PullRound {
    */
   Map<Asked, List<Bytes>> assignMissing(Quota quota, ToIntFunction<List<Asked>> pick, Now now) {
     Map<Asked, List<Bytes>> requests = new LinkedHashMap<>();
-    if (!mayAssign || verifying > quota.underWay() / 2) {
+    if (!mayAssign || verifying > quota.inFlight() / 2) {
       return requests;
     }
     mayAssign = false;
@@ -231,7 +231,7 @@ final class PullRound {
   }
 
   private Map<Asked, Integer> roomAtOwners(Quota quota) {
-    int share = Math.max(1, quota.underWay() / Math.max(1, byNonce.size()));
+    int share = Math.max(1, quota.inFlight() / Math.max(1, byNonce.size()));
     Map<Asked, Integer> room = new LinkedHashMap<>();
     for (Asked asked : byNonce.values()) {
       if (asked.mayBeAsked(quota.requests())) {
@@ -244,23 +244,23 @@ final class PullRound {
   /**
    * How much may be requested, so that no more arrives than can be verified.
    *
-   * @param underWay how many items may be under way at a time; half as many may be in verification
+   * @param inFlight how many items may be under way at a time; half as many may be in verification
    *     when more are requested
    * @param requests how many requests one peer answers in a round
    */
-  record Quota(int underWay, int requests) {}
+  record Quota(int inFlight, int requests) {}
 
   private void assign(Bytes digest, Wanted item, Asked owner) {
     item.untried.remove(owner);
     item.requestedFrom = owner;
     owner.requested.add(digest);
-    underWay++;
+    inFlight++;
   }
 
   void arrived(Bytes digest) {
     Wanted item = wanted.get(digest);
     if (item != null) {
-      underWay += item.isMissing() ? 1 : 0;
+      inFlight += item.isMissing() ? 1 : 0;
       verifying += item.arrived ? 0 : 1;
       item.arrived = true;
       assignable.remove(digest);
@@ -270,7 +270,7 @@ final class PullRound {
   void accepted(Bytes digest) {
     Wanted item = wanted.remove(digest);
     assignable.remove(digest);
-    underWay -= item == null || item.isMissing() ? 0 : 1;
+    inFlight -= item == null || item.isMissing() ? 0 : 1;
     verifying -= item != null && item.arrived ? 1 : 0;
   }
 
@@ -314,7 +314,7 @@ final class PullRound {
   }
 
   private void makeMissing(Bytes digest, Wanted item) {
-    underWay -= item.isMissing() ? 0 : 1;
+    inFlight -= item.isMissing() ? 0 : 1;
     verifying -= item.arrived ? 1 : 0;
     item.makeMissing();
     review(digest, item);

@@ -41,16 +41,16 @@ public final class PrefixTreePush implements DisseminationStrategy {
   /** The name of the variant that does not split large blocks. */
   public static final String WHOLE_BLOCKS_NAME = "prefix-tree-whole";
 
-  private static final int MOST_SERVED = 6;
+  private static final int MAX_SERVED = 6;
 
-  private static final int MOST_REMEMBERED = 1_024;
+  private static final int MAX_REMEMBERED = 1_024;
 
   private final PushingNode node;
   private final EmitterSettings batching;
   private final boolean splits;
 
   /** The last blocks that peers have pushed here. */
-  private final Set<BlockId> pushed = Recent.set(MOST_REMEMBERED);
+  private final Set<BlockId> pushed = Recent.set(MAX_REMEMBERED);
 
   /** The strategy of one node. Pushing is off if it is off in the settings of the node. */
   public PrefixTreePush(PushingNode node) {
@@ -144,7 +144,7 @@ public final class PrefixTreePush implements DisseminationStrategy {
         .map(next -> others.stream().filter(other -> afterSelf.compare(other, next) < 0))
         .orElseGet(others::stream)
         .sorted(afterSelf)
-        .limit(MOST_SERVED)
+        .limit(MAX_SERVED)
         .toList();
   }
 

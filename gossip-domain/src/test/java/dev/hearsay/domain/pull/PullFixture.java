@@ -102,7 +102,7 @@ final class PullFixture {
     final PullEngine engine;
     Predicate<Bytes> disclosed = digest -> true;
     Duration checkDuration = Duration.ofMillis(1);
-    int maxUnderWay = Integer.MAX_VALUE;
+    int maxInFlight = Integer.MAX_VALUE;
     int disclosures;
 
     Node(String name) {
@@ -190,8 +190,8 @@ final class PullFixture {
     }
 
     @Override
-    public int maxUnderWay() {
-      return maxUnderWay;
+    public int maxInFlight() {
+      return maxInFlight;
     }
 
     @Override

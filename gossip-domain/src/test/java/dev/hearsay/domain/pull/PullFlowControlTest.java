@@ -24,7 +24,7 @@ class PullFlowControlTest {
 
   @BeforeEach
   void limitPendingItems() {
-    a.maxUnderWay = MAX_PENDING;
+    a.maxInFlight = MAX_PENDING;
   }
 
   private PullFixture.Node nodeWithItems(PullFixture where, String name) {
@@ -114,7 +114,7 @@ class PullFlowControlTest {
     PullFixture strict =
         new PullFixture(PullFixture.limited(limits -> limits.maxRequestsPerHello = 3));
     PullFixture.Node asker = strict.node("a").knows(nodeWithItems(strict, "b"));
-    asker.maxUnderWay = MAX_PENDING;
+    asker.maxInFlight = MAX_PENDING;
     pull(strict, asker);
 
     assertThat(sizes(strict)).containsExactly(MAX_PENDING, MAX_PENDING, MAX_PENDING);
@@ -126,7 +126,7 @@ class PullFlowControlTest {
   @ValueSource(ints = {60, 70, 80, 90, 100})
   void noRequestArrivesAfterItsHelloHasExpired(int millis) {
     a.knows(nodeWithItems(fixture, "b"));
-    a.maxUnderWay = 1;
+    a.maxInFlight = 1;
     a.started();
     a.engine.startRoundSoon(fixture.time.now());
     fixture.time.advance(Duration.ofMillis(15));
