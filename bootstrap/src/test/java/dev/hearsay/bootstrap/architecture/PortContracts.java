@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 
 /**
  * Which ports have a contract test, and how many modules extend it. Ports are the top-level
- * interfaces of {@code domain.port}.
+ * interfaces of {@code domain.port}. An interface that a port extends is a role of that port and is
+ * covered by the port's contract, unless it has a contract of its own.
  */
 final class PortContracts {
   /** Implemented by the node itself. */
@@ -33,6 +34,7 @@ final class PortContracts {
         .filter(type -> type.getPackageName().equals(packages.root() + ".domain.port"))
         .filter(JavaClass::isInterface)
         .filter(JavaClass::isTopLevelClass)
+        .filter(type -> !isRole(type))
         .map(JavaClass::getSimpleName)
         .filter(name -> !name.equals("package-info") && !NOT_DRIVEN.contains(name))
         .sorted()
@@ -41,10 +43,20 @@ final class PortContracts {
 
   /** The ports without a contract. */
   List<String> withoutContract() {
-    return ports().stream()
-        .filter(
-            port -> !classes.contain(packages.root() + ".testkit.contracts." + port + "Contract"))
-        .toList();
+    return ports().stream().filter(port -> !hasContract(port)).toList();
+  }
+
+  private boolean hasContract(String port) {
+    return classes.contain(packages.root() + ".testkit.contracts." + port + "Contract");
+  }
+
+  private boolean isRole(JavaClass type) {
+    return !hasContract(type.getSimpleName())
+        && type.getSubclasses().stream()
+            .anyMatch(port ->
+                port.isInterface()
+                    && port.isTopLevelClass()
+                    && port.getPackageName().equals(type.getPackageName()));
   }
 
   /** The ports whose contract is extended in fewer than two modules. */

@@ -25,6 +25,13 @@ class PortContractsTest {
   }
 
   @Test
+  void anInterfaceThatAPortExtendsIsARoleUnlessItHasItsOwnContract() {
+    assertThat(program.ports())
+        .contains("MessageCryptoService", "Ledger", "BlockReader")
+        .doesNotContain("SigningService", "BlockVerifier");
+  }
+
+  @Test
   void everyPortHasAContract() {
     assertThat(program.withoutContract()).isEmpty();
   }

@@ -17,8 +17,8 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.ChannelAuthorizer;
 import dev.hearsay.domain.port.MessageCodec;
-import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ final class RangeReader {
   /** Bytes for everything in a response but its blocks. */
   private static final int OVERHEAD_BYTES = 1_024;
 
-  private final MessageCryptoService crypto;
+  private final ChannelAuthorizer crypto;
   private final MessageCodec codec;
   private final Function<ChannelId, BlockReader> ledgers;
   private final int maxBytes;
@@ -76,7 +76,7 @@ final class RangeReader {
    * @param maxMessageBytes the size of the largest message that the transport can send
    */
   RangeReader(
-      MessageCryptoService crypto,
+      ChannelAuthorizer crypto,
       MessageCodec codec,
       Function<ChannelId, BlockReader> ledgers,
       int maxMessageBytes) {

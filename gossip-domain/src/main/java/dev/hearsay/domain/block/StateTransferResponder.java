@@ -11,7 +11,7 @@ import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.BlockReader;
-import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.ChannelAuthorizer;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.time.Now;
 import java.util.ArrayDeque;
@@ -89,7 +89,7 @@ public final class StateTransferResponder {
    */
   public StateTransferResponder(
       NodeServices<?> services,
-      MessageCryptoService crypto,
+      ChannelAuthorizer crypto,
       Function<ChannelId, BlockReader> ledgers,
       LongSupplier unsentBytes,
       Offload<Completed> offload,

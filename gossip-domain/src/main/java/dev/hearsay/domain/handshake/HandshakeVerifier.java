@@ -11,8 +11,8 @@ import dev.hearsay.domain.message.Content.ConnEstablish;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.IdentityValidator;
 import dev.hearsay.domain.port.LinkInfo;
-import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import java.time.Instant;
 import java.util.Optional;
@@ -25,10 +25,10 @@ import java.util.Optional;
  */
 public final class HandshakeVerifier {
 
-  private final MessageCryptoService crypto;
+  private final IdentityValidator crypto;
 
   /** Creates a verifier that validates identities and signatures with {@code crypto}. */
-  public HandshakeVerifier(MessageCryptoService crypto) {
+  public HandshakeVerifier(IdentityValidator crypto) {
     this.crypto = crypto;
   }
 

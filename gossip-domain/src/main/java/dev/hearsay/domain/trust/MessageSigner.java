@@ -8,7 +8,7 @@ import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SecretEnvelope;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
-import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.SigningService;
 import java.util.Optional;
 
 /**
@@ -21,11 +21,11 @@ public final class MessageSigner {
   /** The lane of the offload for jobs that sign, so that only one thread uses the key at a time. */
   public static final String LANE = "signing";
 
-  private final MessageCryptoService crypto;
+  private final SigningService crypto;
   private final MessageCodec codec;
 
   /** Creates a signer with this node's key. */
-  public MessageSigner(MessageCryptoService crypto, MessageCodec codec) {
+  public MessageSigner(SigningService crypto, MessageCodec codec) {
     this.crypto = crypto;
     this.codec = codec;
   }

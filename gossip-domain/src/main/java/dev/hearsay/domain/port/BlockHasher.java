@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.port;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+
+/** The role of {@link MessageCryptoService} that provides the hashes of the hash chain. */
+public interface BlockHasher {
+
+  /**
+   * The hashes that link a block with its neighbors. The default knows no hashes, which omits
+   * {@link SecurityCheck#HASH_CHAIN}.
+   *
+   * @param block a block, or a block without its data; it may not have been verified
+   * @return {@link BlockLink#UNKNOWN} if the block is malformed
+   */
+  default BlockLink linkOf(Bytes block) {
+    DefaultMethodProbe.signalIfProbe(block);
+    return BlockLink.UNKNOWN;
+  }
+}

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.port;
+
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.ChannelId;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The security checks that depend on an optional method of {@link MessageCryptoService}. An adapter
+ * that keeps the default of such a method lacks the check. The startup log, {@code hearsay doctor}
+ * and the contract test all report what {@link #missingFrom} finds.
+ */
+public enum SecurityCheck {
+  /** Administrators have signed each configuration update. */
+  ADMIN_SIGNATURES(
+      "administrator signatures",
+      "signers",
+      "configuration updates are accepted without the signatures of administrators"),
+
+  /** A peer that requests private data has the role that the collection's policy requires. */
+  MEMBER_ROLES(
+      "member roles",
+      "signer",
+      "every member counts as a peer, so a client can fetch private data that is meant for peers"),
+
+  /** Each block contains the hash of the previous block. */
+  HASH_CHAIN(
+      "hash chain", "linkOf", "a signed block is accepted even if it does not continue the ledger"),
+
+  /** Older blocks are verified with the configuration that was in effect for them. */
+  HISTORICAL_CONFIGURATION(
+      "historical configuration",
+      "verifyPast",
+      "after joining with a later configuration, the node verifies older blocks and updates against"
+          + " the wrong orderers and administrators"),
+
+  /** Signed headers from other orderers reveal an orderer that withholds blocks. */
+  BLOCK_WITHHOLDING(
+      "block withholding", "verifyHeader", "a BFT orderer that withholds blocks is not detected");
+
+  private final String title;
+  private final String method;
+  private final String consequence;
+
+  SecurityCheck(String title, String method, String consequence) {
+    this.title = title;
+    this.method = method;
+    this.consequence = consequence;
+  }
+
+  /**
+   * The checks that an adapter lacks, in declaration order. Calls each optional method once with a
+   * channel or block that does not exist. The adapter may reject these calls with any exception.
+   *
+   * <p>Not promised: that an implemented method is correct. The contract test verifies that.
+   */
+  public static List<SecurityCheck> missingFrom(MessageCryptoService crypto) {
+    return Arrays.stream(values()).filter(check -> check.isMissingFrom(crypto)).toList();
+  }
+
+  /** Whether an adapter lacks this check; see {@link #missingFrom}. */
+  public boolean isMissingFrom(MessageCryptoService crypto) {
+    return DefaultMethodProbe.reachesDefault(() -> probe(crypto));
+  }
+
+  private void probe(MessageCryptoService crypto) {
+    ChannelId channel = DefaultMethodProbe.CHANNEL;
+    switch (this) {
+      case ADMIN_SIGNATURES -> {
+        // An override that returns empty has the same effect as the default.
+        if (crypto.signers(channel, List.of()).isEmpty()) {
+          DefaultMethodProbe.signalIfProbe(channel);
+        }
+      }
+      case MEMBER_ROLES -> crypto.signer(channel, crypto.self());
+      case HASH_CHAIN -> crypto.linkOf(DefaultMethodProbe.BLOCK);
+      case HISTORICAL_CONFIGURATION -> {
+        crypto.verifyPast(new ChannelConfig(channel, 0, List.of(), List.of()), 0);
+        crypto.verifyPresent(channel);
+      }
+      case BLOCK_WITHHOLDING -> crypto.verifyHeader(channel, 0, DefaultMethodProbe.BLOCK);
+    }
+  }
+
+  /** The name of this check in messages and in the manual. */
+  public String title() {
+    return title;
+  }
+
+  /**
+   * The method of {@link MessageCryptoService} that an adapter implements to provide this check.
+   */
+  public String method() {
+    return method;
+  }
+
+  /** What happens without this check, as a clause without a final period. */
+  public String consequence() {
+    return consequence;
+  }
+
+  /** One line that reports this check as missing, with the consequence and the fix. */
+  public String warning() {
+    return "the crypto adapter lacks the "
+        + title
+        + " check: "
+        + consequence
+        + "; implement MessageCryptoService."
+        + method;
+  }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.port;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ValidatedIdentity;
+
+/** The role of {@link MessageCryptoService} that signs on behalf of this node. */
+public interface SigningService {
+
+  /** The identity of this node. It is valid at startup. */
+  ValidatedIdentity self();
+
+  /**
+   * Signs with this node's key. The node cannot cancel this call, so an implementation that waits
+   * for a device or the network needs its own deadline of a few seconds.
+   *
+   * @throws SigningException if the key cannot be used, for example because an HSM does not respond
+   */
+  Bytes sign(Bytes message);
+}
