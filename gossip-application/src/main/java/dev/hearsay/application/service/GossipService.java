@@ -1,33 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-import dev.hearsay.application.node.AckReport;
-import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.NodeView;
-import dev.hearsay.domain.channel.ChannelPeer;
-import dev.hearsay.domain.config.ChannelConfig;
-import dev.hearsay.domain.connection.PeerAddress;
-import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
+import org.slf4j.LoggerFactory;
 
 /**
  * A running gossip node: the API for embedders. Thread-safe.
+ *
+ * <p>The methods of Fabric's {@code gossipSvc} are inherited from {@link FabricGossipApi}. The
+ * methods declared here are Hearsay's additions. A wrapper must forward the default methods, too:
+ * {@link #limitStoredBlocks} and {@link #queuedMessages} fail by default, and {@link #serveBlocks}
+ * only logs a warning.
  *
  * <p>Queries return the state after the node's last step and never block. Commands return a stage
  * that completes when the next query shows their effect; {@link Await} waits for it. A stage fails
@@ -36,87 +32,7 @@ import java.util.function.Predicate;
  * arguments are rejected at once with {@link IllegalArgumentException}. Code of the embedder, such
  * as predicates and consumers, never runs on the node's own thread.
  */
-public interface GossipService extends AutoCloseable {
-
-  /**
-   * This node as other peers see it: external endpoint, metadata, PKI-ID and its newest alive
-   * message, without the internal endpoint.
-   */
-  NetworkMember selfMembershipInfo();
-
-  /** The living members of all organizations, without this node; empty after {@link #close()}. */
-  List<NetworkMember> peers();
-
-  /**
-   * This node's newest signed state info of a channel; empty if it is not in the channel, and for a
-   * moment after joining. It may be older than the last {@link #updateLedgerHeight}.
-   */
-  Optional<SignedMessage> selfChannelInfo(ChannelId channel);
-
-  /**
-   * The living and eligible peers of a channel that have not left it, without this node; empty
-   * after {@link #close()}.
-   *
-   * @throws UnknownChannelException if the channel was not joined, or was left
-   */
-  List<ChannelPeer> peersOfChannel(ChannelId channel);
-
-  /**
-   * A filter for the peers of a channel whose signed state info satisfies {@code predicate}, for
-   * example because a policy requires a signature of such a peer. It uses the state of the node at
-   * the time of each test, and runs on the thread that tests.
-   *
-   * @throws UnknownChannelException if the channel was not joined, or was left
-   */
-  Predicate<NetworkMember> peerFilter(ChannelId channel, Predicate<PeerSignature> predicate);
-
-  /** All known identities, including that of this node. */
-  List<ValidatedIdentity> identityInfo();
-
-  /** Whether a peer is known to belong to this node's organization. */
-  boolean isInMyOrg(PkiId peer);
-
-  /**
-   * Changes the metadata in the next alive messages.
-   *
-   * @throws IllegalArgumentException if it is longer than the setting {@code maxMetadataBytes}
-   */
-  CompletionStage<Void> updateMetadata(Bytes metadata);
-
-  /**
-   * Validates the identities that satisfy {@code suspect} again. Those that fail are removed, with
-   * their membership and connections; so are unused ones. The predicate runs on the caller's
-   * thread.
-   *
-   * @return completes when the validation has started: its results show a little later
-   */
-  CompletionStage<Void> suspectPeers(Predicate<ValidatedIdentity> suspect);
-
-  /**
-   * Joins a channel, or updates its configuration. A configuration with a lower sequence number
-   * than the current one has no effect; a channel that was left has no current one. The
-   * configuration is trusted. After joining, the channel has no ledger height: see {@link
-   * #updateLedgerHeight}.
-   *
-   * @return completes when the configuration is in force; fails with {@link
-   *     IllegalArgumentException} if it cannot be used, for example because of a malformed
-   *     certificate
-   */
-  CompletionStage<Void> joinChan(ChannelConfig config);
-
-  /**
-   * Leaves a channel and informs its peers. The channel can be joined again. If it is not,
-   * organizations that are in no other channel of this node are no longer trusted after two publish
-   * intervals. Calls to join and to leave take effect in the order in which they were made.
-   */
-  CompletionStage<Void> leaveChan(ChannelId channel);
-
-  /**
-   * Reports that the embedder's ledger holds all blocks of a channel below {@code height},
-   * unsigned. They are not delivered any more, and the next state info tells the height to other
-   * peers.
-   */
-  CompletionStage<Void> updateLedgerHeight(long height, ChannelId channel);
+public interface GossipService extends FabricGossipApi, AutoCloseable {
 
   /**
    * Like {@link #updateLedgerHeight(long, ChannelId)}, for a ledger from an earlier run: this node
@@ -141,13 +57,6 @@ public interface GossipService extends AutoCloseable {
   }
 
   /**
-   * Replaces the chaincodes in this node's state info of a channel, and publishes it at once.
-   *
-   * @throws IllegalArgumentException if they do not fit into a state info
-   */
-  CompletionStage<Void> updateChaincodes(List<Content.Chaincode> chaincodes, ChannelId channel);
-
-  /**
    * Limits the bytes of the blocks that all channels together store for other peers, beside the
    * limit of each channel in the settings. When there are more, the channel that uses most drops
    * its oldest blocks. Without this call, it is an eighth of the heap.
@@ -158,24 +67,6 @@ public interface GossipService extends AutoCloseable {
   default CompletionStage<Void> limitStoredBlocks(long maxBytes) {
     throw new UnsupportedOperationException("limitStoredBlocks");
   }
-
-  /**
-   * Gossips a message of the embedder in its channel: a block, or a leadership message, which is
-   * signed with this node's key on the calling thread. The message is not verified, and this node's
-   * own subscribers do not get it. A block may be published again, and also after it was added to
-   * the ledger.
-   *
-   * @return completes when the message is stored and the queue of blocks to push is short enough,
-   *     so a caller that waits for it publishes no faster than the network forwards; peers that
-   *     accepted nothing for two seconds do not count. Fails with {@link
-   *     java.util.concurrent.RejectedExecutionException} if too many calls wait already, and with
-   *     {@link ForkedBlockException} if a block does not belong to the chain of its channel; it is
-   *     neither stored nor pushed then
-   * @throws IllegalArgumentException if the tag does not match the content, the channel is missing,
-   *     or the content is not one that embedders gossip
-   * @throws dev.hearsay.domain.port.SigningException if this node's key cannot be used
-   */
-  CompletionStage<Void> gossip(GossipMessage message);
 
   /**
    * Gossips a block, like {@link #gossip(GossipMessage)}. The node does not deliver it to its own
@@ -189,33 +80,6 @@ public interface GossipService extends AutoCloseable {
     Content content = new Content.DataMessage(new Content.Payload(number, block, List.of()));
     return gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content));
   }
-
-  /**
-   * Sends an unsigned message to peers, best effort: what cannot be delivered is dropped and
-   * counted. The tag is not checked.
-   *
-   * @param peers their PKI-IDs must be known
-   * @return completes when the message is queued for sending, which does not promise delivery
-   * @throws IllegalArgumentException if a peer has no PKI-ID, or a part of the message is missing
-   */
-  CompletionStage<Void> send(GossipMessage message, PeerAddress... peers);
-
-  /**
-   * Sends a message to some peers and waits for their acknowledgements.
-   *
-   * @param message sent unsigned, with a new nonce
-   * @return the acknowledgements that arrived; fails with {@link NotEnoughPeersException} before
-   *     anything is sent, or with {@link NotEnoughAcksException} afterwards
-   */
-  CompletionStage<AckReport> sendByCriteria(GossipMessage message, SendCriteria criteria);
-
-  /**
-   * Subscribes to verified messages of channels: blocks that others published, pushed state infos,
-   * and leadership messages. The channel need not be joined yet.
-   *
-   * @throws IllegalArgumentException if the filter names a content that channels do not deliver
-   */
-  Subscription<ChannelMessage> accept(MessageFilter<ChannelMessage> filter);
 
   /**
    * Subscribes to the blocks of a channel for a ledger. Each block counts as unread until {@link
@@ -238,14 +102,17 @@ public interface GossipService extends AutoCloseable {
    * Sets the ledger from which old blocks of a channel are read for other peers, instead of an
    * earlier one. Without one, they only get blocks that the node has in memory. {@link
    * dev.hearsay.application.ledger.LedgerFollower} does this for its ledger.
+   *
+   * <p>The default cannot serve the ledger, and logs a warning that says so.
    */
-  default void serveBlocks(ChannelId channel, BlockReader ledger) {}
-
-  /**
-   * Subscribes to messages of other peers as they arrive, before any check, except for handshakes,
-   * acknowledgements and empty messages.
-   */
-  Subscription<IncomingMessage> acceptPassThrough(MessageFilter<IncomingMessage> filter);
+  default void serveBlocks(ChannelId channel, BlockReader ledger) {
+    LoggerFactory.getLogger(GossipService.class)
+        .warn(
+            "channel {}: other peers cannot fetch old blocks from this node's ledger, because {}"
+                + " does not implement GossipService.serveBlocks",
+            channel,
+            getClass().getName());
+  }
 
   /**
    * The number of messages that this node has queued for each peer, because the peer or the network
@@ -283,8 +150,4 @@ public interface GossipService extends AutoCloseable {
   default boolean hasFailed() {
     return termination().toCompletableFuture().isCompletedExceptionally();
   }
-
-  /** Stops the node and closes its links. Further calls have no effect. */
-  @Override
-  void close();
 }
