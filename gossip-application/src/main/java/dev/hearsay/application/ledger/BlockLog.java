@@ -29,11 +29,19 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The highest bit of the length marks a block with a configuration that never comes into force.
  *
- * <p>Numbers ascend. Each block is forced to the disk before {@link #append(long, Bytes)} returns,
- * and the others before {@link #force} does. So a crash can damage only those that were appended
- * since, and of these any, since the system writes them in any order. Opening the file again
- * removes the first damaged one and all behind it, with a warning. A file with damage in blocks
- * that were forced is rejected and stays as it is. Only one process at a time can open it.
+ * <p>This class implements both {@link BlockSink} and {@link Ledger}, and <b>their {@code append}
+ * methods differ in durability</b>:
+ *
+ * <ul>
+ *   <li>{@link #append(long, Bytes)} forces the block to disk before it returns.
+ *   <li>{@link #append(long, Bytes, boolean)} and all other methods that append do not. Call {@link
+ *       #force} afterward.
+ * </ul>
+ *
+ * <p>Numbers ascend. A crash can damage any block that was appended after the last force, because
+ * the operating system writes them in any order. Opening the file again removes the first damaged
+ * one and all behind it, with a warning. A file with damage in blocks that were forced is rejected
+ * and stays as it is. Only one process at a time can open it.
  *
  * <p>An index beside the file says where the blocks begin. With it, only those that were appended
  * after the last checkpoint are read when the file is opened. It can be removed while the log is
@@ -303,6 +311,7 @@ public final class BlockLog implements BlockSink, Ledger {
         : read(reading(() -> index.require(last.configuration())).number());
   }
 
+  /** Appends a block and <b>forces it to disk</b>: {@link #appendLater}, then {@link #force}. */
   @Override
   public void append(long number, Bytes block) {
     appendLater(number, block);
@@ -311,17 +320,21 @@ public final class BlockLog implements BlockSink, Ledger {
 
   @Override
   public void appendLater(long number, Bytes block) {
-    append(number, block, false);
+    appendUnforced(new BlockLogRecord(number, block, false), /* configures= */ false);
   }
 
+  /**
+   * Appends a block <b>without forcing it to disk</b>, unlike {@link #append(long, Bytes)}. With
+   * {@code configures} set to false, this is {@link #appendLater}.
+   */
   @Override
   public void append(long number, Bytes block, boolean configures) {
-    append(new BlockLogRecord(number, block, false), configures);
+    appendUnforced(new BlockLogRecord(number, block, false), configures);
   }
 
   @Override
   public void appendInvalidConfiguration(long number, Bytes block) {
-    append(new BlockLogRecord(number, block, true), false);
+    appendUnforced(new BlockLogRecord(number, block, true), /* configures= */ false);
   }
 
   /**
@@ -331,7 +344,7 @@ public final class BlockLog implements BlockSink, Ledger {
    * @throws IllegalArgumentException if the other log does not have it
    */
   public void appendFrom(BlockLog other, long number, boolean configures) {
-    append(
+    appendUnforced(
         other
             .record(number)
             .orElseThrow(() ->
@@ -341,7 +354,7 @@ public final class BlockLog implements BlockSink, Ledger {
         configures);
   }
 
-  private void append(BlockLogRecord record, boolean configures) {
+  private void appendUnforced(BlockLogRecord record, boolean configures) {
     long number = record.number();
     if (BlockNumbers.isBelow(number, height())) {
       throw new IllegalArgumentException(

@@ -8,6 +8,13 @@ import java.util.Optional;
 /**
  * Stores blocks in the order of their numbers. May block. Used by one thread at a time, except for
  * {@link #read}.
+ *
+ * <p>Implement this interface to receive a channel's blocks from a {@link LedgerFollower} when your
+ * application commits them and handles configuration updates. To replace only the storage of a node
+ * that does both itself, implement {@link dev.hearsay.domain.port.Ledger} instead.
+ *
+ * <p><b>Durability differs between the two:</b> {@link #append} is durable when it returns. {@code
+ * Ledger.append} is not durable until {@code force} returns, like {@link #appendLater}.
  */
 public interface BlockSink extends BlockReader, AutoCloseable {
 

@@ -7,6 +7,13 @@ import java.util.Optional;
 /**
  * The blocks of one channel, in order. From {@link #first} to {@link #height} none is missing.
  *
+ * <p>Implement this port to replace the storage of a node that validates configuration updates and
+ * commits blocks itself. If your application commits blocks and only wants to receive them from a
+ * {@code LedgerFollower}, implement the application layer's {@code BlockSink} instead.
+ *
+ * <p><b>Durability differs between the two:</b> {@link #append} is not durable until {@link #force}
+ * returns, like {@code BlockSink.appendLater}. {@code BlockSink.append} is durable when it returns.
+ *
  * <p>One thread at a time appends. Others may read meanwhile, and wait for nobody.
  *
  * <p>All methods that need a disk throw {@link java.io.UncheckedIOException} if it is full or
@@ -30,11 +37,13 @@ public interface Ledger extends BlockReader, AutoCloseable {
   Optional<Bytes> configuration();
 
   /**
-   * Appends a block. It need not be durable before the next {@link #force}.
+   * Appends a block <b>without making it durable</b>: a crash may lose it until {@link #force}
+   * returns.
    *
    * @param number {@link #height()}, or more if nobody has the blocks between: the ledger then
    *     begins again with this block, and keeps its {@link #configuration}
-   * @param configures whether the next blocks are verified by the configuration in this one
+   * @param configures whether the next blocks are verified by the configuration in this one; has no
+   *     effect on durability
    * @throws IllegalArgumentException if the number is lower; nothing is appended
    */
   void append(long number, Bytes block, boolean configures);
