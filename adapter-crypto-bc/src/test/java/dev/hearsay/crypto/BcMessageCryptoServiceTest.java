@@ -7,12 +7,20 @@ import dev.hearsay.crypto.algorithm.MlDsa;
 import dev.hearsay.crypto.algorithm.Sm2;
 import dev.hearsay.crypto.fixture.TestNetworks;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.domain.port.MessageCryptoService.SignedData;
+import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.testkit.contracts.MessageCryptoServiceContract;
+import dev.hearsay.wire.common.Block;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -89,6 +97,34 @@ final class BcMessageCryptoServiceTest {
     @Override
     protected Optional<Bytes> nextBlock() {
       return Optional.of(nextBlock);
+    }
+
+    @Override
+    protected Optional<Bytes> blockWithoutData() {
+      try {
+        Block header = Block.parseFrom(world.block().toArray()).toBuilder().clearData().build();
+        return Optional.of(Bytes.wrap(header.toByteArray()));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    protected Optional<SignedData> signatureOfAdministrator() {
+      SigningIdentity admin = network.adminOfOrg1();
+      Bytes data = Bytes.utf8("an update");
+      return Optional.of(new SignedData(admin.identity().identity(), data, admin.key().sign(data)));
+    }
+
+    @Override
+    protected Optional<ChannelConfig> configurationWithOtherMembers() {
+      List<ChannelConfig.Organization> org1 = List.of(CryptoTestNetwork.inChannel(network.org1()));
+      return Optional.of(new ChannelConfig(CHANNEL, 0, org1, org1));
+    }
+
+    @Test
+    void noSecurityCheckIsMissing() {
+      assertThat(SecurityCheck.missingFrom(world.own())).isEmpty();
     }
 
     @Override

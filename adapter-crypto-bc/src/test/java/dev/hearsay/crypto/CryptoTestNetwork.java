@@ -164,6 +164,10 @@ final class CryptoTestNetwork {
         .serialized();
   }
 
+  SigningIdentity adminOfOrg1() {
+    return SigningIdentity.open(org1().admin().mspFolder(), "Org1MSP", provider, TestNetworks.NOW);
+  }
+
   private SigningIdentity orderer() {
     return SigningIdentity.open(mspFolder(orderers(), 0), "OrdererMSP", provider, TestNetworks.NOW);
   }

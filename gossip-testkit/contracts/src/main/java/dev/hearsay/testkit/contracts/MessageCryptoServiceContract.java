@@ -2,7 +2,10 @@
 package dev.hearsay.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -17,6 +20,7 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.SignedData;
+import dev.hearsay.domain.port.SecurityCheck;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +31,10 @@ import org.junit.jupiter.api.Test;
 /**
  * The contract of {@link MessageCryptoService}: which identities, signatures and blocks are valid.
  * The test of an adapter extends this class and creates the {@link World} that the tests use.
+ *
+ * <p>If the adapter lacks a {@link SecurityCheck}, the tests of that check are skipped with the
+ * reason. Some of them also need input from an optional method of this class, and are skipped with
+ * the name of that method until it is overridden.
  */
 public abstract class MessageCryptoServiceContract {
 
@@ -75,6 +83,28 @@ public abstract class MessageCryptoServiceContract {
    * it, the service must know none.
    */
   protected Optional<Bytes> nextBlock() {
+    return Optional.empty();
+  }
+
+  /** {@link World#block} without its data, as an orderer sends it when asked for headers. */
+  protected Optional<Bytes> blockWithoutData() {
+    return Optional.empty();
+  }
+
+  /**
+   * A valid signature over any data by an administrator of the organization of {@link World#own}.
+   * The administrator must be a reader of {@link #CHANNEL}, and must not be a peer.
+   */
+  protected Optional<SignedData> signatureOfAdministrator() {
+    return Optional.empty();
+  }
+
+  /**
+   * A configuration of {@link #CHANNEL} that has neither the organization that signed {@link
+   * World#block} nor the organization of {@link World#other}. The test that uses it changes {@link
+   * World#own} temporarily, so it must not run concurrently with other tests of the same world.
+   */
+  protected Optional<ChannelConfig> configurationWithOtherMembers() {
     return Optional.empty();
   }
 
@@ -227,6 +257,7 @@ public abstract class MessageCryptoServiceContract {
   public void signersAreMembersWithValidSignaturesEachOnce() {
     World world = world();
     MessageCryptoService own = world.own();
+    assumeImplemented(SecurityCheck.ADMIN_SIGNATURES, own);
     PeerIdentity other = world.other().self().identity();
     Bytes signature = world.other().sign(MESSAGE);
     List<SignedData> signatures =
@@ -238,12 +269,45 @@ public abstract class MessageCryptoServiceContract {
             new SignedData(other, MESSAGE, signature),
             new SignedData(other, MESSAGE, signature));
 
-    own.signers(CHANNEL, signatures)
-        .ifPresent(signers -> {
-          assertThat(signers.count()).isEqualTo(1);
-          assertThat(signers.fits(0, member(world.other()))).isTrue();
-          assertThat(own.signers(NOWHERE, signatures)).map(Signers::count).contains(0);
-        });
+    Signers signers = own.signers(CHANNEL, signatures).orElseThrow();
+    assertThat(signers.count()).isEqualTo(1);
+    assertThat(signers.fits(0, member(world.other()))).isTrue();
+    assertThat(own.signers(NOWHERE, signatures)).map(Signers::count).contains(0);
+  }
+
+  @Test
+  public void onlyAnAdministratorSignsAsAdministrator() {
+    World world = world();
+    MessageCryptoService own = world.own();
+    assumeImplemented(SecurityCheck.ADMIN_SIGNATURES, own);
+    SignedData byAdmin = provided(signatureOfAdministrator(), "signatureOfAdministrator");
+    Principal.OfMember admin = new Principal.InRole(org(own), Principal.Role.ADMIN);
+
+    Signers signers =
+        own.signers(CHANNEL, List.of(byAdmin, signedBy(world.colleague()))).orElseThrow();
+
+    assertThat(signers.count()).isEqualTo(2);
+    assertThat(signers.fits(0, admin)).as("the administrator").isTrue();
+    assertThat(signers.fits(1, admin)).as("a peer").isFalse();
+    assertThat(signers.fits(0, new Principal.InRole(org(world.other()), Principal.Role.ADMIN)))
+        .as("in another organization")
+        .isFalse();
+  }
+
+  @Test
+  public void onlyAPeerHasThePeerRole() {
+    World world = world();
+    MessageCryptoService own = world.own();
+    assumeImplemented(SecurityCheck.MEMBER_ROLES, own);
+    SignedData byAdmin = provided(signatureOfAdministrator(), "signatureOfAdministrator");
+    Principal.OfMember peer = new Principal.InRole(org(own), Principal.Role.PEER);
+
+    assertThat(own.signer(CHANNEL, world.colleague().self()).fits(0, peer)).isTrue();
+    assertThat(own.signer(CHANNEL, valid(own, byAdmin.signer())).fits(0, peer)).isFalse();
+  }
+
+  private static SignedData signedBy(MessageCryptoService author) {
+    return new SignedData(author.self().identity(), MESSAGE, author.sign(MESSAGE));
   }
 
   private static Principal.OfMember member(MessageCryptoService of) {
@@ -284,7 +348,7 @@ public abstract class MessageCryptoServiceContract {
     BlockLink link = own.linkOf(world().block());
     if (nextBlock().isEmpty()) {
       assertThat(link).as("nextBlock() is missing").isEqualTo(BlockLink.UNKNOWN);
-      return;
+      abort(SecurityCheck.HASH_CHAIN.warning());
     }
     BlockLink next = own.linkOf(nextBlock().get());
     assertThat(link.isKnown()).isTrue();
@@ -296,8 +360,56 @@ public abstract class MessageCryptoServiceContract {
   @Test
   public void aMalformedBlockHasNoHashes() {
     MessageCryptoService own = world().own();
+    assumeImplemented(SecurityCheck.HASH_CHAIN, own);
     assertThat(own.linkOf(Bytes.EMPTY)).isEqualTo(BlockLink.UNKNOWN);
     assertThat(own.linkOf(Bytes.utf8("no block"))).isEqualTo(BlockLink.UNKNOWN);
+  }
+
+  @Test
+  public void aHeaderIsVerifiedWithoutTheDataOfItsBlock() {
+    World world = world();
+    MessageCryptoService own = world.own();
+    assumeImplemented(SecurityCheck.BLOCK_WITHHOLDING, own);
+    Bytes header = provided(blockWithoutData(), "blockWithoutData");
+
+    assertThat(own.verifyHeader(CHANNEL, BLOCK_NUMBER, header)).isEqualTo(new BlockVerdict.Valid());
+    assertThat(own.linkOf(header)).isEqualTo(own.linkOf(world.block()));
+    assertRefused(own.verifyHeader(CHANNEL, BLOCK_NUMBER + 1, header));
+    assertRefused(own.verifyHeader(NOWHERE, BLOCK_NUMBER, header));
+    assertRefused(own.verifyHeader(CHANNEL, BLOCK_NUMBER, header.slice(0, header.length() / 2)));
+    assertRefused(own.verifyBlock(CHANNEL, BLOCK_NUMBER, header));
+  }
+
+  @Test
+  public void anEarlierConfigurationVerifiesOlderBlocksUntilItIsReleased() {
+    World world = world();
+    MessageCryptoService own = world.own();
+    assumeImplemented(SecurityCheck.HISTORICAL_CONFIGURATION, own);
+    ChannelConfig earlier =
+        provided(configurationWithOtherMembers(), "configurationWithOtherMembers");
+    BlockVerdict valid = new BlockVerdict.Valid();
+
+    try {
+      own.verifyPast(earlier, BLOCK_NUMBER - 1);
+      assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block())).isEqualTo(valid);
+
+      own.verifyPast(earlier, BLOCK_NUMBER);
+      assertRefused(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block()));
+      assertThat(
+              own.signers(CHANNEL, List.of(signedBy(world.other()))).map(Signers::count).orElse(0))
+          .isZero();
+    } finally {
+      own.verifyPresent(CHANNEL);
+    }
+    assertThat(own.verifyBlock(CHANNEL, BLOCK_NUMBER, world.block())).isEqualTo(valid);
+  }
+
+  private static void assumeImplemented(SecurityCheck check, MessageCryptoService service) {
+    assumeFalse(check.isMissingFrom(service), check::warning);
+  }
+
+  private static <T> T provided(Optional<T> input, String method) {
+    return input.orElseGet(() -> abort("override " + method + "() to run this test"));
   }
 
   private static void assertRefused(BlockVerdict verdict) {

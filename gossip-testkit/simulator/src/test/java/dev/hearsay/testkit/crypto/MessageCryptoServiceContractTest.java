@@ -9,12 +9,17 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.policy.Peers;
+import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.testkit.contracts.MessageCryptoServiceContract;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.opentest4j.TestAbortedException;
 
 /** The contract finds each faulty adapter. */
 final class MessageCryptoServiceContractTest {
@@ -167,6 +172,64 @@ final class MessageCryptoServiceContractTest {
               }
             });
     assertFails(contract::aWindowOnALargerArrayIsSignedLikeItsCopy);
+  }
+
+  @Test
+  void theTestsOfAMissingCheckAreSkippedWithTheReason() {
+    var contract = broken(correct -> new Delegating(correct) {});
+
+    assertSkipped(
+        contract::signersAreMembersWithValidSignaturesEachOnce,
+        SecurityCheck.ADMIN_SIGNATURES.warning());
+    assertSkipped(
+        contract::onlyAnAdministratorSignsAsAdministrator,
+        SecurityCheck.ADMIN_SIGNATURES.warning());
+    assertSkipped(contract::onlyAPeerHasThePeerRole, SecurityCheck.MEMBER_ROLES.warning());
+    assertSkipped(
+        contract::aBlockContainsTheHashOfThePreviousOne, SecurityCheck.HASH_CHAIN.warning());
+    assertSkipped(contract::aMalformedBlockHasNoHashes, SecurityCheck.HASH_CHAIN.warning());
+    assertSkipped(
+        contract::aHeaderIsVerifiedWithoutTheDataOfItsBlock,
+        SecurityCheck.BLOCK_WITHHOLDING.warning());
+    assertSkipped(
+        contract::anEarlierConfigurationVerifiesOlderBlocksUntilItIsReleased,
+        SecurityCheck.HISTORICAL_CONFIGURATION.warning());
+  }
+
+  @Test
+  void countingSignersWithoutVerifyingThemFails() {
+    var contract =
+        broken(correct ->
+            new Delegating(correct) {
+              @Override
+              public Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
+                return Optional.of(
+                    new Peers(
+                        signatures.stream()
+                            .map(signed -> new Peers.Peer(correct.self().org(), signed.signer()))
+                            .toList()));
+              }
+            });
+
+    assertFails(contract::signersAreMembersWithValidSignaturesEachOnce);
+  }
+
+  @Test
+  void aTestWithoutItsInputIsSkippedWithTheMethodToOverride() {
+    var contract =
+        broken(correct ->
+            new Delegating(correct) {
+              @Override
+              public BlockVerdict verifyHeader(ChannelId channel, long number, Bytes header) {
+                return correct.verifyBlock(channel, number, header);
+              }
+            });
+
+    assertSkipped(contract::aHeaderIsVerifiedWithoutTheDataOfItsBlock, "blockWithoutData()");
+  }
+
+  private static void assertSkipped(ThrowingCallable test, String reason) {
+    assertThatThrownBy(test).isInstanceOf(TestAbortedException.class).hasMessageContaining(reason);
   }
 
   private static void assertFails(ThrowingCallable test) {
