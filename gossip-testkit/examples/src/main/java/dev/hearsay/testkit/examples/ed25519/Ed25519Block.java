@@ -5,6 +5,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import dev.hearsay.testkit.examples.ed25519.Fields.MalformedMessageException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -16,17 +17,13 @@ import java.util.Optional;
  * A block of Fabric, as far as it must be known to verify it.
  *
  * @param number its number, unsigned
- * @param channel the channel of its first transaction
+ * @param channel the channel of its first transaction; empty if the block has no data
  * @param link its hash and that of the previous block
  * @param hasValidData whether its header has the hash of its transactions
  * @param signatures those of the orderers
  */
 record Ed25519Block(
-    long number,
-    Bytes channel,
-    BlockLink link,
-    boolean hasValidData,
-    List<OrdererSignature> signatures) {
+    long number, Bytes channel, BlockLink link, boolean hasValidData, List<SignedData> signatures) {
 
   private static final int HASH_BYTES = 32;
   private static final int DER_SEQUENCE = 0x30;
@@ -39,16 +36,7 @@ record Ed25519Block(
   /** Every signature covers a copy of this metadata. Orderers write less than a kilobyte. */
   private static final int MAX_SIGNED_METADATA_BYTES = 8 << 10;
 
-  /**
-   * The signature of an orderer.
-   *
-   * @param signer its identity
-   * @param signed the bytes that it signed
-   * @param signature the signature
-   */
-  record OrdererSignature(PeerIdentity signer, Bytes signed, Bytes signature) {}
-
-  /** Decodes a block; empty if the bytes are not a block. */
+  /** Decodes a block, with or without its data; empty if the bytes are not a block. */
   static Optional<Ed25519Block> parse(Bytes serialized) {
     try {
       Fields block = Fields.of(serialized);
@@ -58,8 +46,7 @@ record Ed25519Block(
       Optional<Bytes> metadata = block.message(3).all(1).findFirst();
       Bytes previousHash = header.bytes(2);
       Bytes dataHash = header.bytes(3);
-      if (transaction.isEmpty()
-          || metadata.isEmpty()
+      if (metadata.isEmpty()
           || previousHash.length() > HASH_BYTES
           || dataHash.length() > HASH_BYTES) {
         return Optional.empty();
@@ -68,7 +55,7 @@ record Ed25519Block(
       return Optional.of(
           new Ed25519Block(
               header.number(1),
-              channelOf(transaction.get()),
+              transaction.isPresent() ? channelOf(transaction.get()) : Bytes.EMPTY,
               new BlockLink(Ed25519Signatures.sha256(signedHeader), previousHash),
               Ed25519Signatures.sha256(data.all(1)).equals(dataHash),
               signatures(Fields.of(metadata.get()), signedHeader)));
@@ -82,18 +69,18 @@ record Ed25519Block(
     return payload.message(1).message(1).bytes(4);
   }
 
-  private static List<OrdererSignature> signatures(Fields metadata, Bytes header)
+  private static List<SignedData> signatures(Fields metadata, Bytes header)
       throws MalformedMessageException {
     Bytes value = metadata.bytes(1);
     if (value.length() > MAX_SIGNED_METADATA_BYTES) {
       throw new MalformedMessageException("the signed metadata is too large");
     }
-    List<OrdererSignature> signatures = new ArrayList<>();
+    List<SignedData> signatures = new ArrayList<>();
     for (Bytes each : metadata.all(2).limit(MAX_SIGNATURES).toList()) {
       Fields signature = Fields.of(each);
       Bytes signerHeader = signature.bytes(1);
       signatures.add(
-          new OrdererSignature(
+          new SignedData(
               new PeerIdentity(Fields.of(signerHeader).bytes(1)),
               concat(List.of(value, signerHeader, header)),
               signature.bytes(2)));

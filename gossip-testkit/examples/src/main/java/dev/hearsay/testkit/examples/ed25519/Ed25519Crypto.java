@@ -11,11 +11,11 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
-import dev.hearsay.domain.policy.Peers;
+import dev.hearsay.domain.policy.Principal;
+import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
-import dev.hearsay.testkit.examples.ed25519.Ed25519Block.OrdererSignature;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Settings.TrustedFolder;
 import dev.hearsay.testkit.examples.pem.UnusableMaterialException;
 import java.nio.file.Path;
@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -41,6 +42,7 @@ public final class Ed25519Crypto
   private final ValidatedIdentity self;
   private final Map<OrgId, Ed25519Msp> localMsps;
   private final Map<ChannelId, Channel> channels = new ConcurrentSkipListMap<>();
+  private final Map<ChannelId, Past> past = new ConcurrentSkipListMap<>();
 
   private Ed25519Crypto(
       Ed25519SigningIdentity signer, ValidatedIdentity self, Map<OrgId, Ed25519Msp> localMsps) {
@@ -159,42 +161,65 @@ public final class Ed25519Crypto
   @Override
   public boolean verifyByChannel(
       ChannelId channel, PeerIdentity author, Bytes signature, Bytes message) {
-    Channel known = channels.get(channel);
-    return known != null
-        && Ed25519Identity.parse(author)
-            .filter(identity -> known.isReader(identity))
-            .filter(identity -> identity.hasSigned(message, signature))
-            .isPresent();
+    return current(channel)
+        .filter(known -> known.isSignedByReader(new SignedData(author, message, signature)))
+        .isPresent();
+  }
+
+  @Override
+  public Signers signer(ChannelId channel, ValidatedIdentity member) {
+    return new Members(
+        current(channel).flatMap(known -> known.member(member.identity())).stream().toList());
+  }
+
+  @Override
+  public Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
+    return Optional.of(
+        Optional.ofNullable(past.get(channel))
+            .map(Past::channel)
+            .or(() -> current(channel))
+            .map(known -> known.signers(signatures))
+            .orElseGet(() -> new Members(List.of())));
   }
 
   // ---- blocks ----------------------------------------------------------------------------------
 
   @Override
   public BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block) {
-    Channel known = channels.get(channel);
-    if (known == null) {
-      return new BlockVerdict.Refused("unknown channel " + channel);
+    Optional<Ed25519Block> parsed = Ed25519Block.parse(block);
+    if (parsed.isEmpty()) {
+      return new BlockVerdict.Refused("it cannot be decoded");
     }
-    return Ed25519Block.parse(block)
-        .map(parsed -> verifyBlock(channel, known, claimedNumber, parsed))
-        .orElseGet(() -> new BlockVerdict.Refused("it cannot be decoded"));
-  }
-
-  private static BlockVerdict verifyBlock(
-      ChannelId channel, Channel known, long number, Ed25519Block block) {
-    if (!block.isFor(channel, number)) {
+    if (!parsed.get().isFor(channel, claimedNumber)) {
       return new BlockVerdict.Refused(
-          "it is not block " + Long.toUnsignedString(number) + " of channel " + channel);
+          "it is not block " + Long.toUnsignedString(claimedNumber) + " of channel " + channel);
     }
-    if (!block.hasValidData()) {
+    if (!parsed.get().hasValidData()) {
       return new BlockVerdict.Refused("its data hash is not that of its transactions");
     }
-    List<Peers.Peer> signers =
-        block.signatures().stream()
-            .flatMap(signature -> known.signer(signature).stream())
-            .distinct()
-            .toList();
-    return known.rules().mayOrder(new Peers(signers))
+    return verifySignatures(channel, parsed.get());
+  }
+
+  @Override
+  public BlockVerdict verifyHeader(ChannelId channel, long claimedNumber, Bytes header) {
+    return Ed25519Block.parse(header)
+        .filter(parsed -> parsed.number() == claimedNumber)
+        .map(parsed -> verifySignatures(channel, parsed))
+        .orElseGet(() ->
+            new BlockVerdict.Refused(
+                "it is not the header of block " + Long.toUnsignedString(claimedNumber)));
+  }
+
+  private BlockVerdict verifySignatures(ChannelId channel, Ed25519Block block) {
+    Optional<Channel> known =
+        Optional.ofNullable(past.get(channel))
+            .filter(earlier -> Long.compareUnsigned(block.number(), earlier.last()) <= 0)
+            .map(Past::channel)
+            .or(() -> current(channel));
+    if (known.isEmpty()) {
+      return new BlockVerdict.Refused("unknown channel " + channel);
+    }
+    return known.get().rules().mayOrder(known.get().signers(block.signatures()))
         ? new BlockVerdict.Valid()
         : new BlockVerdict.Refused("it is not signed as the channel demands");
   }
@@ -214,9 +239,27 @@ public final class Ed25519Crypto
   @Override
   public void forget(ChannelId channel) {
     channels.remove(channel);
+    past.remove(channel);
   }
 
-  /** The organizations and rules of a channel's newest configuration. */
+  @Override
+  public void verifyPast(ChannelConfig earlier, long last) {
+    past.put(earlier.channel(), new Past(Channel.of(earlier), last));
+  }
+
+  @Override
+  public void verifyPresent(ChannelId channel) {
+    past.remove(channel);
+  }
+
+  private Optional<Channel> current(ChannelId channel) {
+    return Optional.ofNullable(channels.get(channel));
+  }
+
+  /** An earlier configuration, which verifies the blocks up to {@code last}. */
+  private record Past(Channel channel, long last) {}
+
+  /** The organizations and rules of one configuration of a channel. */
   private record Channel(Map<OrgId, Ed25519Msp> msps, ChannelRules rules) {
 
     static Channel of(ChannelConfig config) {
@@ -234,23 +277,54 @@ public final class Ed25519Crypto
       return Optional.ofNullable(msps.get(org));
     }
 
-    /** Whether a valid member of the channel may read it. */
-    boolean isReader(Ed25519Identity identity) {
-      return isMember(identity) && rules.mayRead(Peers.one(identity.org(), identity.serialized()));
+    boolean isSignedByReader(SignedData signed) {
+      Members author = signers(List.of(signed));
+      return author.count() == 1 && rules.mayRead(author);
     }
 
-    private boolean isMember(Ed25519Identity identity) {
-      return msp(identity.org())
-          .filter(msp -> msp.validate(identity) instanceof IdentityVerdict.Valid)
-          .isPresent();
+    /** The member with this identity; empty if the identity is not valid in this channel. */
+    Optional<Member> member(PeerIdentity serialized) {
+      return Ed25519Identity.parse(serialized)
+          .flatMap(identity ->
+              msp(identity.org())
+                  .filter(msp -> msp.validate(identity) instanceof IdentityVerdict.Valid)
+                  .map(msp -> new Member(identity, msp.rolesOf(identity))));
     }
 
-    /** Who signed a block; empty if the signature is not that of a valid member. */
-    Optional<Peers.Peer> signer(OrdererSignature signature) {
-      return Ed25519Identity.parse(signature.signer())
-          .filter(this::isMember)
-          .filter(identity -> identity.hasSigned(signature.signed(), signature.signature()))
-          .map(identity -> new Peers.Peer(identity.org(), identity.serialized()));
+    /** The valid members with correct signatures, each once. */
+    Members signers(List<SignedData> signatures) {
+      return new Members(
+          signatures.stream()
+              .flatMap(signed ->
+                  member(signed.signer())
+                      .filter(
+                          member -> member.identity().hasSigned(signed.data(), signed.signature()))
+                      .stream())
+              .distinct()
+              .toList());
+    }
+  }
+
+  private record Member(Ed25519Identity identity, Set<Principal.Role> roles) {}
+
+  /** Members in the form that policies evaluate. */
+  private record Members(List<Member> members) implements Signers {
+
+    @Override
+    public int count() {
+      return members.size();
+    }
+
+    @Override
+    public boolean fits(int signer, Principal.OfMember principal) {
+      Member member = members.get(signer);
+      return switch (principal) {
+        case Principal.InRole(OrgId org, Principal.Role role) ->
+            member.identity().org().equals(org) && member.roles().contains(role);
+        case Principal.Exactly(PeerIdentity identity) ->
+            member.identity().serialized().equals(identity);
+        case Principal.InUnit unit -> false;
+      };
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.policy.Principal.Role;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import dev.hearsay.testkit.examples.ed25519.Fields.MalformedMessageException;
 import dev.hearsay.testkit.examples.pem.PemReader;
@@ -42,6 +43,7 @@ final class Ed25519Msp {
   private final OrgId org;
   private final Set<TrustAnchor> roots = new LinkedHashSet<>();
   private final List<X509CRL> revocationLists;
+  private final Ed25519Roles roles;
   private final Map<PeerIdentity, IdentityVerdict> validIdentities = new ConcurrentHashMap<>();
 
   /**
@@ -50,8 +52,9 @@ final class Ed25519Msp {
    * @throws UnusableMaterialException if there is no root certificate, if one has no Ed25519 key,
    *     or if no root signed a revocation list
    */
-  private Ed25519Msp(OrgId org, Stream<Bytes> files) {
+  private Ed25519Msp(OrgId org, Stream<Bytes> files, Ed25519Roles roles) {
     this.org = org;
+    this.roles = roles;
     Bytes pem =
         Bytes.utf8(
             files
@@ -96,7 +99,8 @@ final class Ed25519Msp {
   static Ed25519Msp of(Organization organization) {
     try {
       Fields msp = Fields.of(organization.msp()).message(2);
-      return new Ed25519Msp(organization.org(), Stream.concat(msp.all(2), msp.all(5)));
+      return new Ed25519Msp(
+          organization.org(), Stream.concat(msp.all(2), msp.all(5)), Ed25519Roles.of(msp));
     } catch (MalformedMessageException e) {
       throw new UnusableMaterialException(
           "the MSP of " + organization.org() + " cannot be decoded", e);
@@ -109,7 +113,13 @@ final class Ed25519Msp {
         org,
         Stream.of("cacerts", "crls")
             .flatMap(folder -> PemReader.filesIn(mspFolder.resolve(folder)).stream())
-            .map(PemReader::read));
+            .map(PemReader::read),
+        Ed25519Roles.NONE);
+  }
+
+  /** The roles of a valid member. Only the MSPs of a channel assign roles other than member. */
+  Set<Role> rolesOf(Ed25519Identity member) {
+    return roles.rolesOf(member.certificate());
   }
 
   /** Whether a root issued the certificate of the identity and has not revoked it. */

@@ -10,9 +10,9 @@
  * <ul>
  *   <li>An organization has root certificates with Ed25519 keys and revocation lists, but no
  *       intermediate certificates.
- *   <li>Its members are the holders of certificates that a root issued and did not revoke. There
- *       are no roles and no organizational units.
- *   <li>A member signs as a peer: rules of a channel that demand another role are not met.
+ *   <li>Its members are the holders of certificates that a root issued and did not revoke.
+ *   <li>Roles come from the channel's configuration: its listed administrators and its NodeOUs.
+ *       Policies that require any other organizational unit are never satisfied.
  * </ul>
  *
  * <p>The files are those that {@code hearsay crypto generate --algorithm ed25519} writes.

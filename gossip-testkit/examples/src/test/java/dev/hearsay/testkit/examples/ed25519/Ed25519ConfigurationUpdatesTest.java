@@ -6,11 +6,8 @@ import static dev.hearsay.testkit.examples.ed25519.Ed25519TestNetwork.ORDERER_OR
 import static dev.hearsay.testkit.examples.ed25519.Ed25519TestNetwork.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.ConfigUpdateMaker;
 import dev.hearsay.crypto.msp.SigningIdentity;
-import dev.hearsay.crypto.signature.ProviderPreference;
-import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -27,30 +24,47 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Updates of a configuration, judged with identities that have no roles. */
+/** A configuration update needs the signatures of administrators. */
 final class Ed25519ConfigurationUpdatesTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
 
+  private final Ed25519TestNetwork network;
+
+  Ed25519ConfigurationUpdatesTest(@TempDir Path folder) {
+    network = new Ed25519TestNetwork(folder);
+  }
+
   @Test
-  void onlyOrderersVouchForANewConfiguration(@TempDir Path folder) {
-    Ed25519TestNetwork network = new Ed25519TestNetwork(folder);
+  void anUpdateThatTheAdministratorsSignedIsAccepted() {
+    assertThat(verdictWhenSignedBy(network.admin(ORG1), network.admin(ORDERER_ORG)))
+        .isInstanceOf(ConfigVerdict.Accepted.class);
+  }
+
+  @Test
+  void anUpdateThatOnlyNodesSignedIsRefused() {
+    assertThat(verdictWhenSignedBy(network.firstNode(ORG1), network.firstNode(ORDERER_ORG)))
+        .isInstanceOf(ConfigVerdict.Refused.class);
+  }
+
+  @Test
+  void anUpdateThatLacksOneAdministratorIsRefused() {
+    assertThat(verdictWhenSignedBy(network.admin(ORDERER_ORG), network.admin(ORDERER_ORG)))
+        .isInstanceOf(ConfigVerdict.Refused.class);
+  }
+
+  private ConfigVerdict verdictWhenSignedBy(SigningIdentity... signers) {
     Bytes genesis = genesis(network);
-    SigningIdentity orderer =
-        SigningIdentity.open(
-            network.mspFolder(ORDERER_ORG, 0),
-            ORDERER_ORG.mspId(),
-            SignatureProvider.select(ProviderPreference.AUTO),
-            NOW);
     Envelope update =
-        new ConfigUpdateMaker(List.of(orderer), new SplittableRandom(1))
+        new ConfigUpdateMaker(List.of(signers), new SplittableRandom(1))
             .update(genesis, root -> root.setModPolicy("Writers"));
     Bytes next =
-        new BlockMaker(CHANNEL, orderer, new SplittableRandom(1))
+        network
+            .blockMaker(CHANNEL, ORDERER_ORG)
             .configuring(ConfigUpdates.apply(genesis, update))
             .serialized();
-
-    assertThat(new ConfigValidator(network.nodeInChannel(ORG1, 0, CHANNEL)).validate(genesis, next))
-        .containsInstanceOf(ConfigVerdict.Unproven.class);
+    return new ConfigValidator(network.nodeInChannel(ORG1, 0, CHANNEL))
+        .validate(genesis, next)
+        .orElseThrow();
   }
 
   private static Bytes genesis(Ed25519TestNetwork network) {

@@ -137,6 +137,19 @@ final class Ed25519TestNetwork {
 
   // ---- identities ------------------------------------------------------------------------------
 
+  SigningIdentity admin(OrgId org) {
+    return signer(org, generated(org).admin().mspFolder());
+  }
+
+  SigningIdentity firstNode(OrgId org) {
+    return signer(org, mspFolder(org, 0));
+  }
+
+  private static SigningIdentity signer(OrgId org, Path mspFolder) {
+    return SigningIdentity.open(
+        mspFolder, org.mspId(), SignatureProvider.select(ProviderPreference.JDK), NOW);
+  }
+
   PeerIdentity revokedIdentity() {
     return revokedIdentity;
   }
@@ -191,10 +204,7 @@ final class Ed25519TestNetwork {
 
   /** Makes blocks that a member of {@code org} signs. */
   BlockMaker blockMaker(ChannelId channel, OrgId org) {
-    SigningIdentity signer =
-        SigningIdentity.open(
-            mspFolder(org, 0), org.mspId(), SignatureProvider.select(ProviderPreference.JDK), NOW);
-    return new BlockMaker(channel, signer, new SplittableRandom(1));
+    return new BlockMaker(channel, firstNode(org), new SplittableRandom(1));
   }
 
   /** A block of the channel's chain, which is always the same. */
