@@ -12,6 +12,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.grpc.GrpcKeepalive;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.ledger.ChannelFile;
@@ -91,6 +92,7 @@ final class FileChecks {
 
   /** Looks at the configuration of a node that would start. */
   void checkConfiguration(NodePreview node) {
+    checkCrypto(node.crypto());
     checkKeepalive(settings.transport().keepalive());
     Optional<TlsCertificate> server =
         tls().flatMap(tls -> TlsCertificate.in(tls.server().certificate()));
@@ -124,6 +126,12 @@ final class FileChecks {
                 .formatted(channel.file(), own(), settings.msp().folder()));
       }
     }
+  }
+
+  /** Reports each security check that the node's crypto adapter lacks. */
+  void checkCrypto(MessageCryptoService crypto) {
+    SecurityCheck.missingFrom(crypto)
+        .forEach(check -> add(Mistake.SECURITY_CHECK_MISSING, check.warning()));
   }
 
   private void checkKeepalive(GrpcKeepalive keepalive) {

@@ -61,6 +61,10 @@ enum Mistake {
       "One side does not accept the other as a member, so they exchange nothing.",
       "Give both the newest configuration block of the same channel. If they have it, compare the"
           + " authorities and revocation lists in their MSP folders."),
+  SECURITY_CHECK_MISSING(
+      "The node runs with weaker security than a Fabric peer.",
+      "Implement the method in the crypto adapter, or select another adapter with"
+          + " `hearsay.crypto`."),
   CERTIFICATE_ENDS(
       "Others refuse connections and messages with a certificate that has ended.",
       "Renew the certificate. A running node uses new files without a restart."),

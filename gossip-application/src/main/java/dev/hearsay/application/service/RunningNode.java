@@ -41,6 +41,7 @@ import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Scheduler;
+import dev.hearsay.domain.port.SecurityCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +97,8 @@ public final class RunningNode implements GossipService {
    * name in the node's certificate, with hyphens for dots, since log formats shorten what is before
    * the last dot.
    *
+   * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter lacks.
+   *
    * @param self how the node describes itself
    * @throws dev.hearsay.domain.port.CommException if the transport cannot start
    */
@@ -128,6 +131,9 @@ public final class RunningNode implements GossipService {
       NodeRuntime runtime,
       NodeMaker maker,
       LoopPorts loop) {
+    for (SecurityCheck missing : SecurityCheck.missingFrom(ports.crypto())) {
+      LOG.warn("reduced security: {}", missing.warning());
+    }
     HeapLimits heap = HeapLimits.ofThisProcess();
     NodePorts logged = ports.metrics().replacesLog() ? ports : logged(ports, self.identity());
     RunningNode running =
