@@ -30,9 +30,9 @@
     <module>adapter-mvstore</module>
     <module>adapter-pkcs11</module>
     <module>adapter-embed</module>
+    <module>adapter-http</module>
     <module>gossip-testkit</module>
     <module>.ci</module>
-    <module>bootstrap/map</module>
     <module>bootstrap</module>
     <module>dist/bom</module>
     <module>dist/relocations/proto</module>

@@ -62,6 +62,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-embed</artifactId>
     </dependency>
     <dependency>
@@ -198,7 +202,7 @@
             </goals>
             <configuration>
               <generateGitPropertiesFile>true</generateGitPropertiesFile>
-              <generateGitPropertiesFilename>${project.build.outputDirectory}/dev/hearsay/bootstrap/cli/git.properties</generateGitPropertiesFilename>
+              <generateGitPropertiesFilename>${project.build.outputDirectory}/dev/hearsay/git.properties</generateGitPropertiesFilename>
               <includeOnlyProperties>^git.commit.id.abbrev$</includeOnlyProperties>
               <failOnNoGitDirectory>false</failOnNoGitDirectory>
               <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>

@@ -23,6 +23,7 @@
   <modules>
     <module>contracts</module>
     <module>simulator</module>
+    <module>map</module>
     <module>browser</module>
     <module>examples</module>
     <module>containers</module>

@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-map</artifactId>
     </dependency>
     <dependency>
@@ -115,7 +119,7 @@
                 <argument>dev.hearsay.testkit.browser.page.PageAssembler</argument>
                 <argument>${project.build.directory}/hearsay.html</argument>
                 <argument>${project.basedir}/src/main/page</argument>
-                <argument>${project.basedir}/../../bootstrap/map/src/main/resources/dev/hearsay/map</argument>
+                <argument>${project.basedir}/../../adapter-http/src/main/resources/dev/hearsay/http/map</argument>
                 <argument>${project.build.directory}/nodes</argument>
               </arguments>
             </configuration>

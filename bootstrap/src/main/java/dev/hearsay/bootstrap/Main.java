@@ -2,15 +2,14 @@
 
 package dev.hearsay.bootstrap;
 
-import dev.hearsay.bootstrap.admin.PublishCommand;
 import dev.hearsay.bootstrap.channel.ChannelCommand;
 import dev.hearsay.bootstrap.cli.CommandGroup;
 import dev.hearsay.bootstrap.cli.CryptoCommand;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.OneLineErrors;
 import dev.hearsay.bootstrap.cli.PathConverter;
-import dev.hearsay.bootstrap.cli.ProgramVersion;
 import dev.hearsay.bootstrap.cli.ResultStream;
+import dev.hearsay.bootstrap.client.PublishCommand;
 import dev.hearsay.bootstrap.doctor.CheckCommand;
 import dev.hearsay.bootstrap.doctor.DoctorCommand;
 import dev.hearsay.bootstrap.inspect.ChannelsCommand;
@@ -29,6 +28,7 @@ import dev.hearsay.bootstrap.lab.replay.ReplayCommand;
 import dev.hearsay.bootstrap.lab.simulate.SimulateCommand;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.node.NodeCommand;
+import dev.hearsay.http.operations.ProgramVersion;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
@@ -162,7 +162,7 @@ public final class Main extends CommandGroup {
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {
-      return new String[] {ProgramVersion.current().toString()};
+      return new String[] {ProgramVersion.of(Main.class).toString()};
     }
   }
 }

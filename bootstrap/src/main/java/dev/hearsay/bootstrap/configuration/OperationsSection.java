@@ -4,10 +4,10 @@ package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.configuration.PeerSettings.Admin;
-import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
-import dev.hearsay.bootstrap.configuration.PeerSettings.HttpSecurity;
-import dev.hearsay.bootstrap.configuration.PeerSettings.Operations;
+import dev.hearsay.http.admin.AdminSettings;
+import dev.hearsay.http.operations.HttpAddress;
+import dev.hearsay.http.operations.HttpSecurity;
+import dev.hearsay.http.operations.OperationsSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +33,7 @@ final class OperationsSection {
 
   private static final String OFF = "off";
   private static final ListenAddress DEFAULT_ADMIN_ADDRESS =
-      new ListenAddress("127.0.0.1", Admin.DEFAULT_PORT);
+      new ListenAddress("127.0.0.1", AdminSettings.DEFAULT_PORT);
 
   private final ConfigValues values;
 
@@ -58,13 +58,13 @@ final class OperationsSection {
    * @throws SetupException if a value is malformed, keys contradict each other, or a file is
    *     missing
    */
-  Operations read() {
+  OperationsSettings read() {
     boolean metrics = servesMetrics();
     HttpAddress address =
         metrics
             ? metricsAt(hasMetricsAddress ? PeerKeys.METRICS_ADDRESS : PeerKeys.OPERATIONS_ADDRESS)
             : withoutMetrics();
-    return new Operations(
+    return new OperationsSettings(
         address,
         metrics,
         address instanceof HttpAddress.On ? security() : new HttpSecurity.Plaintext());
@@ -154,7 +154,7 @@ final class OperationsSection {
    *
    * @throws SetupException if a value is malformed, or a file for TLS is missing
    */
-  Admin admin() {
+  AdminSettings admin() {
     Key<String> key = PeerKeys.ADMIN_ADDRESS;
     HttpAddress address =
         switch (values.get(key)) {
@@ -162,7 +162,7 @@ final class OperationsSection {
           case OFF -> new HttpAddress.Off();
           default -> new HttpAddress.On(listenAddress(key), key.path());
         };
-    return new Admin(
+    return new AdminSettings(
         address,
         values.get(PeerKeys.ADMIN_TLS)
             ? tls(PeerKeys.ADMIN_TLS, true)

@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.id.Bytes;
@@ -10,6 +11,8 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.GrpcSettings;
+import dev.hearsay.http.admin.AdminSettings;
+import dev.hearsay.http.operations.OperationsSettings;
 import dev.hearsay.pkcs11.TokenSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,15 +43,15 @@ import org.jspecify.annotations.Nullable;
 public record PeerSettings(
     LocalMsp msp,
     ListenAddress listen,
-    Endpoints endpoints,
+    NodeEndpoints endpoints,
     NodeSettings node,
     GrpcSettings transport,
     DeliveryClientSettings delivery,
     GrpcOrdererSettings ordererTransport,
     PrivateData privateData,
     boolean keepsLedgers,
-    Operations operations,
-    Admin admin,
+    OperationsSettings operations,
+    AdminSettings admin,
     AdapterNames adapters,
     String signatureProvider,
     List<String> unusedKeys) {
@@ -95,24 +98,6 @@ public record PeerSettings(
   public record HardwareModule(TokenSettings token, UnaryOperator<Bytes> ids) {}
 
   /**
-   * Endpoints of the node and its bootstrap peers.
-   *
-   * @param internal where its own organization reaches it
-   * @param alternatives what {@code internal} could be instead, if it was detected on a machine
-   *     with several addresses
-   * @param external where other organizations reach it; {@link Endpoint#NONE} hides it from them
-   * @param bootstrap peers of its own organization that it contacts at start
-   */
-  public record Endpoints(
-      Endpoint internal, List<Endpoint> alternatives, Endpoint external, List<Endpoint> bootstrap) {
-    /** Keeps unmodifiable copies. */
-    public Endpoints {
-      alternatives = List.copyOf(alternatives);
-      bootstrap = List.copyOf(bootstrap);
-    }
-  }
-
-  /**
    * The limits of the transient store.
    *
    * @param folder the folder of this node alone
@@ -145,70 +130,5 @@ public record PeerSettings(
     public AdapterNames {
       metrics = List.copyOf(metrics);
     }
-  }
-
-  /**
-   * The server for monitoring and log levels.
-   *
-   * @param address whether and where it listens
-   * @param metrics whether it serves metrics
-   * @param security whether it uses TLS
-   */
-  public record Operations(HttpAddress address, boolean metrics, HttpSecurity security) {}
-
-  /** Whether an HTTP server uses TLS. */
-  public sealed interface HttpSecurity {
-    /** It does not. */
-    record Plaintext() implements HttpSecurity {}
-
-    /**
-     * It does.
-     *
-     * @param certificate the PEM file with the certificate of the server
-     * @param key the PEM file with its key
-     * @param clientAuthRequired whether clients without certificate cannot connect at all
-     * @param clientRoots the PEM files with the authorities of clients
-     */
-    record Tls(Path certificate, Path key, boolean clientAuthRequired, List<Path> clientRoots)
-        implements HttpSecurity {
-      /** Keeps an unmodifiable copy. */
-      public Tls {
-        clientRoots = List.copyOf(clientRoots);
-      }
-    }
-  }
-
-  /**
-   * The admin interface.
-   *
-   * @param address where it is served
-   * @param security whether with TLS
-   * @param isPublic whether it shows the state of the node to other machines without TLS
-   */
-  public record Admin(HttpAddress address, HttpSecurity security, boolean isPublic) {
-    /** Used on the loopback interface unless another address is configured. */
-    public static final int DEFAULT_PORT = 9444;
-  }
-
-  /** Whether and where an HTTP server listens. */
-  public sealed interface HttpAddress {
-    /** There is none. */
-    record Off() implements HttpAddress {}
-
-    /**
-     * It listens on an address.
-     *
-     * @param listen the address
-     * @param key the key that configures it, for error messages
-     */
-    record On(ListenAddress listen, String key) implements HttpAddress {}
-
-    /**
-     * It listens on an address if that is free, since nobody has configured it.
-     *
-     * @param listen the address
-     * @param key the key that would configure another one
-     */
-    record Default(ListenAddress listen, String key) implements HttpAddress {}
   }
 }

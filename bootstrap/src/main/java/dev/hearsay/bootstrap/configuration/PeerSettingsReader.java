@@ -3,9 +3,9 @@
 package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
-import dev.hearsay.bootstrap.configuration.PeerSettings.Endpoints;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
 import dev.hearsay.bootstrap.configuration.PeerSettings.PrivateData;
 import dev.hearsay.domain.id.Endpoint;
@@ -77,9 +77,9 @@ public final class PeerSettingsReader {
         values.unused());
   }
 
-  private static Endpoints endpoints(ConfigValues values, AddressSection addresses) {
+  private static NodeEndpoints endpoints(ConfigValues values, AddressSection addresses) {
     List<Endpoint> internal = addresses.internalEndpoints();
-    return new Endpoints(
+    return new NodeEndpoints(
         internal.getFirst(),
         internal.subList(1, internal.size()),
         values.get(PeerKeys.EXTERNAL_ENDPOINT),

@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.doctor;
 
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
-import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.node.ConfigurationOptions;
 import dev.hearsay.bootstrap.node.NodePreview;
 import dev.hearsay.bootstrap.node.OwnCertificate;
@@ -15,6 +14,7 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
+import dev.hearsay.http.operations.HttpAddress;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.PrintWriter;
 import java.util.List;

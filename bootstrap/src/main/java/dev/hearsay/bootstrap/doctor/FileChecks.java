@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.doctor;
 
+import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.node.NodePreview;
 import dev.hearsay.bootstrap.node.OwnCertificate;
@@ -146,7 +147,7 @@ final class FileChecks {
   }
 
   private void checkHosts(TlsCertificate server) {
-    PeerSettings.Endpoints endpoints = settings.endpoints();
+    NodeEndpoints endpoints = settings.endpoints();
     List.of(endpoints.internal(), endpoints.external()).stream()
         .filter(Endpoint::isDialable)
         .filter(endpoint -> !server.isFor(endpoint.host()))

@@ -3,7 +3,7 @@
 package dev.hearsay.bootstrap.doctor;
 
 import dev.hearsay.application.base.ListenAddress;
-import dev.hearsay.bootstrap.configuration.PeerSettings.Endpoints;
+import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.bootstrap.doctor.GossipProbe.Answer;
 import dev.hearsay.bootstrap.node.NodePreview;
 import dev.hearsay.crypto.msp.ParsedIdentity;
@@ -114,7 +114,7 @@ final class PeerChecks implements AutoCloseable {
 
   private List<Visit> visits() {
     List<Visit> visits = new ArrayList<>();
-    Endpoints endpoints = node.settings().endpoints();
+    NodeEndpoints endpoints = node.settings().endpoints();
     Set<Endpoint> own = new LinkedHashSet<>(List.of(endpoints.internal(), endpoints.external()));
     own.remove(Endpoint.NONE);
     if (isRunningHere()) {

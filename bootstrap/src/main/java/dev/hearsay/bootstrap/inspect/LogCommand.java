@@ -2,10 +2,10 @@
 
 package dev.hearsay.bootstrap.inspect;
 
-import dev.hearsay.bootstrap.admin.AdminClient;
-import dev.hearsay.bootstrap.admin.AdminException;
-import dev.hearsay.bootstrap.admin.AdminOptions;
 import dev.hearsay.bootstrap.cli.ExitCodes;
+import dev.hearsay.bootstrap.client.AdminClient;
+import dev.hearsay.bootstrap.client.AdminException;
+import dev.hearsay.bootstrap.client.AdminOptions;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

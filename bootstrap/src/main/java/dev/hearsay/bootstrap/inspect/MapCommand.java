@@ -3,18 +3,18 @@
 package dev.hearsay.bootstrap.inspect;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.bootstrap.admin.AdminException;
-import dev.hearsay.bootstrap.admin.AdminOptions;
-import dev.hearsay.bootstrap.admin.MapRoutes;
-import dev.hearsay.bootstrap.admin.MapServer;
-import dev.hearsay.bootstrap.admin.TlsOptions;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.Termination;
 import dev.hearsay.bootstrap.cli.UsageCheck;
-import dev.hearsay.bootstrap.observation.EventFeed;
-import dev.hearsay.bootstrap.observation.NetworkReport;
+import dev.hearsay.bootstrap.client.AdminException;
+import dev.hearsay.bootstrap.client.AdminOptions;
+import dev.hearsay.bootstrap.client.TlsOptions;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.map.ObservationJson;
+import dev.hearsay.http.admin.MapRoutes;
+import dev.hearsay.http.admin.MapServer;
+import dev.hearsay.http.map.ObservationJson;
+import dev.hearsay.http.report.EventFeed;
+import dev.hearsay.http.report.NetworkReport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

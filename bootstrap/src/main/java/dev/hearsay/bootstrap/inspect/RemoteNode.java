@@ -2,12 +2,12 @@
 
 package dev.hearsay.bootstrap.inspect;
 
-import dev.hearsay.bootstrap.admin.AdminClient;
-import dev.hearsay.bootstrap.admin.AdminException;
-import dev.hearsay.bootstrap.admin.Pacer;
-import dev.hearsay.bootstrap.observation.EventFeed;
+import dev.hearsay.bootstrap.client.AdminClient;
+import dev.hearsay.bootstrap.client.AdminException;
+import dev.hearsay.bootstrap.client.Pacer;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.map.Observation;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.report.EventFeed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

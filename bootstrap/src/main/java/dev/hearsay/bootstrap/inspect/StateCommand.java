@@ -2,11 +2,11 @@
 
 package dev.hearsay.bootstrap.inspect;
 
-import dev.hearsay.bootstrap.admin.AdminClient;
-import dev.hearsay.bootstrap.admin.AdminException;
-import dev.hearsay.bootstrap.admin.AdminOptions;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.OutputTarget;
+import dev.hearsay.bootstrap.client.AdminClient;
+import dev.hearsay.bootstrap.client.AdminException;
+import dev.hearsay.bootstrap.client.AdminOptions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,11 +3,11 @@
 package dev.hearsay.bootstrap.inspect;
 
 import dev.hearsay.application.log.PrintableText;
-import dev.hearsay.bootstrap.admin.AdminClient;
-import dev.hearsay.bootstrap.admin.AdminException;
-import dev.hearsay.bootstrap.admin.AdminOptions;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.Termination;
+import dev.hearsay.bootstrap.client.AdminClient;
+import dev.hearsay.bootstrap.client.AdminException;
+import dev.hearsay.bootstrap.client.AdminOptions;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;

@@ -26,7 +26,7 @@ public final class LogLibrary {
     }
   }
 
-  /** Whether it is Logback, whose {@link LogLevels} can be changed. */
+  /** Whether it is Logback, whose {@link LogbackLevels} can be changed. */
   public static boolean isLogback() {
     return LoggerFactory.getILoggerFactory().getClass().getName().equals(LOGBACK);
   }

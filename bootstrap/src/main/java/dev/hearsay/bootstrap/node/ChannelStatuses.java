@@ -4,10 +4,10 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
-import dev.hearsay.bootstrap.observation.ChannelStatus;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.http.report.ChannelStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

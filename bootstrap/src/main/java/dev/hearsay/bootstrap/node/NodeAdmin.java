@@ -5,11 +5,11 @@ package dev.hearsay.bootstrap.node;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.LedgerPublisher;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.admin.AdminServer;
-import dev.hearsay.bootstrap.admin.LedgerInfo;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.http.admin.AdminServer;
+import dev.hearsay.http.admin.LedgerInfo;
 import java.util.Optional;
 
 /** Carries out requests to the admin API on a running node. */

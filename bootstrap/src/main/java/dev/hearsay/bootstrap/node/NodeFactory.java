@@ -6,6 +6,7 @@ import com.google.inject.Injector;
 import com.google.inject.Module;
 import com.google.inject.util.Modules;
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitPorts;
@@ -19,8 +20,6 @@ import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.bootstrap.configuration.DataFolder;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
-import dev.hearsay.bootstrap.observation.EventFeed;
-import dev.hearsay.bootstrap.observation.NodeObserver;
 import dev.hearsay.bootstrap.wiring.AssembledNode;
 import dev.hearsay.bootstrap.wiring.Assembly;
 import dev.hearsay.bootstrap.wiring.HearsayModule;
@@ -32,6 +31,8 @@ import dev.hearsay.bootstrap.wiring.NodePlan;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.http.report.EventFeed;
+import dev.hearsay.http.report.NodeObserver;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.time.Clock;
 import java.time.Duration;
@@ -138,7 +139,7 @@ final class NodeFactory implements AutoCloseable {
     List<Module> modules = new ArrayList<>(shared);
     modules.add(adapters.newCrypto());
     modules.add(adapters.transport(port));
-    PeerSettings.Endpoints endpoints = settings.endpoints();
+    NodeEndpoints endpoints = settings.endpoints();
     Module node =
         new HearsayModule(
             new NodePlan(settings.node(), endpoints.internal(), endpoints.external()),

@@ -9,20 +9,24 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
-import dev.hearsay.bootstrap.admin.AdminServer;
-import dev.hearsay.bootstrap.admin.LedgerInfo;
-import dev.hearsay.bootstrap.admin.MapRoutes;
-import dev.hearsay.bootstrap.admin.NodeRoutes;
 import dev.hearsay.bootstrap.configuration.DataFolder;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
-import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
-import dev.hearsay.bootstrap.observation.ObservedNode;
-import dev.hearsay.bootstrap.observation.ObservedNodes;
-import dev.hearsay.bootstrap.operations.OperationsEndpoint;
+import dev.hearsay.bootstrap.log.LogLibrary;
+import dev.hearsay.bootstrap.log.LogbackLevels;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.http.admin.AdminServer;
+import dev.hearsay.http.admin.LedgerInfo;
+import dev.hearsay.http.admin.MapRoutes;
+import dev.hearsay.http.admin.NodeRoutes;
+import dev.hearsay.http.operations.HttpAddress;
+import dev.hearsay.http.operations.OperationsEndpoint;
+import dev.hearsay.http.operations.ProcessInfo;
+import dev.hearsay.http.operations.ProgramVersion;
+import dev.hearsay.http.report.ObservedNode;
+import dev.hearsay.http.report.ObservedNodes;
 import dev.hearsay.metrics.CertificateMetrics;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.time.Clock;
@@ -57,6 +61,10 @@ public final class NodeProcess implements AutoCloseable {
 
   private final NodeFactory factory;
   private final PrometheusGossipMetrics metrics = new PrometheusGossipMetrics();
+  private final ProcessInfo process =
+      new ProcessInfo(
+          ProgramVersion.of(NodeProcess.class),
+          LogLibrary.isLogback() ? new LogbackLevels() : null);
   private final CredentialWatch credentials;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -83,6 +91,7 @@ public final class NodeProcess implements AutoCloseable {
       CertificateMetrics.register(metrics, Clock.systemUTC(), credentials::ends);
       OperationsEndpoint.start(
               settings.operations(),
+              process,
               metrics,
               () -> running().map(NodeInstance::service),
               factory.signing()::problem)
@@ -144,7 +153,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private AdminServer adminServer(ListenAddress listen, String key) {
-    Map<String, HttpHandler> state = new HashMap<>(NodeRoutes.of(this::observed));
+    Map<String, HttpHandler> state = new HashMap<>(NodeRoutes.of(this::observed, process));
     state.putAll(
         MapRoutes.of(
             factory.observer().nameOf(node.self().pkiId()),

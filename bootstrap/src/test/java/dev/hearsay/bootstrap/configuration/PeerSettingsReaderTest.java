@@ -5,13 +5,14 @@ package dev.hearsay.bootstrap.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.base.ListenAddress;
-import dev.hearsay.bootstrap.configuration.PeerSettings.HttpAddress;
-import dev.hearsay.bootstrap.configuration.PeerSettings.HttpSecurity;
-import dev.hearsay.bootstrap.configuration.PeerSettings.Operations;
 import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.TransportSecurity.KeyFiles;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
+import dev.hearsay.http.admin.AdminSettings;
+import dev.hearsay.http.operations.HttpAddress;
+import dev.hearsay.http.operations.HttpSecurity;
+import dev.hearsay.http.operations.OperationsSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,7 @@ class PeerSettingsReaderTest {
     assertThat(settings.operations().address()).isEqualTo(new HttpAddress.Off());
     assertThat(settings.admin())
         .isEqualTo(
-            new PeerSettings.Admin(
+            new AdminSettings(
                 new HttpAddress.Default(
                     new ListenAddress("127.0.0.1", 9444), "hearsay.adminAddress"),
                 new HttpSecurity.Plaintext(),
@@ -225,7 +226,8 @@ class PeerSettingsReaderTest {
   @Test
   void operationsAreServedOnlyWhereAnAddressIsConfigured() {
     assertThat(operations("metrics: {provider: disabled}"))
-        .isEqualTo(new Operations(new HttpAddress.Off(), false, new HttpSecurity.Plaintext()));
+        .isEqualTo(
+            new OperationsSettings(new HttpAddress.Off(), false, new HttpSecurity.Plaintext()));
     assertThat(operations("operations: {listenAddress: 'a:1'}"))
         .isEqualTo(servedAt("operations.listenAddress", false));
   }
@@ -247,12 +249,12 @@ class PeerSettingsReaderTest {
             new HttpAddress.On(new ListenAddress("127.0.0.1", 9443), "operations.listenAddress"));
   }
 
-  private Operations operations(String yaml) {
+  private OperationsSettings operations(String yaml) {
     return config.read(yaml).operations();
   }
 
-  private static Operations servedAt(String key, boolean metrics) {
-    return new Operations(
+  private static OperationsSettings servedAt(String key, boolean metrics) {
+    return new OperationsSettings(
         new HttpAddress.On(new ListenAddress("a", 1), key), metrics, new HttpSecurity.Plaintext());
   }
 

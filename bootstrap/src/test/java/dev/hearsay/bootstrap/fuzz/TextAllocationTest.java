@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.hearsay.bootstrap.configuration.InMemoryConfiguration;
-import dev.hearsay.bootstrap.operations.JsonInput;
+import dev.hearsay.http.operations.JsonInput;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;

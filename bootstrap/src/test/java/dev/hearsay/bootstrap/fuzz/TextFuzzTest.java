@@ -10,9 +10,9 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.bootstrap.configuration.GoDuration;
 import dev.hearsay.bootstrap.configuration.InMemoryConfiguration;
-import dev.hearsay.bootstrap.log.LogLevels;
-import dev.hearsay.bootstrap.operations.JsonInput;
+import dev.hearsay.bootstrap.log.LogbackLevels;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.http.operations.JsonInput;
 import dev.hearsay.testkit.scenario.Script;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -129,7 +129,7 @@ class TextFuzzTest {
   }
 
   private static void logSpec(String text) {
-    LogLevels levels = ReflectionSupport.newInstance(LogLevels.class, new LoggerContext());
+    LogbackLevels levels = ReflectionSupport.newInstance(LogbackLevels.class, new LoggerContext());
     Optional<String> normalized =
         unlessRejected(() -> {
           levels.activate(text);

@@ -4,18 +4,18 @@ package dev.hearsay.bootstrap.map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.admin.MapRoutes;
-import dev.hearsay.bootstrap.admin.MapServer;
-import dev.hearsay.bootstrap.admin.TimelineRoutes;
-import dev.hearsay.bootstrap.observation.EventFeed;
-import dev.hearsay.bootstrap.observation.NetworkReport;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.map.Chromium;
-import dev.hearsay.map.Observation;
-import dev.hearsay.map.Observation.Forwarded;
-import dev.hearsay.map.ObservationJson;
-import dev.hearsay.map.WithChromium;
+import dev.hearsay.http.admin.MapRoutes;
+import dev.hearsay.http.admin.MapServer;
+import dev.hearsay.http.admin.TimelineRoutes;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.map.Observation.Forwarded;
+import dev.hearsay.http.map.ObservationJson;
+import dev.hearsay.http.report.EventFeed;
+import dev.hearsay.http.report.NetworkReport;
+import dev.hearsay.testkit.map.Chromium;
+import dev.hearsay.testkit.map.WithChromium;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.recording.Replay;
 import dev.hearsay.application.recording.ReplayReport;
 import dev.hearsay.application.service.Await;
-import dev.hearsay.bootstrap.admin.AdminClient;
+import dev.hearsay.bootstrap.client.AdminClient;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.bootstrap.wiring.ListenerModule;

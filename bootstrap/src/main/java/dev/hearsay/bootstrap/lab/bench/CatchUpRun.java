@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.lab.bench;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.ledger.BlockSink;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.bootstrap.admin.Pacer;
+import dev.hearsay.bootstrap.client.Pacer;
 import dev.hearsay.bootstrap.lab.network.GrpcLinks;
 import dev.hearsay.bootstrap.lab.network.LocalNetwork;
 import dev.hearsay.bootstrap.lab.network.LocalNode;

@@ -2,7 +2,6 @@
 
 package dev.hearsay.bootstrap.lab.bench;
 
-import dev.hearsay.bootstrap.admin.Workload;
 import dev.hearsay.bootstrap.cli.DurationConverter;
 import dev.hearsay.bootstrap.cli.ExitCodes;
 import dev.hearsay.bootstrap.cli.OneLineErrors;
@@ -10,6 +9,7 @@ import dev.hearsay.bootstrap.cli.OutputTarget;
 import dev.hearsay.bootstrap.cli.OwnProgram;
 import dev.hearsay.bootstrap.cli.Termination;
 import dev.hearsay.bootstrap.cli.UsageCheck;
+import dev.hearsay.bootstrap.client.Workload;
 import dev.hearsay.bootstrap.lab.bench.Comparison.Benchmark;
 import dev.hearsay.bootstrap.lab.bench.ProgramRun.NoResultException;
 import java.io.PrintWriter;

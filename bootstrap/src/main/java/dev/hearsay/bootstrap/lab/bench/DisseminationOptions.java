@@ -3,11 +3,11 @@
 package dev.hearsay.bootstrap.lab.bench;
 
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.bootstrap.admin.Workload;
 import dev.hearsay.bootstrap.cli.DurationConverter;
 import dev.hearsay.bootstrap.cli.JsonOption;
 import dev.hearsay.bootstrap.cli.OutputTarget;
 import dev.hearsay.bootstrap.cli.UsageCheck;
+import dev.hearsay.bootstrap.client.Workload;
 import dev.hearsay.bootstrap.lab.load.WorkloadOptions;
 import dev.hearsay.bootstrap.lab.network.CryptoSources;
 import dev.hearsay.bootstrap.lab.network.LinkSources;

@@ -2,9 +2,9 @@
 
 package dev.hearsay.bootstrap.lab.demo;
 
-import dev.hearsay.bootstrap.admin.Pacer;
-import dev.hearsay.bootstrap.admin.Workload;
 import dev.hearsay.bootstrap.cli.Quantity;
+import dev.hearsay.bootstrap.client.Pacer;
+import dev.hearsay.bootstrap.client.Workload;
 import dev.hearsay.bootstrap.lab.demo.DemoResult.Cost;
 import dev.hearsay.bootstrap.lab.demo.DemoResult.Formation;
 import dev.hearsay.bootstrap.lab.load.BlockPublisher;

@@ -4,9 +4,9 @@ package dev.hearsay.bootstrap.lab.demo;
 
 import dev.hearsay.bootstrap.lab.network.LocalNetwork;
 import dev.hearsay.bootstrap.lab.network.LocalNode;
-import dev.hearsay.bootstrap.observation.NodeSummary;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.http.report.NodeSummary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

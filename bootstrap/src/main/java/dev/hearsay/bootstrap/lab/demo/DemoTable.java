@@ -8,7 +8,7 @@ import dev.hearsay.bootstrap.lab.demo.DemoSnapshot.Node;
 import dev.hearsay.bootstrap.lab.demo.DemoSnapshot.State;
 import dev.hearsay.bootstrap.lab.demo.DemoSnapshot.State.Running;
 import dev.hearsay.bootstrap.lab.network.LocalNetwork;
-import dev.hearsay.bootstrap.observation.NodeSummary;
+import dev.hearsay.http.report.NodeSummary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

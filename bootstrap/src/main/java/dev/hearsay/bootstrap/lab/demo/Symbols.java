@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.lab.demo;
 
-import dev.hearsay.bootstrap.observation.NodeSummary.Opinion;
+import dev.hearsay.http.report.NodeSummary.Opinion;
 import java.nio.charset.Charset;
 
 /** The characters for the states of peers. */

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.lab.load;
 
-import dev.hearsay.bootstrap.admin.Workload;
 import dev.hearsay.bootstrap.cli.BlockSizeOption;
+import dev.hearsay.bootstrap.client.Workload;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -3,11 +3,11 @@
 package dev.hearsay.bootstrap.lab.network;
 
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.bootstrap.observation.EventFeed;
 import dev.hearsay.bootstrap.plugin.AdapterChoice.Chosen;
 import dev.hearsay.bootstrap.plugin.StrategyOption;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.routing.StrategyProvider;
+import dev.hearsay.http.report.EventFeed;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

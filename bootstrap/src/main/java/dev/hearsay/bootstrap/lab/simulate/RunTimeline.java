@@ -3,13 +3,13 @@
 package dev.hearsay.bootstrap.lab.simulate;
 
 import com.sun.net.httpserver.HttpHandler;
-import dev.hearsay.bootstrap.admin.MapServer;
-import dev.hearsay.bootstrap.admin.TimelineRoutes;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.map.Observation;
-import dev.hearsay.map.simulation.HeartbeatPaths;
-import dev.hearsay.map.simulation.SimulationObserver;
+import dev.hearsay.http.admin.MapServer;
+import dev.hearsay.http.admin.TimelineRoutes;
+import dev.hearsay.http.map.Observation;
 import dev.hearsay.testkit.fault.Fault;
+import dev.hearsay.testkit.map.HeartbeatPaths;
+import dev.hearsay.testkit.map.SimulationObserver;
 import dev.hearsay.testkit.scenario.ScenarioReport;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;

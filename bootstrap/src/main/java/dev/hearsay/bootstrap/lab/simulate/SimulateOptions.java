@@ -2,11 +2,11 @@
 
 package dev.hearsay.bootstrap.lab.simulate;
 
-import dev.hearsay.bootstrap.admin.MapServer;
 import dev.hearsay.bootstrap.cli.DurationConverter;
 import dev.hearsay.bootstrap.cli.JsonOption;
 import dev.hearsay.bootstrap.cli.OutputTarget;
 import dev.hearsay.bootstrap.cli.UsageCheck;
+import dev.hearsay.http.admin.MapServer;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.testkit.scenario.Script;
 import java.nio.file.Path;

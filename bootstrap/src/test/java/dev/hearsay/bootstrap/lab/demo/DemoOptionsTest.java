@@ -4,10 +4,10 @@ package dev.hearsay.bootstrap.lab.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.admin.Workload;
 import dev.hearsay.bootstrap.cli.OneLineErrors;
 import dev.hearsay.bootstrap.cli.OutputTarget;
 import dev.hearsay.bootstrap.cli.UsageCheck;
+import dev.hearsay.bootstrap.client.Workload;
 import dev.hearsay.bootstrap.lab.network.CryptoSources;
 import dev.hearsay.bootstrap.lab.network.LinkSources;
 import dev.hearsay.domain.routing.PushSettings;

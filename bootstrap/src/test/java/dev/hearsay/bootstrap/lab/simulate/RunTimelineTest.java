@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.map.Observation;
-import dev.hearsay.map.Observation.Heartbeat;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.map.Observation.Heartbeat;
 import dev.hearsay.testkit.scenario.Scenario;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;

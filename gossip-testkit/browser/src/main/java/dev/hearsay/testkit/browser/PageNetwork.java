@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.browser;
 
-import dev.hearsay.map.Observation;
-import dev.hearsay.map.ObservationJson;
-import dev.hearsay.map.simulation.MessageObserver;
-import dev.hearsay.map.simulation.SimulationObserver;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.map.ObservationJson;
+import dev.hearsay.testkit.map.MessageObserver;
+import dev.hearsay.testkit.map.SimulationObserver;
 import dev.hearsay.testkit.scenario.InteractiveNetwork;
 import dev.hearsay.testkit.scenario.Script;
 import dev.hearsay.wire.ProtobufCodec;

@@ -3,8 +3,8 @@ package dev.hearsay.testkit.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.map.Chromium;
-import dev.hearsay.map.WithChromium;
+import dev.hearsay.testkit.map.Chromium;
+import dev.hearsay.testkit.map.WithChromium;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

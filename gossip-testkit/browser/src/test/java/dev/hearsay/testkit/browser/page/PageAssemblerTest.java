@@ -4,8 +4,8 @@ package dev.hearsay.testkit.browser.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.map.Chromium;
-import dev.hearsay.map.WithChromium;
+import dev.hearsay.testkit.map.Chromium;
+import dev.hearsay.testkit.map.WithChromium;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.admin;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.bootstrap.client.Pacer;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.map.ObservationJson;
+import dev.hearsay.http.operations.JsonResponse;
+import dev.hearsay.http.report.EventFeed;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Sends events as they happen, in the format of Server-Sent Events. A client that reads slowly
+ * misses events, and is told so.
+ */
+final class EventStream implements HttpHandler {
+  private static final Pattern AFTER = Pattern.compile("after=(\\d{1,18})");
+  private static final int BATCH = 200;
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  /**
+   * After so many pauses, comments show whether the client is still there, so that one that has
+   * gone does not count towards the limit of the server. The system accepts the first one in any
+   * case, and the second one only if nobody has refused the first.
+   */
+  private static final int SILENT_PAUSES = 10;
+
+  private static final int COMMENTS = 2;
+
+  private static final byte[] COMMENT = ":\n\n".getBytes(StandardCharsets.US_ASCII);
+
+  private final EventFeed feed;
+  private final ObservationJson json;
+
+  EventStream(EventFeed feed, ObservationJson json) {
+    this.feed = feed;
+    this.json = json;
+  }
+
+  @Override
+  public void handle(HttpExchange exchange) throws IOException {
+    OptionalLong after = firstNumber(exchange);
+    if (after.isEmpty()) {
+      JsonResponse.sendError(
+          exchange, HttpURLConnection.HTTP_BAD_REQUEST, "write /events or /events?after=NUMBER");
+      return;
+    }
+    exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
+    exchange.getResponseHeaders().set("Cache-Control", "no-store");
+    if (exchange.getRequestMethod().equals("HEAD")) {
+      exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, -1);
+      return;
+    }
+    exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+    try {
+      send(after.getAsLong(), exchange.getResponseBody());
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** The last event that the client has; the latest if it names none. */
+  private OptionalLong firstNumber(HttpExchange exchange) {
+    String last = exchange.getRequestHeaders().getFirst("Last-Event-ID");
+    String query = last == null ? exchange.getRequestURI().getRawQuery() : "after=" + last;
+    if (query == null) {
+      return OptionalLong.of(feed.last());
+    }
+    Matcher after = AFTER.matcher(query);
+    return after.matches() ? OptionalLong.of(Long.parseLong(after.group(1))) : OptionalLong.empty();
+  }
+
+  /** Ends when the client has gone, or the server closes the connection. */
+  private void send(long after, OutputStream out) throws IOException, InterruptedException {
+    long last = after;
+    int pauses = 0;
+    out.write(COMMENT);
+    out.flush();
+    while (true) {
+      List<Observation> next = feed.after(last, BATCH);
+      if (next.isEmpty()) {
+        if (last > feed.last()) {
+          // numbers of an earlier process
+          send(out, feed.last(), Map.of("type", "lost"));
+          last = feed.last();
+        }
+        pauses++;
+        if (pauses % SILENT_PAUSES < COMMENTS) {
+          out.write(COMMENT);
+          out.flush();
+        }
+        Pacer.pause(PAUSE);
+        continue;
+      }
+      if (next.getFirst().number() != last + 1) {
+        send(out, next.getFirst().number() - 1, Map.of("type", "lost"));
+      }
+      for (Observation observation : next) {
+        send(out, observation.number(), json.of(observation));
+      }
+      out.flush();
+      last = next.getLast().number();
+    }
+  }
+
+  private static void send(OutputStream out, long number, Map<String, Object> json)
+      throws IOException {
+    out.write(
+        "id: %s\ndata: %s\n\n"
+            .formatted(number, JSON.std.asString(json))
+            .getBytes(StandardCharsets.UTF_8));
+  }
+}

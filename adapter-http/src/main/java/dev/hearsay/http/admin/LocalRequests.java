@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.admin;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.http.operations.JsonResponse;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Protects a server on the loopback interface from pages of the internet: the browser of somebody
+ * on this machine could send their requests here. Such a request names another origin, or another
+ * host whose address is that of this machine.
+ */
+final class LocalRequests {
+  private static final Pattern LOCAL_HOST =
+      Pattern.compile("(localhost|127(\\.\\d{1,3}){3}|\\[::1])(:\\d{1,5})?");
+
+  private LocalRequests() {}
+
+  /** The same handlers by path, but requests from elsewhere are answered with 403. */
+  static Map<String, HttpHandler> only(Map<String, HttpHandler> handlers) {
+    Map<String, HttpHandler> local = new HashMap<>();
+    handlers.forEach((path, handler) -> local.put(path, only(handler)));
+    return local;
+  }
+
+  private static HttpHandler only(HttpHandler handler) {
+    return exchange -> {
+      if (isLocal(exchange)) {
+        handler.handle(exchange);
+      } else {
+        refuse(exchange);
+      }
+    };
+  }
+
+  /**
+   * Answers requests with a foreign origin with 403. The host may have any name, as programs other
+   * than browsers use it.
+   */
+  static HttpHandler withoutForeignOrigin(HttpHandler handler) {
+    return exchange -> {
+      if (hasForeignOrigin(exchange.getRequestHeaders())) {
+        refuse(exchange);
+      } else {
+        handler.handle(exchange);
+      }
+    };
+  }
+
+  private static void refuse(HttpExchange exchange) throws IOException {
+    JsonResponse.sendError(
+        exchange,
+        HttpURLConnection.HTTP_FORBIDDEN,
+        "only for requests to localhost or 127.0.0.1; from another machine, forward the port: ssh -L %1$s:127.0.0.1:%1$s MACHINE"
+            .formatted(exchange.getLocalAddress().getPort()));
+  }
+
+  private static boolean isLocal(HttpExchange exchange) {
+    Headers headers = exchange.getRequestHeaders();
+    String host = headers.getFirst("Host");
+    return host != null
+        && LOCAL_HOST.matcher(host.toLowerCase(Locale.ROOT)).matches()
+        && !hasForeignOrigin(headers);
+  }
+
+  private static boolean hasForeignOrigin(Headers headers) {
+    String origin = headers.getFirst("Origin");
+    return origin != null && !origin.equalsIgnoreCase("http://" + headers.getFirst("Host"));
+  }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.admin;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.operations.JsonResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The files of the live map. The page loads nothing from elsewhere, and may not. */
+final class MapPage {
+  private static final String FILES = "/map/";
+  private static final String FOLDER = "/dev/hearsay/http/map/";
+  private static final Pattern NAME = Pattern.compile("[a-z-]+\\.(html|css|js|svg)");
+  private static final int WITHOUT_BODY = -1;
+
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "html", "text/html; charset=utf-8",
+          "css", "text/css; charset=utf-8",
+          "js", "text/javascript; charset=utf-8",
+          "svg", "image/svg+xml");
+
+  private MapPage() {}
+
+  static Map<String, HttpHandler> handlers() {
+    return Map.of(
+        "/",
+        ReadOnly.of(exchange ->
+            send(exchange, exchange.getRequestURI().getPath().equals("/") ? "index.html" : "")),
+        FILES,
+        ReadOnly.of(exchange ->
+            send(exchange, exchange.getRequestURI().getPath().substring(FILES.length()))));
+  }
+
+  private static void send(HttpExchange exchange, String name) throws IOException {
+    Optional<byte[]> content = content(name);
+    if (content.isEmpty()) {
+      JsonResponse.sendError(exchange, HttpURLConnection.HTTP_NOT_FOUND, "no such resource");
+      return;
+    }
+    Headers headers = exchange.getResponseHeaders();
+    headers.set("Content-Type", TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
+    headers.set("Cache-Control", "no-cache");
+    headers.set("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'");
+    headers.set("X-Content-Type-Options", "nosniff");
+    boolean hasBody = exchange.getRequestMethod().equals("GET");
+    exchange.sendResponseHeaders(
+        HttpURLConnection.HTTP_OK, hasBody ? content.get().length : WITHOUT_BODY);
+    if (hasBody) {
+      exchange.getResponseBody().write(content.get());
+    }
+  }
+
+  private static Optional<byte[]> content(String name) throws IOException {
+    if (!NAME.matcher(name).matches()) {
+      return Optional.empty();
+    }
+    try (InputStream file = Observation.class.getResourceAsStream(FOLDER + name)) {
+      return file == null ? Optional.empty() : Optional.of(file.readAllBytes());
+    }
+  }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.admin;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.http.map.ObservationJson;
+import dev.hearsay.http.operations.JsonResponse;
+import dev.hearsay.http.report.EventFeed;
+import dev.hearsay.http.report.NetworkReport;
+import dev.hearsay.http.report.ObservedNodes;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** The routes of the live map of a running network: its page, the state, and the events. */
+public final class MapRoutes {
+  private final String title;
+  private final Supplier<NetworkReport> state;
+  private final EventFeed feed;
+
+  private MapRoutes(String title, Supplier<NetworkReport> state, EventFeed feed) {
+    this.title = title;
+    this.state = state;
+    this.feed = feed;
+  }
+
+  /**
+   * The handlers by path.
+   *
+   * @param title what the map shows
+   * @param nodes the nodes of this process
+   * @param feed the events of these nodes
+   */
+  public static Map<String, HttpHandler> of(String title, ObservedNodes nodes, EventFeed feed) {
+    return of(title, nodes::report, new ObservationJson(nodes::nameOf), feed);
+  }
+
+  /**
+   * The handlers by path.
+   *
+   * @param title what the map shows
+   * @param state the state of the network now
+   * @param json describes events
+   * @param feed the events of the network
+   */
+  public static Map<String, HttpHandler> of(
+      String title, Supplier<NetworkReport> state, ObservationJson json, EventFeed feed) {
+    MapRoutes routes = new MapRoutes(title, state, feed);
+    Map<String, HttpHandler> handlers = new TreeMap<>(MapPage.handlers());
+    handlers.put("/network", ReadOnly.of(routes::sendNetwork));
+    handlers.put("/events", ReadOnly.of(new EventStream(feed, json)));
+    return handlers;
+  }
+
+  private void sendNetwork(HttpExchange exchange) throws IOException {
+    // before the state is read: an event that it contains already changes nothing
+    long last = feed.last();
+    long now = feed.now();
+    NetworkReport report = state.get();
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("live", true);
+    json.put("title", title);
+    json.put("begin", feed.begin().toString());
+    json.put("now", now);
+    json.put("end", now);
+    json.put("last", last);
+    json.put("nodes", report.nodes());
+    json.put("views", report.views());
+    JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, json);
+  }
+}

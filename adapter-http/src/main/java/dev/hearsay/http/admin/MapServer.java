@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.admin;
+
+import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.metrics.OperationsServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the live map of a network in this process, for this machine only. */
+public final class MapServer implements AutoCloseable {
+  private static final int MAX_PORT = 65_535;
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
+
+  private final OperationsServer server;
+
+  /**
+   * Checks the value of {@code --web}.
+   *
+   * @param port null if the option is not set
+   * @throws IllegalArgumentException with one line that names the option
+   */
+  public static void requirePort(@Nullable Integer port) {
+    if (port != null && (port < 0 || port > MAX_PORT)) {
+      throw new IllegalArgumentException("--web " + port + " is not a port");
+    }
+  }
+
+  private MapServer(OperationsServer server) {
+    this.server = server;
+  }
+
+  /**
+   * Starts a server.
+   *
+   * @param port the port; 0 for any free one
+   * @param handlers the handlers by path
+   * @throws SetupException if the port is in use
+   */
+  public static MapServer start(int port, Map<String, HttpHandler> handlers) {
+    InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    try {
+      return new MapServer(
+          OperationsServer.start(address, null, TIME_LIMIT, LocalRequests.only(handlers)));
+    } catch (IOException e) {
+      throw new SetupException(
+          "--web %s: cannot listen on this port (%s); name another one, or none for any"
+              .formatted(port, e.getMessage()),
+          e);
+    }
+  }
+
+  /** The address of the page. */
+  public String url() {
+    return "http://127.0.0.1:%s/".formatted(server.port());
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}

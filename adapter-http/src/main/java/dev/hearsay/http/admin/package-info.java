@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * The admin API of a running node ({@link dev.hearsay.http.admin.AdminServer}), and the server of
+ * the live map ({@link dev.hearsay.http.admin.MapServer}).
+ */
+@NullMarked
+package dev.hearsay.http.admin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.operations;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.jr.ob.JSON;
+import java.io.IOException;
+import java.util.Map;
+
+/**
+ * Parses JSON received over HTTP. The caller limits the length of the text; this class limits its
+ * depth and the number of objects built from it.
+ */
+public final class JsonInput {
+  private static final int MAX_DEPTH = 50;
+
+  /** More than the state of thousands of nodes. */
+  private static final int MAX_TOKENS = 1_000_000;
+
+  private static final JSON PARSER =
+      JSON.builder(
+              JsonFactory.builder()
+                  // otherwise the parser keeps the field names of earlier inputs
+                  .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder()
+                          .maxNestingDepth(MAX_DEPTH)
+                          .maxTokenCount(MAX_TOKENS)
+                          .build())
+                  .build())
+          .build();
+
+  private JsonInput() {}
+
+  /**
+   * Parses a JSON object.
+   *
+   * @throws IllegalArgumentException with a one-line message if the text is anything else or
+   *     exceeds a limit
+   */
+  public static Map<String, Object> object(String text) {
+    Map<String, Object> fields;
+    try {
+      fields = PARSER.mapFrom(text);
+    } catch (IOException malformed) {
+      String reason = String.valueOf(malformed.getMessage()).lines().findFirst().orElse("");
+      throw new IllegalArgumentException("not a JSON object: " + reason, malformed);
+    }
+    if (fields == null) {
+      throw new IllegalArgumentException("not a JSON object: null");
+    }
+    return fields;
+  }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.operations;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.util.Map;
+
+/** Responses with a JSON object. */
+public final class JsonResponse {
+  private static final int WITHOUT_BODY = -1;
+
+  private JsonResponse() {}
+
+  /** Sends a JSON object; only the headers for a HEAD request. */
+  public static void send(HttpExchange exchange, int status, Map<String, Object> json)
+      throws IOException {
+    exchange.getResponseHeaders().set("Content-Type", "application/json");
+    if (exchange.getRequestMethod().equals("HEAD")) {
+      exchange.sendResponseHeaders(status, WITHOUT_BODY);
+      return;
+    }
+    byte[] body = JSON.std.asBytes(json);
+    exchange.sendResponseHeaders(status, body.length);
+    exchange.getResponseBody().write(body);
+  }
+
+  /** Sends an object with the field {@code error}. */
+  public static void sendError(HttpExchange exchange, int status, String reason)
+      throws IOException {
+    send(exchange, status, Map.of("error", reason));
+  }
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.operations;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Shows and changes the log levels of this process, as a Fabric peer does (settings §7). */
+public final class LogSpecHandler implements HttpHandler {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final int MAX_SPEC_BYTES = 64 << 10;
+
+  private final @Nullable LogLevels levels;
+
+  /** Creates a handler that answers with status 501 if {@code levels} is null. */
+  public LogSpecHandler(@Nullable LogLevels levels) {
+    this.levels = levels;
+  }
+
+  @Override
+  public void handle(HttpExchange exchange) throws IOException {
+    if (levels == null) {
+      JsonResponse.sendError(
+          exchange,
+          HttpURLConnection.HTTP_NOT_IMPLEMENTED,
+          "this node runs without Logback, so its log levels cannot be shown or changed");
+      return;
+    }
+    switch (exchange.getRequestMethod()) {
+      case "GET" ->
+          JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, Map.of("spec", levels.spec()));
+      case "PUT" -> setLogSpec(exchange, levels);
+      default ->
+          JsonResponse.sendError(
+              exchange,
+              HttpURLConnection.HTTP_BAD_REQUEST,
+              OperationsHandlers.invalidMethod(exchange));
+    }
+  }
+
+  private static void setLogSpec(HttpExchange exchange, LogLevels levels) throws IOException {
+    byte[] body = exchange.getRequestBody().readNBytes(MAX_SPEC_BYTES + 1);
+    if (body.length > MAX_SPEC_BYTES) {
+      JsonResponse.sendError(
+          exchange,
+          HttpURLConnection.HTTP_BAD_REQUEST,
+          "the request is larger than " + MAX_SPEC_BYTES + " bytes");
+      return;
+    }
+    try {
+      levels.activate(specIn(new String(body, StandardCharsets.UTF_8)));
+    } catch (IllegalArgumentException malformed) {
+      JsonResponse.sendError(
+          exchange, HttpURLConnection.HTTP_BAD_REQUEST, String.valueOf(malformed.getMessage()));
+      return;
+    }
+    LOG.info(
+        "log levels set to {} by {}",
+        levels.spec(),
+        exchange.getRemoteAddress().getAddress().getHostAddress());
+    exchange.sendResponseHeaders(HttpURLConnection.HTTP_NO_CONTENT, -1);
+  }
+
+  /** The field {@code spec} of a JSON object, in upper or lower case; empty if there is none. */
+  private static String specIn(String json) {
+    Object spec =
+        JsonInput.object(json).entrySet().stream()
+            .filter(field -> field.getKey().equalsIgnoreCase("spec"))
+            .map(Map.Entry::getValue)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse("");
+    if (spec instanceof String text) {
+      return text;
+    }
+    throw new IllegalArgumentException("spec is " + spec + ", not a string");
+  }
+}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.operations;
+
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
+import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.metrics.MetricsEndpoint;
+import dev.hearsay.metrics.OperationsServer;
+import dev.hearsay.metrics.PrometheusGossipMetrics;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The operations endpoint of a process with a node: {@code /healthz}, {@code /version}, {@code
+ * /logspec} and, if they are switched on, {@code /metrics}.
+ *
+ * <p>With TLS, log levels and metrics are only for clients with a certificate. Without it, they are
+ * for everybody who can connect.
+ */
+public final class OperationsEndpoint implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
+
+  /** A node that is busy for longer misses its own heartbeats. */
+  private static final Duration HEALTH_TIME_LIMIT = Duration.ofSeconds(5);
+
+  private final OperationsServer server;
+
+  private OperationsEndpoint(OperationsServer server) {
+    this.server = server;
+  }
+
+  /**
+   * Starts the endpoint. If the address cannot be used but there are no metrics to serve, this is
+   * only a warning: Fabric's sample configuration names an address that is the same for all nodes
+   * of a machine.
+   *
+   * @param node the node that runs now; empty while there is none
+   * @param signingProblem why the node cannot sign; empty if it can
+   * @return the endpoint; empty if none is configured, or its address cannot be used
+   * @throws SetupException if metrics cannot be served
+   * @throws dev.hearsay.domain.port.CommException if the files for TLS cannot be used
+   */
+  public static Optional<OperationsEndpoint> start(
+      OperationsSettings settings,
+      ProcessInfo process,
+      PrometheusGossipMetrics metrics,
+      Supplier<Optional<GossipService>> node,
+      Supplier<Optional<String>> signingProblem) {
+    if (!(settings.address() instanceof HttpAddress.On(ListenAddress listen, String key))) {
+      return Optional.empty();
+    }
+    HttpsConfigurator tls = OperationsTls.configurator(settings.security());
+    try {
+      return Optional.of(
+          new OperationsEndpoint(
+              OperationsServer.start(
+                  new InetSocketAddress(listen.host(), listen.port()),
+                  tls,
+                  TIME_LIMIT,
+                  handlers(
+                      settings,
+                      process,
+                      metrics,
+                      new NodeHealth(node, signingProblem, HEALTH_TIME_LIMIT)))));
+    } catch (IOException e) {
+      if (settings.metrics()) {
+        throw new SetupException(
+            "%s: cannot serve metrics on %s (%s): choose another address, or port 0 for any"
+                .formatted(key, listen, e.getMessage()),
+            e);
+      }
+      LOG.warn(
+          "{}: cannot listen on {} ({}), so health and log levels are not served",
+          key,
+          listen,
+          e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private static Map<String, HttpHandler> handlers(
+      OperationsSettings settings,
+      ProcessInfo process,
+      PrometheusGossipMetrics metrics,
+      NodeHealth health) {
+    OperationsHandlers operations = new OperationsHandlers(health, process.version());
+    Map<String, HttpHandler> handlers = new HashMap<>();
+    handlers.put("/healthz", operations::health);
+    handlers.put("/version", operations::version);
+    handlers.put("/logspec", withCertificate(new LogSpecHandler(process.logLevels())));
+    if (settings.metrics()) {
+      handlers.put("/metrics", withCertificate(MetricsEndpoint.handler(metrics)));
+    }
+    return handlers;
+  }
+
+  private static HttpHandler withCertificate(HttpHandler handler) {
+    return exchange -> {
+      if (exchange instanceof HttpsExchange tls && !hasCertificate(tls)) {
+        exchange.sendResponseHeaders(HttpURLConnection.HTTP_UNAUTHORIZED, -1);
+      } else {
+        handler.handle(exchange);
+      }
+    };
+  }
+
+  private static boolean hasCertificate(HttpsExchange exchange) {
+    try {
+      return exchange.getSSLSession().getPeerCertificates().length > 0;
+    } catch (SSLPeerUnverifiedException none) {
+      return false;
+    }
+  }
+
+  /** The port that the endpoint listens on. */
+  public int port() {
+    return server.port();
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.report;
+
+import dev.hearsay.application.node.NodeView;
+import dev.hearsay.domain.discovery.NetworkMember;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.id.ValidatedIdentity;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What several nodes know of their network, as JSON objects for the live map.
+ *
+ * @param nodes all nodes that any of them knows
+ * @param views what each of them knows
+ */
+public record NetworkReport(List<Map<String, Object>> nodes, List<Map<String, Object>> views) {
+
+  /** Keeps unmodifiable copies. */
+  public NetworkReport {
+    nodes = List.copyOf(nodes);
+    views = List.copyOf(views);
+  }
+
+  /** What these nodes know at this moment. */
+  static NetworkReport of(Collection<ObservedNode> observed) {
+    Nodes known = new Nodes();
+    List<Map<String, Object>> views = observed.stream().map(known::view).toList();
+    return new NetworkReport(List.copyOf(known.nodes.values()), views);
+  }
+
+  /** Collects the nodes while it describes the views. */
+  private static final class Nodes {
+    private final Map<PkiId, Map<String, Object>> nodes = new LinkedHashMap<>();
+
+    private Map<String, Object> view(ObservedNode node) {
+      NodeView view = node.service().view();
+      for (ValidatedIdentity identity : view.identities()) {
+        node(identity.pkiId()).put("organization", identity.org().mspId());
+        node(identity.pkiId()).put("name", node.observer().nameOf(identity.pkiId()));
+      }
+      view.alive().forEach(this::located);
+      view.dead().forEach(this::located);
+      located(view.self());
+      node(view.self().pkiId()).put("running", !view.stopped());
+      NodeSummary summary = NodeSummary.of(view);
+      Map<String, Object> json = new LinkedHashMap<>();
+      json.put("node", id(summary.self()));
+      json.put("alive", ids(summary.alive()));
+      json.put("dead", ids(summary.dead()));
+      json.put("links", node.observer().links().stream().map(NetworkReport::link).toList());
+      json.put("heights", heights(summary));
+      Map<String, Object> orderers = new TreeMap<>();
+      node.observer()
+          .orderers()
+          .forEach((channel, orderer) -> orderers.put(channel.toString(), orderer.text()));
+      json.put("orderers", orderers);
+      return json;
+    }
+
+    private Map<String, Object> node(PkiId id) {
+      return nodes.computeIfAbsent(id, ignored -> unknown(id));
+    }
+
+    private static Map<String, Object> unknown(PkiId id) {
+      Map<String, Object> json = new LinkedHashMap<>();
+      json.put("id", id(id));
+      json.put("name", id.toString());
+      json.put("organization", "");
+      json.put("endpoint", "");
+      json.put("running", true);
+      return json;
+    }
+
+    private void located(NetworkMember member) {
+      node(member.pkiId()).put("endpoint", member.preferredEndpoint().text());
+    }
+  }
+
+  private static Map<String, Object> link(NodeObserver.OpenLink link) {
+    return Map.of("link", link.id().toString(), "peer", id(link.peer()));
+  }
+
+  private static Map<String, Object> heights(NodeSummary node) {
+    Map<String, Object> heights = new LinkedHashMap<>();
+    node.heights().forEach((channel, height) -> heights.put(channel.toString(), height));
+    return heights;
+  }
+
+  private static List<String> ids(Collection<PkiId> members) {
+    return members.stream().map(NetworkReport::id).toList();
+  }
+
+  private static String id(PkiId peer) {
+    return peer.value().toHex();
+  }
+}

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.report;
+
+import dev.hearsay.domain.discovery.SelfDescription;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.EnumText;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.report.MemberHistory.Decision;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Remembers what a node has reported: its links, what it rejected lately, and what it decided about
+ * its peers. Passes on what others may want to see. Thread-safe; what it remembers is limited.
+ */
+public final class NodeObserver implements GossipMetrics {
+  private final EventFeed feed;
+  private final Clock clock;
+  private final Map<LinkId, OpenLink> links = new ConcurrentHashMap<>();
+  private final Map<PkiId, Traffic> traffic = new ConcurrentHashMap<>();
+  private final MemberHistory<PkiId> peers = new MemberHistory<>();
+  private final MemberHistory<Endpoint> endpoints = new MemberHistory<>();
+  private final Map<ChannelId, Endpoint> orderers = new ConcurrentHashMap<>();
+  private final RecentRejections rejections = new RecentRejections();
+  private volatile PkiId node = PkiId.NONE;
+  private volatile Instant started = Instant.EPOCH;
+  private volatile Function<PkiId, Optional<String>> certificates = peer -> Optional.empty();
+
+  /** The names in the certificates of the peers whose identities the node has, by their PKI-ID. */
+  private final Map<String, String> names = new ConcurrentHashMap<>();
+
+  /** An open link to a peer. */
+  public record OpenLink(LinkId id, PkiId peer, String address, Instant since) {}
+
+  /** The bytes of all messages to and from a peer since it was connected. */
+  private record Traffic(LongAdder sent, LongAdder received) {}
+
+  /** An observer of a node that is not started yet. */
+  public NodeObserver(EventFeed feed, Clock clock) {
+    this.feed = feed;
+    this.clock = clock;
+  }
+
+  /**
+   * The node is about to start. Forgets what an earlier one has reported.
+   *
+   * @param certificates finds the name in the certificate of a peer that was just learned
+   */
+  public void starts(SelfDescription self, Function<PkiId, Optional<String>> certificates) {
+    links.clear();
+    traffic.clear();
+    peers.clear();
+    endpoints.clear();
+    rejections.clear();
+    orderers.clear();
+    names.clear();
+    this.certificates = certificates;
+    node = self.pkiId();
+    started = clock.instant();
+    learn(node);
+    feed.add(node, new Observation.Started(nameOf(node), self.org(), self.internalEndpoint()));
+  }
+
+  /** The node has stopped. */
+  public void stopped() {
+    links.clear();
+    feed.add(node, new Observation.Stopped());
+  }
+
+  @Override
+  public void on(GossipEvent event) {
+    switch (event) {
+      case GossipEvent.MessageSent sent -> count(sent.peer(), Traffic::sent, sent.bytes());
+      case GossipEvent.MessageReceived received ->
+          count(received.peer(), Traffic::received, received.bytes());
+      case GossipEvent.Rejected rejected -> {
+        if (rejections.add(rejected, clock.instant())) {
+          report(event);
+        }
+      }
+      case GossipEvent.DialFailed failed ->
+          endpoints.add(failed.endpoint(), decision("not reached", failed.detail()));
+      case GossipEvent.LinkOpened opened -> {
+        Instant now = clock.instant();
+        links.put(
+            opened.link(), new OpenLink(opened.link(), opened.peer(), opened.remoteAddress(), now));
+        traffic.putIfAbsent(opened.peer(), new Traffic(new LongAdder(), new LongAdder()));
+        peers.add(opened.peer(), decision("connected", ""));
+        report(event);
+      }
+      case GossipEvent.LinkClosed closed -> {
+        links.remove(closed.link());
+        if (links.values().stream().noneMatch(link -> link.peer().equals(closed.peer()))) {
+          traffic.remove(closed.peer());
+        }
+        peers.add(closed.peer(), decision("disconnected", closed.cause()));
+        report(event);
+      }
+      case GossipEvent.MemberAlive alive -> {
+        peers.add(alive.peer(), state("alive", EnumText.of(alive.cause())));
+        report(event);
+      }
+      case GossipEvent.MemberDead dead -> {
+        peers.add(dead.peer(), state("dead", EnumText.of(dead.cause())));
+        report(event);
+      }
+      case GossipEvent.MemberForgotten forgotten -> {
+        peers.add(forgotten.peer(), decision("forgotten", EnumText.of(forgotten.cause())));
+        report(event);
+      }
+      case GossipEvent.IdentityPurged purged -> {
+        names.remove(purged.peer().toString());
+        peers.add(purged.peer(), decision("identity removed", EnumText.of(purged.cause())));
+      }
+      case GossipEvent.IdentityLearned learned -> {
+        learn(learned.peer());
+        report(event);
+      }
+      case GossipEvent.LedgerHeight ignored -> report(event);
+      case GossipEvent.BlockDelivered ignored -> report(event);
+      default -> {}
+    }
+  }
+
+  @Override
+  public void fetching(ChannelId channel, Endpoint orderer, Instant lastBlock) {
+    Endpoint before = orderer.isNone() ? orderers.remove(channel) : orderers.put(channel, orderer);
+    if (!orderer.equals(Objects.requireNonNullElse(before, Endpoint.NONE))) {
+      feed.add(node, new Observation.OrdererChanged(channel, orderer));
+    }
+  }
+
+  private void learn(PkiId peer) {
+    certificates.apply(peer).ifPresent(name -> names.put(peer.toString(), name));
+  }
+
+  private void count(PkiId peer, Function<Traffic, LongAdder> way, int bytes) {
+    Traffic known = traffic.get(peer);
+    if (known != null) {
+      way.apply(known).add(bytes);
+    }
+  }
+
+  private void report(GossipEvent event) {
+    feed.add(node, new Observation.Reported(event));
+  }
+
+  private Decision decision(String text, String reason) {
+    return new Decision(clock.instant(), false, text, reason);
+  }
+
+  private Decision state(String text, String reason) {
+    return new Decision(clock.instant(), true, text, reason);
+  }
+
+  // ---- queries
+
+  /** When the node was started. */
+  public Instant started() {
+    return started;
+  }
+
+  /** The name in a peer's certificate, or else the first digits of its PKI-ID. */
+  public String nameOf(PkiId peer) {
+    return nameOf(peer.toString());
+  }
+
+  /** The name in a peer's certificate; empty if it is not known. */
+  Optional<String> findName(PkiId peer) {
+    return Optional.ofNullable(names.get(peer.toString()));
+  }
+
+  /**
+   * The name in a peer's certificate.
+   *
+   * @param source the text of its PKI-ID, or an address, which is returned unchanged
+   */
+  String nameOf(String source) {
+    return names.getOrDefault(source, source);
+  }
+
+  /** The orderers from which the node gets blocks, by channel. */
+  Map<ChannelId, Endpoint> orderers() {
+    return Map.copyOf(orderers);
+  }
+
+  /** The open links, the oldest first. */
+  List<OpenLink> links() {
+    return links.values().stream().sorted(Comparator.comparing(OpenLink::since)).toList();
+  }
+
+  long sentTo(PkiId peer) {
+    return Optional.ofNullable(traffic.get(peer)).map(known -> known.sent().sum()).orElse(0L);
+  }
+
+  long receivedFrom(PkiId peer) {
+    return Optional.ofNullable(traffic.get(peer)).map(known -> known.received().sum()).orElse(0L);
+  }
+
+  /** When and why a peer became alive or dead; empty if that is no longer known. */
+  Optional<Decision> lastState(PkiId peer) {
+    return peers.lastState(peer);
+  }
+
+  /** The latest decisions about a peer and its endpoint, the oldest first. */
+  List<Decision> decisions(PkiId peer, Endpoint endpoint) {
+    return Stream.concat(peers.of(peer).stream(), endpoints.of(endpoint).stream())
+        .sorted(Comparator.comparing(Decision::time))
+        .toList();
+  }
+
+  /** What was rejected lately, the latest first. */
+  List<RecentRejections.Repeated> rejections() {
+    return rejections.all();
+  }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.report;
+
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.message.Rejection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a node rejected lately, with the same reason and source counted together. Thread-safe; the
+ * oldest are dropped.
+ */
+final class RecentRejections {
+  private static final int CAPACITY = 200;
+
+  private final Map<Cause, Repeated> entries = Recent.map(CAPACITY);
+
+  private record Cause(Rejection reason, String source) {}
+
+  /**
+   * Rejections with one reason and source.
+   *
+   * @param last the last of them
+   * @param time when it was
+   */
+  record Repeated(GossipEvent.Rejected last, Instant time, long count) {}
+
+  /** Adds a rejection; true if there was none with this reason and source. */
+  synchronized boolean add(GossipEvent.Rejected event, Instant now) {
+    Cause cause = new Cause(event.reason(), event.source());
+    Repeated before = entries.remove(cause);
+    entries.put(cause, new Repeated(event, now, before == null ? 1 : before.count() + 1));
+    return before == null;
+  }
+
+  /** All that are remembered, the latest first. */
+  synchronized List<Repeated> all() {
+    return List.copyOf(entries.values()).reversed();
+  }
+
+  synchronized void clear() {
+    entries.clear();
+  }
+}

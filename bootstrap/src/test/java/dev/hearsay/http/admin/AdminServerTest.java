@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.http.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.http.operations.HttpSecurity;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(300)
+class AdminServerTest {
+  private static final int MAX_BLOCK_BYTES = 100_000;
+
+  private final HttpClient client = HttpClient.newHttpClient();
+  private final List<Socket> sockets = new ArrayList<>();
+  private AdminServer server;
+
+  @BeforeEach
+  void start() throws IOException {
+    server =
+        new AdminServer(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            new HttpSecurity.Plaintext(),
+            false,
+            new Accepting(),
+            MAX_BLOCK_BYTES,
+            Duration.ofMillis(50),
+            Map.of());
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+    server.close();
+    client.close();
+  }
+
+  /** Has joined one channel, and accepts each block for it. */
+  private static final class Accepting implements AdminServer.Backend {
+    @Override
+    public Optional<LedgerInfo> ledger(ChannelId channel) {
+      return channel.toString().equals("mychannel")
+          ? Optional.of(new LedgerInfo(5, Bytes.hex("ab"), 0, 6))
+          : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> publish(ChannelId channel, Bytes block) {
+      return Optional.empty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "GET | /channels/mychannel | 200",
+        "GET | /channels/other | 404",
+        "GET | /channels/a/b | 404",
+        "GET | /elsewhere | 404",
+        "DELETE | /channels/mychannel | 404",
+        "POST | /channels/mychannel/blocks | 200",
+        "POST | /channels/other/blocks | 409"
+      })
+  void requestsAreAnsweredByMethodAndPath(String method, String path, int status) throws Exception {
+    assertThat(send(method, path, 10).statusCode()).isEqualTo(status);
+  }
+
+  @Test
+  void tooLargeBlockIsRefused() throws Exception {
+    HttpResponse<String> response = send("POST", "/channels/mychannel/blocks", MAX_BLOCK_BYTES + 1);
+
+    assertThat(response.statusCode()).isEqualTo(413);
+    assertThat(response.body()).contains("larger than 100000 bytes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 90_000})
+  void clientsThatStopSendingDelayNoBlockForLong(int bytes) throws Exception {
+    for (int i = 0; i < 20; i++) {
+      Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
+      sockets.add(socket);
+      String half =
+          "POST /channels/mychannel/blocks HTTP/1.1\r\nContent-Length: " + bytes + "\r\n\r\nhalf";
+      socket.getOutputStream().write(half.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    assertThat(send("POST", "/channels/mychannel/blocks", bytes).statusCode()).isEqualTo(200);
+  }
+
+  private HttpResponse<String> send(String method, String path, int bytes) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
+            .method(method, BodyPublishers.ofByteArray(new byte[bytes]))
+            .build();
+    return client.send(request, BodyHandlers.ofString());
+  }
+}

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.map;
+
+import dev.hearsay.application.node.Input;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.testkit.memory.Transit;
+import dev.hearsay.testkit.simulation.SentMessage;
+import dev.hearsay.testkit.simulation.SimulatedNode;
+import dev.hearsay.testkit.simulation.Simulation;
+import dev.hearsay.testkit.simulation.SimulationListener;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Passes on every message of a simulation: when it arrives, what it says, and who refuses it. */
+public final class MessageObserver implements SimulationListener {
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  private final Simulation simulation;
+  private final SimulationObserver observer;
+  private final MessageText text;
+
+  /** When the last that one node has sent to another one arrives, by their names. */
+  private final Map<Way, Double> arrivals = new HashMap<>();
+
+  /** What is on its way to each node, in the order of sending. */
+  private final Map<String, List<Underway>> underway = new HashMap<>();
+
+  /** The last message that a node has received from a peer, as rejections name it. */
+  private final Map<Way, Long> received = new HashMap<>();
+
+  /** What was written last, until it is known when it arrives. */
+  private @Nullable SentMessage written;
+
+  private boolean isLost;
+  private long last;
+
+  private record Way(String from, String to) {}
+
+  private record Underway(long id, String from, Envelope envelope) {}
+
+  /** Tells an observer of the same simulation about its messages. */
+  public MessageObserver(Simulation simulation, SimulationObserver observer) {
+    this.simulation = simulation;
+    this.observer = observer;
+    this.text = new MessageText(simulation);
+  }
+
+  @Override
+  public void sent(SentMessage message) {
+    complete();
+    written = message;
+  }
+
+  /** The message that was just sent is lost on its way. */
+  public void lost() {
+    isLost = true;
+  }
+
+  @Override
+  public void departed(Transit transit, Duration latency) {
+    double arrival = now() + latency.toNanos() / NANOS_PER_MILLI;
+    arrivals.merge(new Way(transit.from(), transit.to()), arrival, Math::max);
+    complete();
+  }
+
+  /** What travels together with something before it has the same arrival. */
+  private void complete() {
+    SentMessage message = written;
+    if (message == null) {
+      return;
+    }
+    last++;
+    PkiId to = simulation.find(message.receiver()).map(SimulatedNode::pkiId).orElse(PkiId.NONE);
+    observer.add(
+        message.sender().pkiId(),
+        new Observation.Sent(
+            last,
+            to,
+            arrivals.getOrDefault(new Way(message.sender().name(), message.receiver()), now()),
+            isLost,
+            text.kind(message.content()),
+            text.fields(message.message().message())));
+    if (!isLost) {
+      underway
+          .computeIfAbsent(message.receiver(), ignored -> new ArrayList<>())
+          .add(new Underway(last, message.sender().pkiId().toString(), message.envelope()));
+    }
+    isLost = false;
+    written = null;
+  }
+
+  private double now() {
+    return simulation.elapsed().toNanos() / NANOS_PER_MILLI;
+  }
+
+  /** What the same peer has sent before was lost with its link, or has arrived. */
+  @Override
+  public void received(SimulatedNode node, Envelope envelope) {
+    List<Underway> messages = underway.getOrDefault(node.name(), List.of());
+    messages.stream()
+        .filter(message -> message.envelope().equals(envelope))
+        .findFirst()
+        .ifPresent(message -> {
+          messages.removeIf(
+              other -> other.id() <= message.id() && other.from().equals(message.from()));
+          received.put(new Way(message.from(), node.name()), message.id());
+        });
+  }
+
+  /** Peers are named by those who reject their messages, right after these were received. */
+  @Override
+  public void emitted(SimulatedNode node, GossipEvent event) {
+    if (event instanceof GossipEvent.Rejected rejected) {
+      Long message = received.remove(new Way(rejected.source(), node.name()));
+      if (message != null) {
+        observer.add(
+            node.pkiId(), new Observation.Refused(message, rejected.reason(), rejected.detail()));
+      }
+    }
+  }
+
+  @Override
+  public void stepped(SimulatedNode node, Input input) {
+    complete();
+  }
+
+  @Override
+  public void stopped(SimulatedNode node) {
+    underway.remove(node.name());
+  }
+}

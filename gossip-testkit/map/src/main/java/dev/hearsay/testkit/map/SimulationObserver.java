@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.map;
+
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.testkit.simulation.SimulatedNode;
+import dev.hearsay.testkit.simulation.Simulation;
+import dev.hearsay.testkit.simulation.SimulationListener;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Passes on what the live map shows of a simulation, as it happens. */
+public final class SimulationObserver implements SimulationListener {
+  private final Simulation simulation;
+  private final Consumer<Observation> observations;
+  private final Set<Cause> causes = new HashSet<>();
+  private long last;
+
+  /** Why a node rejected something: only the first one of equal causes is passed on. */
+  private record Cause(String node, Rejection reason, String source) {}
+
+  /** An observer that still has to be added to the listeners of the simulation. */
+  public SimulationObserver(Simulation simulation, Consumer<Observation> observations) {
+    this.simulation = simulation;
+    this.observations = observations;
+  }
+
+  @Override
+  public void started(SimulatedNode node) {
+    add(
+        node.pkiId(),
+        new Observation.Started(node.name(), node.org(), node.self().internalEndpoint()));
+  }
+
+  @Override
+  public void stopped(SimulatedNode node) {
+    add(node.pkiId(), new Observation.Stopped());
+  }
+
+  @Override
+  public void emitted(SimulatedNode node, GossipEvent event) {
+    switch (event) {
+      case GossipEvent.MemberAlive ignored -> add(node, event);
+      case GossipEvent.MemberDead ignored -> add(node, event);
+      case GossipEvent.MemberForgotten ignored -> add(node, event);
+      case GossipEvent.LinkOpened ignored -> add(node, event);
+      case GossipEvent.LinkClosed ignored -> add(node, event);
+      case GossipEvent.LedgerHeight ignored -> add(node, event);
+      case GossipEvent.BlockDelivered ignored -> add(node, event);
+      case GossipEvent.Rejected rejected -> {
+        if (causes.add(new Cause(node.name(), rejected.reason(), rejected.source()))) {
+          add(node, event);
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void add(SimulatedNode node, GossipEvent event) {
+    add(node.pkiId(), new Observation.Reported(event));
+  }
+
+  /** Passes on something that concerns a node now. */
+  public void add(PkiId node, Observation.Subject subject) {
+    observations.accept(new Observation(++last, simulation.elapsed().toMillis(), node, subject));
+  }
+}

@@ -1,0 +1,344 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.map;
+
+import static dev.hearsay.testkit.map.SampleNetwork.id;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@WithChromium
+@Tag("slow")
+class LiveMapTest {
+  private static Chromium page;
+  private final SampleNetwork network = SampleNetwork.live(6, 2);
+  private SampleServer server;
+
+  @BeforeAll
+  static void startBrowser() throws IOException {
+    page = new Chromium();
+  }
+
+  @AfterAll
+  static void stopBrowser() throws IOException {
+    page.close();
+  }
+
+  @BeforeEach
+  void startServer() throws IOException {
+    server = new SampleServer();
+    open(network);
+  }
+
+  private void open(SampleNetwork shown) {
+    server.show(shown);
+    page.open(server.address());
+    page.awaitText("connection", "Live");
+    page.awaitText("nodes", shown.name(0));
+  }
+
+  @AfterEach
+  void stopServer() {
+    assertThat(page.exceptions()).isEmpty();
+    server.close();
+  }
+
+  /** Opens the view of a node with the button in the table. */
+  private void choose(int node) {
+    page.evaluate("document.querySelector('tr[data-id=\"" + id(node) + "\"] button').click()");
+    page.awaitText("viewer-name", network.name(node));
+  }
+
+  private String stateOf(int node) {
+    return String.valueOf(
+        page.evaluate(
+            "document.querySelector('tr[data-id=\"" + id(node) + "\"]').cells[1].innerText"));
+  }
+
+  @Test
+  void leaderAndItsOrdererAreShownUntilNoneSendsBlocks() {
+    String channel = SampleNetwork.CHANNEL;
+    server.send(
+        network.event(0, "orderer", Map.of("channel", channel, "orderer", "orderer0:7050")));
+    page.awaitText("nodes", "running, leader");
+    assertThat(stateOf(0)).isEqualTo("running, leader");
+    choose(0);
+    page.awaitText("viewer-text", "gets blocks of " + channel + " from orderer orderer0:7050");
+
+    server.send(network.event(0, "orderer", Map.of("channel", channel, "orderer", "")));
+    await().until(() -> stateOf(0).equals("self"));
+  }
+
+  @Test
+  void namesFromTheNetworkAreTextAndNotMarkup() {
+    String name = "<img src=x onerror=alert(1)>";
+    server.send(
+        network.event(
+            0, "identity", Map.of("peer", id(99), "name", name, "organization", "<b>Org</b>")));
+
+    page.awaitText("nodes", name);
+    page.awaitText("organizations", "<b>Org</b>");
+    assertThat(page.evaluate("document.querySelectorAll('img, b').length")).isEqualTo(0);
+  }
+
+  @Test
+  void longNamesAreWholeInTheTableOfALaptopAndOfATelephone() {
+    String name = "peer0.manufacturing.europe.example.com:7051";
+    server.send(
+        network.event(
+            0, "identity", Map.of("peer", id(99), "name", name, "organization", "Org1MSP")));
+    page.awaitText("nodes", name);
+
+    for (int width : new int[] {1280, 360}) {
+      page.resize(width, 740);
+      assertThat(
+              page.evaluate(
+                  """
+                  [...document.querySelectorAll('#nodes button, #knowledge')].every((element) =>
+                      element.scrollWidth <= element.clientWidth)
+                  """))
+          .isEqualTo(true);
+    }
+  }
+
+  @Test
+  void charactersThatReorderTextAreReplaced() {
+    server.send(
+        network.event(
+            0, "identity", Map.of("peer", id(99), "name", "a\u202Eb", "organization", "Org1MSP")));
+
+    page.awaitText("nodes", "a\uFFFDb");
+  }
+
+  @Test
+  @Tag("smoke")
+  void aKilledNodeIsDeadInTheViewsOfThoseWhoNoticedIt() {
+    server.send(network.stop(3));
+    server.send(network.considerDead(0, 3));
+    page.awaitText(
+        "disagreements",
+        "peer1.org2: stopped, but alive for peer0.org2, peer1.org1, peer2.org1, peer2.org2");
+
+    choose(0);
+    assertThat(stateOf(3)).isEqualTo("dead: silent");
+    choose(1);
+    assertThat(stateOf(3)).isEqualTo("alive");
+    page.evaluate("document.getElementById('leave').click()");
+    page.awaitText("viewer-name", "All nodes");
+    assertThat(stateOf(3)).isEqualTo("stopped");
+  }
+
+  @Test
+  void aNodeThatEverybodyHasForgottenLeavesTheMap() {
+    server.send(
+        network.event(
+            0, "alive", Map.of("peer", id(99), "endpoint", "localhost:7099", "reason", "new")));
+    page.awaitText("viewer-text", "1 alive, 6 running");
+
+    server.send(network.event(0, "forgotten", Map.of("peer", id(99), "reason", "expired")));
+    server.send(network.stop(5));
+    page.awaitText("viewer-text", "5 running, 1 stopped");
+    assertThat(page.evaluate("document.getElementById('nodes').rows.length")).isEqualTo(6);
+  }
+
+  @Test
+  void nodesOfWhichTheSameOnesThinkTheSameAreOneDisagreement() {
+    for (int observer : List.of(0, 2, 4)) {
+      for (int subject : List.of(1, 3, 5)) {
+        server.send(network.considerDead(observer, subject));
+        server.send(network.considerDead(subject, observer));
+      }
+    }
+
+    page.awaitText(
+        "disagreements",
+        "peer0.org2, peer1.org2, peer2.org2: dead for peer0.org1, peer1.org1, peer2.org1; alive"
+            + " for");
+    page.awaitText(
+        "disagreements",
+        "peer0.org1, peer1.org1, peer2.org1: dead for peer0.org2, peer1.org2, peer2.org2; alive"
+            + " for");
+    assertThat(page.evaluate("document.getElementById('disagreements').children.length"))
+        .isEqualTo(2);
+  }
+
+  @Test
+  void theTableShowsHeightsAndTheTimeFromPublicationUntilANodeHadTheBlock() {
+    network.at(500).publish(5).events().forEach(server::send);
+
+    page.awaitText("block", "Block 5 of mychannel: 6 of 6 nodes have it, the last one after 15 ms");
+    assertThat(page.text("nodes")).contains("peer0.org2\trunning\t6\t+3 ms");
+  }
+
+  @Test
+  void theViewOfANodeListsWhyItRejectedMessages() {
+    for (String reason : List.of("stale alive", "bad signature", "stale alive")) {
+      server.send(
+          network.event(0, "rejection", Map.of("reason", reason, "source", "", "detail", "")));
+    }
+    choose(0);
+
+    page.awaitText("viewer-text", "the latest reason first: stale alive, bad signature");
+  }
+
+  @Test
+  void aNodeWithoutALineToItSaysWhy() {
+    server.send(
+        network.event(
+            1,
+            "block",
+            Map.of(
+                "channel", SampleNetwork.CHANNEL, "block", 4, "from", id(0), "route", "pushed")));
+    page.awaitText("block", "Block 4 of mychannel: 6 of 6 nodes have it");
+    page.awaitText("nodes", "peer0.org1\trunning\t5\tunseen");
+
+    network.at(500).publish(5).events().forEach(server::send);
+    page.awaitText("nodes", "peer0.org1\trunning\t6\tpublished");
+  }
+
+  @Test
+  void ringsOfAFaultAndOfADeadNodeAreBesideEachOther() {
+    Object pixels =
+        page.evaluate(
+            """
+            (async () => {
+              const canvas = document.getElementById('picture');
+              const { Picture } = await import('/map/picture.js');
+              const { apply, stateOf } = await import('/map/state.js');
+              const { Spread } = await import('/map/spread.js');
+              const state = stateOf(await (await fetch('/network')).json());
+              apply(state, { type: 'dead', node: '%s', peer: '%s', reason: 'silent' });
+              const faulty = new Set(['%s']);
+              new Picture(canvas).draw({ state, spread: new Spread(), now: 0, faulty });
+              const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+              const count = (name) => {
+                const colour = getComputedStyle(canvas).getPropertyValue(name).trim();
+                const parts = [1, 3, 5].map((i) => parseInt(colour.slice(i, i + 2), 16));
+                let found = 0;
+                for (let i = 0; i < data.length; i += 4) {
+                  found += parts.every((part, j) => Math.abs(part - data[i + j]) < 20);
+                }
+                return found;
+              };
+              return [count('--dead') > 20, count('--fault') > 20];
+            })()
+            """
+                .formatted(id(0), id(3), id(3)));
+
+    assertThat(pixels).isEqualTo(List.of(true, true));
+  }
+
+  @Test
+  void arrowsReachEachNodeAndEnterShowsItsView() {
+    page.evaluate("document.getElementById('picture').focus()");
+    List<String> reached = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      page.press("ArrowRight");
+      reached.add(page.text("news").split(",", 2)[0]);
+    }
+    assertThat(reached)
+        .containsExactlyInAnyOrderElementsOf(
+            IntStream.range(0, 6).mapToObj(network::name).toList());
+
+    page.press("Enter");
+    page.awaitText("viewer-name", "What " + reached.getLast() + " knows");
+    page.press("Escape");
+    page.awaitText("viewer-name", "All nodes");
+  }
+
+  @Test
+  void aClickOnANodeShowsItsView() {
+    page.evaluate(
+        """
+        (async () => {
+          const canvas = document.getElementById('picture');
+          const { Picture } = await import('/map/picture.js');
+          const { stateOf } = await import('/map/state.js');
+          const { Spread } = await import('/map/spread.js');
+          const picture = new Picture(canvas);
+          const state = stateOf(await (await fetch('/network')).json());
+          picture.draw({ state, spread: new Spread(), now: 0, faulty: new Set() });
+          const box = canvas.getBoundingClientRect();
+          for (let x = 0; x < box.width; x += 8) {
+            for (let y = 0; y < box.height; y += 8) {
+              if (picture.nodeAt(x, y) === '%s') {
+                canvas.dispatchEvent(
+                    new MouseEvent('click', { clientX: box.x + x, clientY: box.y + y }));
+                return;
+              }
+            }
+          }
+        })()
+        """
+            .formatted(id(4)));
+
+    page.awaitText("viewer-name", "What peer2.org1 knows");
+  }
+
+  @Test
+  void theMapSaysThatTheConnectionIsLostAndConnectsAgain() {
+    server.fail();
+    page.awaitText("connection", "No connection");
+
+    network.stop(5);
+    server.show(network);
+    page.awaitText("connection", "Live");
+    page.awaitText("viewer-text", "5 running, 1 stopped");
+  }
+
+  @Test
+  void theMapReadsTheNetworkAgainWhenEventsAreLost() {
+    SampleNetwork other = SampleNetwork.live(7, 2);
+    server.replace(other);
+    server.send(Map.of("type", "lost"));
+
+    page.awaitText("viewer-text", "7 running");
+  }
+
+  @Test
+  void nothingIsLoadedFromElsewhere() {
+    assertThat(page.loaded())
+        .isNotEmpty()
+        .allMatch(url -> url.startsWith(server.address().toString()) || url.startsWith("data:"));
+  }
+
+  @Test
+  void withReducedMotionABlockIsEverywhereAtOnce() {
+    page.prefer("prefers-reduced-motion", "reduce");
+    try {
+      open(network);
+      page.countFrames();
+      network.publish(5).events().forEach(server::send);
+      page.awaitText("block", "6 of 6");
+      assertThat(page.frames()).isLessThanOrEqualTo(network.events().size());
+    } finally {
+      page.prefer("prefers-reduced-motion", "no-preference");
+    }
+  }
+
+  @Test
+  void thousandsOfEventsOfAHundredNodesAreDrawnTogether() {
+    SampleNetwork large = SampleNetwork.live(100, 4);
+    open(large);
+    page.countFrames();
+    for (int block = 5; block < 30; block++) {
+      large.publish(block);
+    }
+    large.events().forEach(server::send);
+
+    page.awaitText("block", "Block 29 of mychannel: 100 of 100");
+    assertThat(large.events()).hasSize(5_000);
+    assertThat(page.frames()).isLessThan(2_500);
+  }
+}

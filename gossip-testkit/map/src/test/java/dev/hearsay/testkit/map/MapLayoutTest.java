@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+@WithChromium
+class MapLayoutTest {
+  private static SampleServer server;
+  private static Chromium page;
+
+  @BeforeAll
+  static void start() throws IOException {
+    server = new SampleServer();
+    server.show(SampleNetwork.live(2, 1));
+    page = new Chromium();
+    page.open(server.address());
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    page.close();
+    server.close();
+  }
+
+  /** What is wrong with the places of up to 120 nodes on maps of several sizes. */
+  private static @Nullable Object problems(String check) {
+    return page.evaluate(
+        """
+        (async () => {
+          const { labelBox, layout } = await import('/map/layout.js');
+          const widthOf = (text) => 7 * text.length;
+          const problems = [];
+          for (const [width, height] of [[816, 700], [816, 560], [370, 390], [1400, 900]]) {
+            for (let count = 1; count <= 120; count++) {
+              const nodes = Array.from({ length: count }, (_, i) => ({
+                id: `${i}`, name: `peer${i}.org${i %% 3}`, organization: `Org${i %% 3}MSP`,
+              }));
+              const { labels, places, radius, spacing } = layout(nodes, width, height, widthOf);
+              const boxes = nodes.map(({ id, name }) => labelBox(places.get(id), radius, widthOf(name)));
+              if (%s) {
+                problems.push(`${count} nodes on ${width} x ${height}, labels ${labels}`);
+              }
+            }
+          }
+          return problems;
+        })()
+        """
+            .formatted(check));
+  }
+
+  @Test
+  void labelsBesideTheirNodesAreWithinTheMapAndDoNotOverlap() {
+    assertThat(
+            problems(
+                """
+                labels === 'beside' && boxes.some((a, i) =>
+                    a.left < 0 || a.right > width || a.top < 0 || a.bottom > height
+                    || boxes.slice(i + 1).some((b) => a.left < b.right && b.left < a.right
+                        && a.top < b.bottom && b.top < a.bottom))
+                """))
+        .isEqualTo(List.of());
+  }
+
+  @Test
+  void nodesDoNotOverlapAndFewOnesAlwaysHaveLabels() {
+    assertThat(problems("count > 1 && 2 * radius > spacing || count <= 10 && labels !== 'beside'"))
+        .isEqualTo(List.of());
+  }
+
+  @Test
+  void longNamesOfDifferentNodesAreShortAndDiffer() {
+    assertThat(
+            page.evaluate(
+                """
+                (async () => {
+                  const { shortNames } = await import('/map/names.js');
+                  const names = ['manufacturing.europe', 'manufacturing.asia', 'sales.europe'].flatMap((unit) =>
+                    ['peer0', 'peer1'].flatMap((peer) =>
+                      [7051, 8051].map((port) => `${peer}.${unit}.example.com:${port}`)));
+                  const pods = [0, 1].map((i) => `hearsay-manufacturing-europe-peer-${i}`);
+                  const endings = [0, 1].map((i) => `${'a'.repeat(5000)}${i}`);
+                  const fitting = ['peer0.org1', 'peer1.org1'];
+                  return [names, pods, endings, fitting].flatMap((all) => {
+                    const short = shortNames(all, 22);
+                    return [new Set(short).size === all.length, short.every((name) => name.length < 46)];
+                  }).concat(shortNames(fitting, 22));
+                })()
+                """))
+        .isEqualTo(
+            List.of(true, true, true, true, true, true, true, true, "peer0.org1", "peer1.org1"));
+  }
+}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.map.Observation.Refused;
+import dev.hearsay.http.map.Observation.Sent;
+import dev.hearsay.testkit.memory.Traffic;
+import dev.hearsay.testkit.scenario.InteractiveNetwork;
+import dev.hearsay.testkit.scenario.Script;
+import dev.hearsay.wire.ProtobufCodec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class MessageObserverTest {
+  private final List<Observation> observations = new ArrayList<>();
+
+  private InteractiveNetwork run(String script, int seconds) {
+    InteractiveNetwork network = new InteractiveNetwork(Script.parse(script), new ProtobufCodec());
+    SimulationObserver observer = new SimulationObserver(network.simulation(), observations::add);
+    MessageObserver messages = new MessageObserver(network.simulation(), observer);
+    network.simulation().listen(observer);
+    network.simulation().listen(messages);
+    network.onLoss(messages::lost);
+    network.start();
+    network.run(Duration.ofSeconds(seconds));
+    return network;
+  }
+
+  private <T extends Observation.Subject> Stream<T> subjects(Class<T> type) {
+    return observations.stream().map(Observation::subject).filter(type::isInstance).map(type::cast);
+  }
+
+  @Test
+  void everyMessageIsSeenOnceWithItsArrival() {
+    InteractiveNetwork network = run("seed=3", 4);
+
+    long written =
+        network.simulation().network().traffic().stream().mapToLong(Traffic::messages).sum();
+    assertThat(subjects(Sent.class).map(Sent::id).distinct()).hasSize((int) written);
+    assertThat(observations)
+        .filteredOn(observation -> observation.subject() instanceof Sent)
+        .allSatisfy(observation ->
+            assertThat(((Sent) observation.subject()).arrival() - observation.millis())
+                .as("latency in ms")
+                .isBetween(0.0, 81.0));
+    assertThat(subjects(Sent.class).map(Sent::kind).collect(Collectors.toSet()))
+        .contains("heartbeat", "state info", "request", "other");
+  }
+
+  @Test
+  void refusalNamesTheForgedMessage() {
+    run("seed=7&3s=forge:org1-peer5", 4);
+
+    Set<Long> forged =
+        subjects(Sent.class)
+            .filter(sent -> sent.content().containsValue("forged.example:7051"))
+            .map(Sent::id)
+            .collect(Collectors.toSet());
+    assertThat(forged).hasSize(7);
+    assertThat(
+            subjects(Refused.class)
+                .filter(refused -> refused.reason() == Rejection.BAD_SIGNATURE)
+                .map(Refused::message))
+        .containsExactlyInAnyOrderElementsOf(forged);
+  }
+
+  @Test
+  void lostMessagesAreMarked() {
+    run("seed=7&3s=loss:100&3.1s=publish:org1-peer0", 4);
+
+    assertThat(subjects(Sent.class).filter(sent -> sent.kind().equals("block")))
+        .isNotEmpty()
+        .allMatch(Sent::lost);
+  }
+}
