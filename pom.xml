@@ -31,6 +31,7 @@
     <module>adapter-pkcs11</module>
     <module>adapter-embed</module>
     <module>adapter-http</module>
+    <module>adapter-cli</module>
     <module>gossip-testkit</module>
     <module>.ci</module>
     <module>bootstrap</module>

@@ -2,33 +2,37 @@
 
 package dev.hearsay.bootstrap;
 
-import dev.hearsay.bootstrap.channel.ChannelCommand;
-import dev.hearsay.bootstrap.cli.CommandGroup;
-import dev.hearsay.bootstrap.cli.CryptoCommand;
-import dev.hearsay.bootstrap.cli.ExitCodes;
-import dev.hearsay.bootstrap.cli.OneLineErrors;
-import dev.hearsay.bootstrap.cli.PathConverter;
-import dev.hearsay.bootstrap.cli.ResultStream;
-import dev.hearsay.bootstrap.client.PublishCommand;
-import dev.hearsay.bootstrap.doctor.CheckCommand;
-import dev.hearsay.bootstrap.doctor.DoctorCommand;
-import dev.hearsay.bootstrap.inspect.ChannelsCommand;
-import dev.hearsay.bootstrap.inspect.IdentitiesCommand;
-import dev.hearsay.bootstrap.inspect.LinksCommand;
-import dev.hearsay.bootstrap.inspect.LogCommand;
-import dev.hearsay.bootstrap.inspect.MapCommand;
-import dev.hearsay.bootstrap.inspect.MembersCommand;
-import dev.hearsay.bootstrap.inspect.RejectionsCommand;
-import dev.hearsay.bootstrap.inspect.StatusCommand;
-import dev.hearsay.bootstrap.inspect.TailCommand;
-import dev.hearsay.bootstrap.inspect.WhyCommand;
 import dev.hearsay.bootstrap.lab.bench.BenchCommand;
 import dev.hearsay.bootstrap.lab.demo.DemoCommand;
 import dev.hearsay.bootstrap.lab.replay.ReplayCommand;
 import dev.hearsay.bootstrap.lab.simulate.SimulateCommand;
 import dev.hearsay.bootstrap.log.LogLibrary;
-import dev.hearsay.bootstrap.node.NodeCommand;
+import dev.hearsay.bootstrap.node.CoreYamlLauncher;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.client.PublishCommand;
+import dev.hearsay.cli.doctor.CheckCommand;
+import dev.hearsay.cli.doctor.DoctorCommand;
+import dev.hearsay.cli.generate.ChannelCommand;
+import dev.hearsay.cli.generate.CryptoCommand;
+import dev.hearsay.cli.inspect.ChannelsCommand;
+import dev.hearsay.cli.inspect.IdentitiesCommand;
+import dev.hearsay.cli.inspect.LinksCommand;
+import dev.hearsay.cli.inspect.LogCommand;
+import dev.hearsay.cli.inspect.MapCommand;
+import dev.hearsay.cli.inspect.MembersCommand;
+import dev.hearsay.cli.inspect.RejectionsCommand;
+import dev.hearsay.cli.inspect.StatusCommand;
+import dev.hearsay.cli.inspect.TailCommand;
+import dev.hearsay.cli.inspect.WhyCommand;
+import dev.hearsay.cli.node.NodeCommand;
+import dev.hearsay.cli.support.CommandFactory;
+import dev.hearsay.cli.support.CommandGroup;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.OneLineErrors;
+import dev.hearsay.cli.support.PathConverter;
+import dev.hearsay.cli.support.ResultStream;
 import dev.hearsay.http.operations.ProgramVersion;
+import dev.hearsay.pkcs11.TokenException;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
@@ -41,7 +45,7 @@ import picocli.CommandLine.IVersionProvider;
 
 /**
  * The entry point of the program. The exit codes are those of {@link
- * dev.hearsay.bootstrap.cli.ExitCodes}.
+ * dev.hearsay.cli.support.ExitCodes}.
  */
 @Command(
     name = "hearsay",
@@ -134,7 +138,9 @@ public final class Main extends CommandGroup {
    * the version, since reading the annotations of all commands takes longer than most commands.
    */
   static CommandLine commandLine(String... args) {
-    CommandLine line = new CommandLine(new Main());
+    CommandLine line =
+        new CommandLine(
+            new Main(), new CommandFactory(new CoreYamlLauncher(), new PluginAlgorithms()));
     List<Class<?>> named = COMMANDS.stream().filter(command -> isNamed(command, args)).toList();
     if (named.isEmpty() && !isVersion(args)) {
       COMMANDS.forEach(line::addSubcommand);
@@ -142,7 +148,7 @@ public final class Main extends CommandGroup {
     } else {
       named.forEach(line::addSubcommand);
     }
-    OneLineErrors errors = new OneLineErrors();
+    OneLineErrors errors = new OneLineErrors(TokenException.class::isInstance);
     return line.registerConverter(Path.class, new PathConverter())
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionStrategy(errors)

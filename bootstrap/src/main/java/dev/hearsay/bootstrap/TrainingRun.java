@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap;
 
-import dev.hearsay.bootstrap.cli.ExitCodes;
-import dev.hearsay.bootstrap.cli.TemporaryFolder;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.TemporaryFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

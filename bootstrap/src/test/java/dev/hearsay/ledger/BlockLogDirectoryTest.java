@@ -8,8 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.Committer;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -46,7 +47,8 @@ class BlockLogDirectoryTest {
     BlockMaker orderer =
         new BlockMaker(
                 ChannelId.of("mychannel"),
-                new OrganizationFiles("OrdererMSP", network.ordererOrganization()).firstOrderer(),
+                new OrganizationFiles("OrdererMSP", network.ordererOrganization())
+                    .firstOrderer(new PluginAlgorithms()),
                 new SplittableRandom(1))
             .after(0, genesis.headline().hash(), 0);
     Bytes first = orderer.next(10).serialized();

@@ -7,9 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.domain.id.Bytes;
@@ -44,7 +45,8 @@ class BlockLogOriginTest {
   private static BlockMaker orderer(NodeFolder network) {
     return new BlockMaker(
         ChannelId.of("mychannel"),
-        new OrganizationFiles("OrdererMSP", network.ordererOrganization()).firstOrderer(),
+        new OrganizationFiles("OrdererMSP", network.ordererOrganization())
+            .firstOrderer(new PluginAlgorithms()),
         new SplittableRandom(1));
   }
 

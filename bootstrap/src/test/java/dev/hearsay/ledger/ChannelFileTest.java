@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.node.NewConfigurations;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
@@ -165,7 +166,10 @@ class ChannelFileTest {
   }
 
   private static BlockMaker blocksOf(String channel) {
-    return new BlockMaker(ChannelId.of(channel), orderer.firstOrderer(), new SplittableRandom(1));
+    return new BlockMaker(
+        ChannelId.of(channel),
+        orderer.firstOrderer(new PluginAlgorithms()),
+        new SplittableRandom(1));
   }
 
   private static Path written(Bytes content) throws IOException {

@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -46,7 +47,8 @@ class GaplessLedgerTest {
     BlockMaker orderer =
         new BlockMaker(
             ChannelId.of("mychannel"),
-            new OrganizationFiles("OrdererMSP", network.ordererOrganization()).firstOrderer(),
+            new OrganizationFiles("OrdererMSP", network.ordererOrganization())
+                .firstOrderer(new PluginAlgorithms()),
             new SplittableRandom(1));
     orderer.after(0, genesis.headline().hash(), 0);
     blocks.add(genesis.block());

@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
@@ -50,7 +51,8 @@ class LongChannelNameTest {
   private static Bytes firstBlock(ChannelFile channel) {
     return new BlockMaker(
             channel.channel(),
-            new OrganizationFiles("OrdererMSP", network.ordererOrganization()).firstOrderer(),
+            new OrganizationFiles("OrdererMSP", network.ordererOrganization())
+                .firstOrderer(new PluginAlgorithms()),
             new SplittableRandom(1))
         .after(0, channel.headline().hash(), 0)
         .next(100)

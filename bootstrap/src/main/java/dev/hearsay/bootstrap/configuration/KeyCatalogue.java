@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.cli.support.Nearest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.configuration;
 
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Invalid;
 import dev.hearsay.bootstrap.configuration.ValueParser.Result.Valid;
+import dev.hearsay.cli.support.GoDuration;
 import dev.hearsay.domain.id.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;

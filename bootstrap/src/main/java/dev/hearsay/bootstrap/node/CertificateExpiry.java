@@ -2,6 +2,7 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.cli.node.OwnCertificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;

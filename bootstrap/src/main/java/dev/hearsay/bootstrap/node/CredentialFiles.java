@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
+import dev.hearsay.cli.node.OwnCertificate;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspFolder;
 import dev.hearsay.crypto.x509.Certificate;

@@ -13,6 +13,7 @@ import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.application.recording.Recorder;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.FullNode;
@@ -28,12 +29,17 @@ import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.bootstrap.wiring.LogModule;
 import dev.hearsay.bootstrap.wiring.MetricsModule;
 import dev.hearsay.bootstrap.wiring.NodePlan;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.provider.TransportAdapter;
+import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.http.report.EventFeed;
 import dev.hearsay.http.report.NodeObserver;
+import dev.hearsay.ledger.NumberedFile;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -185,7 +191,7 @@ final class NodeFactory implements AutoCloseable {
       try {
         boolean isFirst = !hasStarted;
         hasStarted = true;
-        NodeMaker maker = options.nodeMaker(adapters.strategies(), own, isFirst);
+        NodeMaker maker = nodeMaker(own, isFirst);
         observer.starts(assembled.self(), assembled.crypto()::nameOf);
         own.register(observer::stopped);
         signing.watch(assembled.crypto()::sign);
@@ -211,6 +217,32 @@ final class NodeFactory implements AutoCloseable {
     private DeclaredLeaders leaders(GossipService service, Closer own) {
       return own.register(
           new DeclaredLeaders(service, settings.delivery().election().leaderAliveThreshold()));
+    }
+  }
+
+  /**
+   * Creates what makes a node, with or without a recorder. A recording is of one node: if the
+   * process replaces its node, that of the next one goes to a file with a number after its name. If
+   * that cannot be written, the next one is not recorded.
+   *
+   * @param closer closes the recording
+   * @throws SetupException if the first recording exists already or cannot be written
+   */
+  private NodeMaker nodeMaker(Closer closer, boolean isFirst) {
+    StrategyProvider strategies = adapters.strategies();
+    Path recording = options.recording();
+    if (recording == null) {
+      return NodeMaker.withStrategy(strategies);
+    }
+    try {
+      Path file = isFirst ? recording : NumberedFile.unused(recording, ".", 2);
+      return closer.register(Recorder.to(file, strategies));
+    } catch (UncheckedIOException e) {
+      if (isFirst) {
+        throw new SetupException("--record: " + e.getMessage(), e);
+      }
+      LOG.error("--record: {}; the node continues without a recording", e.getMessage());
+      return NodeMaker.withStrategy(strategies);
     }
   }
 

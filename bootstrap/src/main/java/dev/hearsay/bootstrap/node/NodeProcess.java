@@ -14,6 +14,8 @@ import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.log.LogbackLevels;
+import dev.hearsay.cli.node.NodeLauncher;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -50,7 +52,7 @@ import org.slf4j.LoggerFactory;
  * certificates have changed, the process replaces the node by another one at the same address,
  * which continues the ledgers of the channels. Requests to the admin API wait in the meantime.
  */
-public final class NodeProcess implements AutoCloseable {
+public final class NodeProcess implements NodeLauncher.Launched {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private final Closer closer = new Closer();
@@ -198,12 +200,8 @@ public final class NodeProcess implements AutoCloseable {
 
   // ---- new keys and certificates
 
-  /**
-   * Takes renewed keys and certificates into use at once, if there are any.
-   *
-   * @return completes when the node uses them, or it is clear that it cannot
-   */
-  CompletionStage<Void> renew() {
+  @Override
+  public CompletionStage<Void> renew() {
     return credentials.request();
   }
 
@@ -265,22 +263,19 @@ public final class NodeProcess implements AutoCloseable {
     return node.service();
   }
 
-  /**
-   * Completes when this was closed. Fails with the exception that stopped the node or the ledger of
-   * a channel.
-   */
-  CompletionStage<Object> termination() {
+  @Override
+  public CompletionStage<Object> termination() {
     return CompletableFuture.anyOf(ended, factory.channels().failure().toCompletableFuture());
   }
 
-  /** Whether {@link #termination()} has failed or is about to. Neither blocks nor allocates. */
-  boolean hasFailed() {
+  @Override
+  public boolean hasFailed() {
     return node.service().hasFailed()
         || ended.isCompletedExceptionally()
         || factory.channels().failure().toCompletableFuture().isCompletedExceptionally();
   }
 
-  /** One line with the address, PKI-ID and organization of the node. Programs parse it. */
+  @Override
   public String introduction() {
     return "serving at %s as %s of %s"
         .formatted(

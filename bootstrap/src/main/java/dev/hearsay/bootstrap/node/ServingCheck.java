@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.bootstrap.cli.ExitCodes;
+import dev.hearsay.cli.support.ExitCodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * {@code hearsay node}: {@link dev.hearsay.bootstrap.node.NodeCommand} parses the options, {@link
- * dev.hearsay.bootstrap.node.NodeProcess} starts and stops the node with all that belongs to it,
- * and replaces it when its keys and certificates were renewed.
+ * The process of {@code hearsay node}. {@link dev.hearsay.bootstrap.node.NodeFactory} chooses the
+ * Guice modules that the configuration asks for. {@link dev.hearsay.bootstrap.node.NodeProcess}
+ * starts the node and its HTTP endpoints, and replaces the node when its certificates are renewed.
  */
 @NullMarked
 package dev.hearsay.bootstrap.node;

@@ -2,7 +2,7 @@
 package dev.hearsay.bootstrap.plugin;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.configuration.HomeDirectory;
+import dev.hearsay.cli.support.HomeDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;

@@ -8,10 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.ForwardingService;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -68,7 +69,8 @@ class StalledChannelTest {
     block =
         new BlockMaker(
                 CHANNEL,
-                new OrganizationFiles("OrdererMSP", network.ordererOrganization()).firstOrderer(),
+                new OrganizationFiles("OrdererMSP", network.ordererOrganization())
+                    .firstOrderer(new PluginAlgorithms()),
                 new SplittableRandom(1))
             .after(0, genesis.headline().hash(), 0)
             .next(10);

@@ -10,7 +10,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.hearsay.bootstrap.Main;
-import dev.hearsay.bootstrap.node.NodeCommand;
+import dev.hearsay.cli.node.NodeCommand;
 import org.junit.jupiter.api.Test;
 
 /**

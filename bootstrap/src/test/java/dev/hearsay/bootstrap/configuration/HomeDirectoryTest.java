@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.cli.support.HomeDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.CommandResult;
-import dev.hearsay.bootstrap.doctor.TlsProxy;
+import dev.hearsay.cli.doctor.TlsProxy;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import java.io.IOException;

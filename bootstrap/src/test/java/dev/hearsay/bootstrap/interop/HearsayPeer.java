@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.Main;
-import dev.hearsay.bootstrap.client.AdminClient;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.StartedNode;
 import dev.hearsay.bootstrap.plugin.PluginJar;
+import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.channel.ChannelPeer;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.bootstrap.node.NewConfigurations;
 import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.StartedNode;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.config.ChannelConfig;

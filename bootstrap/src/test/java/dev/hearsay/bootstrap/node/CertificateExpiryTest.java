@@ -4,7 +4,8 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.node.OwnCertificate.Use;
+import dev.hearsay.cli.node.OwnCertificate;
+import dev.hearsay.cli.node.OwnCertificate.Use;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

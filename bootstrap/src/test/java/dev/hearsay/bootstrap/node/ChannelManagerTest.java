@@ -17,6 +17,7 @@ import dev.hearsay.application.service.Subscription;
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.ForwardingService;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.msp.ChannelOrganizations;

@@ -7,9 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.bootstrap.CommandResult;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.compatibility.Promises;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -51,7 +52,8 @@ class ChannelStatusTest {
     maker =
         new BlockMaker(
                 ChannelId.of("mychannel"),
-                new OrganizationFiles("OrdererMSP", folder.ordererOrganization()).firstOrderer(),
+                new OrganizationFiles("OrdererMSP", folder.ordererOrganization())
+                    .firstOrderer(new PluginAlgorithms()),
                 new SplittableRandom(1))
             .after(0, file.headline().hash(), 0);
     metrics = TestPorts.next();

@@ -7,7 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.bootstrap.node.OwnCertificate.Use;
+import dev.hearsay.cli.node.OwnCertificate;
+import dev.hearsay.cli.node.OwnCertificate.Use;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;

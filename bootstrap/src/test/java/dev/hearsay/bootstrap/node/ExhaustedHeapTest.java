@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
+import dev.hearsay.cli.node.NodeCommand;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Endpoint;
@@ -41,10 +42,11 @@ class ExhaustedHeapTest {
       Thread.ofPlatform().start(() -> leakAfterInput(node.join()));
       ListenerModule leak = new ListenerModule(List.of(LeakingNode::leakOnDial));
       NodeCommand command =
-          new NodeCommand((loaded, options) -> {
-            node.complete(NodeProcess.start(loaded, options, List.of(leak)));
-            return node.join();
-          });
+          new NodeCommand(
+              new CoreYamlLauncher((loaded, options) -> {
+                node.complete(NodeProcess.start(loaded, options, List.of(leak)));
+                return node.join();
+              }));
       System.exit(new CommandLine(command).execute(arguments));
     }
 

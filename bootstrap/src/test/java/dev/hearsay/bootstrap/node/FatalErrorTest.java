@@ -13,6 +13,7 @@ import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
+import dev.hearsay.cli.node.NodeCommand;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
@@ -77,7 +78,9 @@ class FatalErrorTest {
     String file = folder.write("core.yaml").toString();
     ListenerModule failing = new ListenerModule(List.of(failsOnDial));
     NodeCommand command =
-        new NodeCommand((loaded, options) -> NodeProcess.start(loaded, options, List.of(failing)));
+        new NodeCommand(
+            new CoreYamlLauncher(
+                (loaded, options) -> NodeProcess.start(loaded, options, List.of(failing))));
     try (CommandInThread node =
         new CommandInThread((out, err) ->
             new CommandLine(command).setOut(out).setErr(err).execute("--config", file))) {

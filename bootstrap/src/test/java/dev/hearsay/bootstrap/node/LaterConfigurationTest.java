@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.msp.SigningIdentity;
@@ -67,7 +68,8 @@ class LaterConfigurationTest {
   private static BlockMaker orderer(NodeFolder of) {
     return new BlockMaker(
         CHANNEL,
-        new OrganizationFiles("OrdererMSP", of.ordererOrganization()).firstOrderer(),
+        new OrganizationFiles("OrdererMSP", of.ordererOrganization())
+            .firstOrderer(new PluginAlgorithms()),
         new SplittableRandom(1));
   }
 

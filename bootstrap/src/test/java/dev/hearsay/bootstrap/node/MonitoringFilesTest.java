@@ -11,6 +11,7 @@ import dev.hearsay.application.log.EventLog;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.bootstrap.node.PromQuery.Selector;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;

@@ -9,6 +9,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.msp.SigningIdentity;

@@ -10,6 +10,7 @@ import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
+import dev.hearsay.cli.node.NodeCommand;
 import dev.hearsay.domain.event.GossipEvent;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -144,7 +145,9 @@ class NodeCommandTest {
     String file = folder.write("core.yaml").toString();
     ListenerModule buggy = new ListenerModule(List.of(NodeCommandTest::throwOnDial));
     NodeCommand command =
-        new NodeCommand((loaded, options) -> NodeProcess.start(loaded, options, List.of(buggy)));
+        new NodeCommand(
+            new CoreYamlLauncher(
+                (loaded, options) -> NodeProcess.start(loaded, options, List.of(buggy))));
     try (CommandInThread node =
         new CommandInThread((out, err) ->
             new CommandLine(command).setOut(out).setErr(err).execute("--config", file))) {

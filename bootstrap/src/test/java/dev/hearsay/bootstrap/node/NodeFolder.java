@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.generate.CertificateAuthority;

@@ -10,6 +10,7 @@ import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.msp.SigningIdentity;

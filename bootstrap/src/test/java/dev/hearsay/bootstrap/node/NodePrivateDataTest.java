@@ -14,6 +14,7 @@ import dev.hearsay.application.service.NotEnoughAcksException;
 import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.id.Bytes;

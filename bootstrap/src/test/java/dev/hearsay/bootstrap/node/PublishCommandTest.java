@@ -5,8 +5,8 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.Main;
-import dev.hearsay.bootstrap.client.AdminClient;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import java.io.IOException;

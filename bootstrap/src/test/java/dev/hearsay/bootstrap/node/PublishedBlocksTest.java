@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.ForwardingService;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -31,7 +32,8 @@ class PublishedBlocksTest {
     BlockMaker orderer =
         new BlockMaker(
             genesis.channel(),
-            new OrganizationFiles("OrdererMSP", network.ordererOrganization()).firstOrderer(),
+            new OrganizationFiles("OrdererMSP", network.ordererOrganization())
+                .firstOrderer(new PluginAlgorithms()),
             new SplittableRandom(1));
     SealCrypto crypto = new SealCrypto(network.peer(0).mspFolder(), "SHA3-256");
     Bytes block = crypto.seal(orderer.next(10).serialized(), SealCrypto.ZEROS, genesis.config());

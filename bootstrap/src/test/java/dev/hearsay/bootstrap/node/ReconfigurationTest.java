@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
-import dev.hearsay.bootstrap.client.AdminClient;
-import dev.hearsay.bootstrap.client.AdminException;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.client.AdminClient;
+import dev.hearsay.cli.client.AdminException;
+import dev.hearsay.cli.generate.OrganizationFiles;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.msp.SigningIdentity;
@@ -94,7 +96,8 @@ class ReconfigurationTest {
   private static BlockMaker orderer(NodeFolder of) {
     return new BlockMaker(
         CHANNEL,
-        new OrganizationFiles("OrdererMSP", of.ordererOrganization()).firstOrderer(),
+        new OrganizationFiles("OrdererMSP", of.ordererOrganization())
+            .firstOrderer(new PluginAlgorithms()),
         new SplittableRandom(1));
   }
 

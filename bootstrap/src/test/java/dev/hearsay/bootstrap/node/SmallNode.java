@@ -5,9 +5,9 @@ package dev.hearsay.bootstrap.node;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.Main;
-import dev.hearsay.bootstrap.client.AdminClient;
 import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.bootstrap.plugin.PluginJar;
+import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import java.io.IOException;

@@ -4,6 +4,7 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
+import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.lab.bench;
 
-import dev.hearsay.bootstrap.cli.CommandGroup;
+import dev.hearsay.cli.support.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** {@code hearsay bench}. */

@@ -2,11 +2,11 @@
 
 package dev.hearsay.bootstrap.lab.bench;
 
-import dev.hearsay.bootstrap.cli.BlockSizeOption;
-import dev.hearsay.bootstrap.cli.JsonOption;
-import dev.hearsay.bootstrap.cli.OutputTarget;
-import dev.hearsay.bootstrap.cli.UsageCheck;
 import dev.hearsay.bootstrap.lab.network.NetworkPlan;
+import dev.hearsay.cli.support.BlockSizeOption;
+import dev.hearsay.cli.support.JsonOption;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.crypto.block.BlockMaker;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

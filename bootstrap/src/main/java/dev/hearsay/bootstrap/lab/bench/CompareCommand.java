@@ -2,16 +2,16 @@
 
 package dev.hearsay.bootstrap.lab.bench;
 
-import dev.hearsay.bootstrap.cli.DurationConverter;
-import dev.hearsay.bootstrap.cli.ExitCodes;
-import dev.hearsay.bootstrap.cli.OneLineErrors;
-import dev.hearsay.bootstrap.cli.OutputTarget;
-import dev.hearsay.bootstrap.cli.OwnProgram;
-import dev.hearsay.bootstrap.cli.Termination;
-import dev.hearsay.bootstrap.cli.UsageCheck;
-import dev.hearsay.bootstrap.client.Workload;
 import dev.hearsay.bootstrap.lab.bench.Comparison.Benchmark;
 import dev.hearsay.bootstrap.lab.bench.ProgramRun.NoResultException;
+import dev.hearsay.bootstrap.lab.network.OwnProgram;
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.DurationConverter;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.OneLineErrors;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.Termination;
+import dev.hearsay.cli.support.UsageCheck;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.lab.bench;
 
-import dev.hearsay.bootstrap.cli.TextTable;
+import dev.hearsay.cli.support.TextTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -2,12 +2,12 @@
 
 package dev.hearsay.bootstrap.lab.bench;
 
-import dev.hearsay.bootstrap.cli.ExitCodes;
-import dev.hearsay.bootstrap.cli.OutputTarget;
-import dev.hearsay.bootstrap.cli.Quantity;
-import dev.hearsay.bootstrap.cli.Termination;
-import dev.hearsay.bootstrap.cli.UsageCheck;
 import dev.hearsay.bootstrap.lab.network.LocalNetwork;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.Quantity;
+import dev.hearsay.cli.support.Termination;
+import dev.hearsay.cli.support.UsageCheck;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;

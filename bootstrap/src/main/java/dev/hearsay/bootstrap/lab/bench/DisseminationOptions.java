@@ -3,16 +3,16 @@
 package dev.hearsay.bootstrap.lab.bench;
 
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.bootstrap.cli.DurationConverter;
-import dev.hearsay.bootstrap.cli.JsonOption;
-import dev.hearsay.bootstrap.cli.OutputTarget;
-import dev.hearsay.bootstrap.cli.UsageCheck;
-import dev.hearsay.bootstrap.client.Workload;
 import dev.hearsay.bootstrap.lab.load.WorkloadOptions;
 import dev.hearsay.bootstrap.lab.network.CryptoSources;
 import dev.hearsay.bootstrap.lab.network.LinkSources;
 import dev.hearsay.bootstrap.lab.network.LocalNetworkOptions;
 import dev.hearsay.bootstrap.lab.network.NetworkPlan;
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.DurationConverter;
+import dev.hearsay.cli.support.JsonOption;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.domain.block.BlockSettings;
 import java.time.Duration;
 import picocli.CommandLine.Mixin;

@@ -2,15 +2,15 @@
 
 package dev.hearsay.bootstrap.lab.bench;
 
-import dev.hearsay.bootstrap.cli.Quantity;
-import dev.hearsay.bootstrap.client.Pacer;
-import dev.hearsay.bootstrap.client.Workload;
 import dev.hearsay.bootstrap.lab.bench.DisseminationResult.Cost;
 import dev.hearsay.bootstrap.lab.bench.DisseminationResult.Membership;
 import dev.hearsay.bootstrap.lab.load.BlockPublisher;
 import dev.hearsay.bootstrap.lab.network.LocalNetwork;
 import dev.hearsay.bootstrap.lab.network.MemberProcess;
 import dev.hearsay.bootstrap.lab.network.NodeStatistics;
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.Pacer;
+import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Rejection;
 import java.lang.management.ManagementFactory;

@@ -3,7 +3,7 @@
 package dev.hearsay.bootstrap.lab.bench;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import dev.hearsay.bootstrap.cli.ExitCodes;
+import dev.hearsay.cli.support.ExitCodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

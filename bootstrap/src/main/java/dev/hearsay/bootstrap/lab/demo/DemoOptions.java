@@ -2,15 +2,15 @@
 
 package dev.hearsay.bootstrap.lab.demo;
 
-import dev.hearsay.bootstrap.cli.DurationConverter;
-import dev.hearsay.bootstrap.cli.JsonOption;
-import dev.hearsay.bootstrap.cli.OutputTarget;
-import dev.hearsay.bootstrap.cli.UsageCheck;
-import dev.hearsay.bootstrap.client.Workload;
 import dev.hearsay.bootstrap.lab.load.WorkloadOptions;
 import dev.hearsay.bootstrap.lab.network.LocalNetworkOptions;
 import dev.hearsay.bootstrap.lab.network.NetworkPlan;
 import dev.hearsay.bootstrap.plugin.PluginMetrics;
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.DurationConverter;
+import dev.hearsay.cli.support.JsonOption;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.http.admin.MapServer;
 import java.time.Duration;
 import java.util.List;

@@ -2,9 +2,6 @@
 
 package dev.hearsay.bootstrap.lab.demo;
 
-import dev.hearsay.bootstrap.cli.Quantity;
-import dev.hearsay.bootstrap.client.Pacer;
-import dev.hearsay.bootstrap.client.Workload;
 import dev.hearsay.bootstrap.lab.demo.DemoResult.Cost;
 import dev.hearsay.bootstrap.lab.demo.DemoResult.Formation;
 import dev.hearsay.bootstrap.lab.load.BlockPublisher;
@@ -13,6 +10,9 @@ import dev.hearsay.bootstrap.lab.network.FormationProgress;
 import dev.hearsay.bootstrap.lab.network.LocalNetwork;
 import dev.hearsay.bootstrap.lab.network.NodeStatistics;
 import dev.hearsay.bootstrap.lab.network.ProcessMemory;
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.Pacer;
+import dev.hearsay.cli.support.Quantity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -2,12 +2,12 @@
 
 package dev.hearsay.bootstrap.lab.demo;
 
-import dev.hearsay.bootstrap.cli.Quantity;
-import dev.hearsay.bootstrap.cli.TextTable;
 import dev.hearsay.bootstrap.lab.demo.DemoSnapshot.Node;
 import dev.hearsay.bootstrap.lab.demo.DemoSnapshot.State;
 import dev.hearsay.bootstrap.lab.demo.DemoSnapshot.State.Running;
 import dev.hearsay.bootstrap.lab.network.LocalNetwork;
+import dev.hearsay.cli.support.Quantity;
+import dev.hearsay.cli.support.TextTable;
 import dev.hearsay.http.report.NodeSummary;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@
 
 package dev.hearsay.bootstrap.lab.demo;
 
-import dev.hearsay.bootstrap.configuration.Nearest;
 import dev.hearsay.bootstrap.lab.demo.PromptCommand.Empty;
 import dev.hearsay.bootstrap.lab.demo.PromptCommand.Help;
 import dev.hearsay.bootstrap.lab.demo.PromptCommand.Invalid;
@@ -13,6 +12,7 @@ import dev.hearsay.bootstrap.lab.demo.PromptCommand.Publish;
 import dev.hearsay.bootstrap.lab.demo.PromptCommand.Quit;
 import dev.hearsay.bootstrap.lab.demo.PromptCommand.Resume;
 import dev.hearsay.bootstrap.lab.demo.PromptCommand.Start;
+import dev.hearsay.cli.support.Nearest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.lab.load;
 
-import dev.hearsay.bootstrap.client.Workload;
+import dev.hearsay.cli.client.Workload;
 import dev.hearsay.domain.message.Content;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

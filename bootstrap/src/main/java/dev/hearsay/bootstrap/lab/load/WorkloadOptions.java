@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.lab.load;
 
-import dev.hearsay.bootstrap.cli.BlockSizeOption;
-import dev.hearsay.bootstrap.client.Workload;
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.BlockSizeOption;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.lab.network;
 
-import dev.hearsay.bootstrap.channel.OrganizationFiles;
-import dev.hearsay.bootstrap.cli.TemporaryFolder;
+import dev.hearsay.cli.generate.OrganizationFiles;
+import dev.hearsay.cli.support.TemporaryFolder;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.generate.CryptoGenerator;

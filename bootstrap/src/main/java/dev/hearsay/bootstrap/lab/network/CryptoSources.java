@@ -5,8 +5,8 @@ package dev.hearsay.bootstrap.lab.network;
 import com.google.inject.Module;
 import dev.hearsay.bootstrap.plugin.AdapterChoice;
 import dev.hearsay.bootstrap.plugin.AdapterChoice.Chosen;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.bootstrap.plugin.Plugins;
-import dev.hearsay.bootstrap.plugin.SignatureAlgorithms;
 import dev.hearsay.bootstrap.wiring.CryptoAdapterModule;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.provider.CryptoProvider;
@@ -43,7 +43,7 @@ public final class CryptoSources implements Iterable<String> {
   private record PluginCrypto(CryptoProvider provider) implements CryptoSource {
     @Override
     public SignatureAlgorithm keys() {
-      return SignatureAlgorithms.of(provider);
+      return PluginAlgorithms.of(provider);
     }
 
     @Override

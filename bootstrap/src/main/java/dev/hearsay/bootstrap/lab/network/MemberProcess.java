@@ -4,7 +4,6 @@ package dev.hearsay.bootstrap.lab.network;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.cli.OwnProgram;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;

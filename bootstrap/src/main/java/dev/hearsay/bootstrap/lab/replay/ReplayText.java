@@ -6,7 +6,7 @@ import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.recording.Entry.EndReason;
 import dev.hearsay.application.recording.ReplayReport;
 import dev.hearsay.application.recording.ReplayReport.Ending;
-import dev.hearsay.bootstrap.cli.Quantity;
+import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.domain.channel.ChannelView;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.lab.simulate;
 
-import dev.hearsay.bootstrap.cli.BlockSizeOption;
-import dev.hearsay.bootstrap.cli.UsageCheck;
+import dev.hearsay.cli.support.BlockSizeOption;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.lab.simulate;
 
-import dev.hearsay.bootstrap.cli.UsageCheck;
-import dev.hearsay.bootstrap.configuration.Nearest;
+import dev.hearsay.cli.support.Nearest;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.fault.FaultSchedule;

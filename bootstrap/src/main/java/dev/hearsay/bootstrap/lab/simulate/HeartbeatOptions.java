@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.lab.simulate;
 
-import dev.hearsay.bootstrap.cli.DurationConverter;
+import dev.hearsay.cli.support.DurationConverter;
 import dev.hearsay.testkit.scenario.Heartbeats;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.lab.simulate;
 
-import dev.hearsay.bootstrap.configuration.GoDuration;
+import dev.hearsay.cli.support.GoDuration;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
 import java.math.BigDecimal;
 import java.time.Duration;

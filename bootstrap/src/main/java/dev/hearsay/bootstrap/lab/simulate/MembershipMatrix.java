@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.lab.simulate;
 
-import dev.hearsay.bootstrap.cli.TextTable;
+import dev.hearsay.cli.support.TextTable;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.testkit.scenario.MembershipSnapshot;
 import dev.hearsay.testkit.scenario.MembershipSnapshot.Node;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.bootstrap.lab.simulate;
 
-import dev.hearsay.bootstrap.cli.UsageCheck;
 import dev.hearsay.bootstrap.plugin.StrategyOption;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Nodes;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
 import picocli.CommandLine.Mixin;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.lab.simulate;
 
-import dev.hearsay.bootstrap.cli.TextTable;
+import dev.hearsay.cli.support.TextTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

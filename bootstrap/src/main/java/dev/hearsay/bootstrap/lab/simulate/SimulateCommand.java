@@ -3,9 +3,9 @@
 package dev.hearsay.bootstrap.lab.simulate;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.cli.ExitCodes;
-import dev.hearsay.bootstrap.cli.OutputTarget;
-import dev.hearsay.bootstrap.cli.UsageCheck;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.scenario.ScenarioTooShortException;
 import dev.hearsay.testkit.scenario.Script;
 import java.io.PrintWriter;

@@ -3,9 +3,9 @@
 package dev.hearsay.bootstrap.lab.simulate;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.hearsay.bootstrap.cli.OutputTarget;
 import dev.hearsay.bootstrap.lab.simulate.plot.PushedDeliveries;
 import dev.hearsay.bootstrap.lab.simulate.plot.RunPlot;
+import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.testkit.scenario.Scenario;
 import dev.hearsay.testkit.scenario.ScenarioReport;
 import dev.hearsay.testkit.scenario.ScenarioSettings;

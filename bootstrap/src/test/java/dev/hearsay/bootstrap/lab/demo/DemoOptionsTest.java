@@ -4,12 +4,12 @@ package dev.hearsay.bootstrap.lab.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.cli.OneLineErrors;
-import dev.hearsay.bootstrap.cli.OutputTarget;
-import dev.hearsay.bootstrap.cli.UsageCheck;
-import dev.hearsay.bootstrap.client.Workload;
 import dev.hearsay.bootstrap.lab.network.CryptoSources;
 import dev.hearsay.bootstrap.lab.network.LinkSources;
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.OneLineErrors;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.domain.routing.PushSettings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -152,7 +152,7 @@ class DemoOptionsTest {
   private int run(String... args) {
     return new CommandLine(new Probe())
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setParameterExceptionHandler(new OneLineErrors())
+        .setParameterExceptionHandler(new OneLineErrors(failure -> false))
         .setErr(new PrintWriter(err, true))
         .execute(args);
   }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.hearsay.bootstrap.client.Workload;
+import dev.hearsay.cli.client.Workload;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
 import java.time.Duration;

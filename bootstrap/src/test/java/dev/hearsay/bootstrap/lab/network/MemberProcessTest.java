@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.bootstrap.cli.OwnProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

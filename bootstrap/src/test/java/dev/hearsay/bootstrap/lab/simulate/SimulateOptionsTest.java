@@ -5,8 +5,8 @@ package dev.hearsay.bootstrap.lab.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hearsay.bootstrap.cli.OutputTarget;
-import dev.hearsay.bootstrap.cli.UsageCheck;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.Heartbeats;

@@ -1,0 +1,315 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.client;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.http.admin.AdminServer;
+import dev.hearsay.http.admin.LedgerInfo;
+import dev.hearsay.http.operations.JsonInput;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.ProtocolException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** Sends requests to the {@link AdminServer} of a running node. */
+public final class AdminClient implements AutoCloseable {
+  private static final String DATA = "data: ";
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
+
+  /** A block waits until the node can take it. */
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+
+  /** More than the time after which nodes end a stream of events. */
+  private static final Duration STREAM_TIMEOUT = Duration.ofMinutes(2);
+
+  private final Duration queryTimeout;
+  private final Endpoint node;
+  private final String scheme;
+  private final HttpClient http;
+
+  /** A client of the node with this {@code hearsay.adminAddress}. */
+  public AdminClient(Endpoint node) {
+    this(node, QUERY_TIMEOUT);
+  }
+
+  /** A client that waits so long for a part of the state, and once more for the end of it. */
+  AdminClient(Endpoint node, Duration queryTimeout) {
+    this(node, "http", HttpClient.newBuilder().sslContext(withoutAuthorities()), queryTimeout);
+  }
+
+  /** For connections without TLS: otherwise, the JDK would read all authorities that it trusts. */
+  private static SSLContext withoutAuthorities() {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(new KeyManager[0], new TrustManager[0], null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java has no TLS", e);
+    }
+  }
+
+  /** A client of a node that serves its admin interface with TLS. */
+  public AdminClient(Endpoint node, SSLContext tls) {
+    this(node, "https", HttpClient.newBuilder().sslContext(tls), QUERY_TIMEOUT);
+  }
+
+  private AdminClient(
+      Endpoint node, String scheme, HttpClient.Builder client, Duration queryTimeout) {
+    this.queryTimeout = queryTimeout;
+    this.node = node;
+    this.scheme = scheme;
+    this.http = client.version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).build();
+  }
+
+  /**
+   * Reads a part of the node's state.
+   *
+   * @param path the path of the resource, with a slash before it
+   * @throws AdminException if the node does not respond, or has no such resource
+   */
+  public Map<String, Object> get(String path) throws InterruptedException {
+    return send(request(path).timeout(queryTimeout).GET().build());
+  }
+
+  /**
+   * Sets the log levels of the node.
+   *
+   * @throws AdminException if the node does not respond, or the specification is malformed
+   */
+  public void setLogSpec(String spec) throws InterruptedException {
+    var ignored = send(request("/logspec").PUT(BodyPublishers.ofString(json(spec))).build());
+  }
+
+  private static String json(String spec) {
+    try {
+      return JSON.std.asString(Map.of("spec", spec));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Reads the events of the node as they happen, from now on. Ends when the node closes the
+   * connection, which it does after a while, or is silent for so long.
+   *
+   * @param onEvent gets each event
+   * @throws AdminException if the node does not respond
+   */
+  public void follow(Consumer<Map<String, Object>> onEvent) throws InterruptedException {
+    CompletableFuture<HttpResponse<InputStream>> response =
+        http.sendAsync(
+            HttpRequest.newBuilder(uri("/events")).GET().build(), BodyHandlers.ofInputStream());
+    try (ResponseBody events =
+        new ResponseBody(
+            response.get(queryTimeout.toMillis(), TimeUnit.MILLISECONDS).body(), STREAM_TIMEOUT)) {
+      for (String line = next(events); line != null; line = next(events)) {
+        if (line.startsWith(DATA)) {
+          onEvent.accept(parse(line.substring(DATA.length())));
+        }
+      }
+    } catch (TimeoutException e) {
+      response.cancel(true);
+      throw late(queryTimeout, e);
+    } catch (ExecutionException e) {
+      throw noResponse(e);
+    }
+  }
+
+  /** The next line; null after the last one. */
+  private @Nullable String next(ResponseBody events) {
+    try {
+      return events.readLine();
+    } catch (ProtocolException e) {
+      throw tooLong(e);
+    } catch (IOException closed) {
+      return null; // the node ends each stream after some time
+    }
+  }
+
+  /**
+   * The ledger of a channel.
+   *
+   * @throws AdminException if the node does not respond, or has not joined the channel
+   */
+  public LedgerInfo ledger(ChannelId channel) throws InterruptedException {
+    Map<String, Object> json = get("/channels/" + channel);
+    try {
+      return new LedgerInfo(
+          field(json, "height", Number.class).longValue(),
+          Bytes.wrap(HexFormat.of().parseHex(field(json, "hash", String.class))),
+          field(json, "lastConfig", Number.class).longValue(),
+          field(json, "peersHeight", Number.class).longValue());
+    } catch (IllegalArgumentException e) {
+      throw malformed(e);
+    }
+  }
+
+  private static <T> T field(Map<String, Object> json, String name, Class<T> type) {
+    Object value = json.get(name);
+    if (!type.isInstance(value)) {
+      throw new IllegalArgumentException("'" + name + "' is missing or has the wrong type");
+    }
+    return type.cast(value);
+  }
+
+  /**
+   * Publishes a block through the node. Returns when the node can take another one.
+   *
+   * @throws AdminException.Overtaken if the block does not continue the channel, because somebody
+   *     else has published one
+   * @throws AdminException if the node does not respond, or rejects the block
+   */
+  public void publish(ChannelId channel, Bytes block) throws InterruptedException {
+    var ignored =
+        send(
+            request("/channels/" + channel + "/blocks")
+                .POST(BodyPublishers.ofByteArray(block.toArray()))
+                .build());
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(uri(path)).timeout(RESPONSE_TIMEOUT);
+  }
+
+  private URI uri(String path) {
+    String url = scheme + "://" + urlAddress() + path;
+    try {
+      return new URI(url).parseServerAuthority();
+    } catch (URISyntaxException e) {
+      throw new AdminException(url + " is not a valid URL; check --admin and the channel name", e);
+    }
+  }
+
+  /** The JDK's client needs the IP address of a host whose name has an underscore. */
+  private Endpoint urlAddress() {
+    if (node.host().indexOf('_') < 0) {
+      return node;
+    }
+    try {
+      return Endpoint.of(InetAddress.getByName(node.host()).getHostAddress(), node.port());
+    } catch (UnknownHostException e) {
+      throw noResponse(e);
+    }
+  }
+
+  private AdminException noResponse(Exception cause) {
+    return new AdminException(
+        "no node responds at %s; name the hearsay.adminAddress of a running node with --admin"
+            .formatted(node),
+        cause);
+  }
+
+  private AdminException late(Duration timeout, Exception cause) {
+    return new AdminException(
+        "%s has not answered within %s s; the node may hang".formatted(node, timeout.toSeconds()),
+        cause);
+  }
+
+  private AdminException tooLong(ProtocolException cause) {
+    return new AdminException(
+        "%s answers with %s, as no node does; name the hearsay.adminAddress of a running node with --admin"
+            .formatted(node, cause.getMessage()),
+        cause);
+  }
+
+  private AdminException malformed(IllegalArgumentException cause) {
+    return new AdminException(
+        "%s sent a malformed response (%s); pass the hearsay.adminAddress of a running node to --admin"
+            .formatted(node, PrintableText.of(String.valueOf(cause.getMessage()))),
+        cause);
+  }
+
+  private Map<String, Object> parse(String json) {
+    try {
+      return JsonInput.object(json);
+    } catch (IllegalArgumentException e) {
+      throw malformed(e);
+    }
+  }
+
+  private Map<String, Object> send(HttpRequest request) throws InterruptedException {
+    Duration timeout = request.timeout().orElse(RESPONSE_TIMEOUT);
+    try {
+      HttpResponse<InputStream> response = http.send(request, BodyHandlers.ofInputStream());
+      byte[] body = read(response, timeout);
+      if (isPlain(response)) {
+        throw new AdminException(
+            "%s shows nothing of its state: nodes that other machines reach need hearsay.adminTls for that"
+                .formatted(node));
+      }
+      Map<String, Object> json =
+          body.length == 0 ? Map.of() : parse(new String(body, StandardCharsets.UTF_8));
+      return switch (response.statusCode()) {
+        case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_NO_CONTENT -> json;
+        case HttpURLConnection.HTTP_PRECON_FAILED ->
+            throw new AdminException.Overtaken(node + ": " + json.get("error"));
+        default -> throw new AdminException(node + ": " + json.get("error"));
+      };
+    } catch (ConnectException | HttpConnectTimeoutException e) {
+      throw noResponse(e);
+    } catch (HttpTimeoutException e) {
+      throw late(timeout, e);
+    } catch (ProtocolException e) {
+      throw tooLong(e);
+    } catch (IOException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException("while it read a response");
+      }
+      throw new AdminException(
+          "%s closed the connection without a response (%s); see the log of the node, or name its hearsay.adminAddress if this is another port"
+              .formatted(node, e),
+          e);
+    }
+  }
+
+  private static byte[] read(HttpResponse<InputStream> response, Duration timeout)
+      throws IOException {
+    try (ResponseBody body = new ResponseBody(response.body(), timeout)) {
+      return body.readAll();
+    }
+  }
+
+  /** The responses for unknown resources are no JSON. */
+  private static boolean isPlain(HttpResponse<?> response) {
+    return response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND
+        && response.headers().firstValue("Content-Type").orElse("").startsWith("text/plain");
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow(); // else it would wait for responses that nobody reads
+    http.close();
+  }
+}

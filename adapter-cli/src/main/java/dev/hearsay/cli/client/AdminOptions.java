@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.client;
+
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.http.admin.AdminSettings;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options that name a running node. */
+public final class AdminOptions {
+  public static final String DEFAULT_ADDRESS = "127.0.0.1:" + AdminSettings.DEFAULT_PORT;
+
+  @Option(
+      names = "--admin",
+      paramLabel = "HOST:PORT",
+      defaultValue = DEFAULT_ADDRESS,
+      description = "the hearsay.adminAddress of the node (default: ${DEFAULT-VALUE})")
+  private String address = "";
+
+  @ArgGroup(exclusive = false)
+  private @Nullable TlsOptions tls;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec = CommandSpec.create();
+
+  /**
+   * A client of the node.
+   *
+   * @throws ParameterException if the address is malformed
+   * @throws dev.hearsay.domain.port.CommException if a file for TLS cannot be used
+   */
+  public AdminClient connect() {
+    return TlsOptions.connect(parse("--admin", address, spec), tls);
+  }
+
+  /**
+   * The address of a node.
+   *
+   * @param parameter where the user has named it
+   * @throws ParameterException if it is malformed
+   */
+  public static Endpoint parse(String parameter, String address, CommandSpec spec) {
+    try {
+      return Endpoint.parse(address);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), parameter + ": " + e.getMessage(), e);
+    }
+  }
+}

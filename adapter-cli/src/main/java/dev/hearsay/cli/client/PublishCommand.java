@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.client;
+
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.cli.generate.OrganizationFiles;
+import dev.hearsay.cli.generate.SignatureAlgorithms;
+import dev.hearsay.cli.support.BlockSizeOption;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.Pacer;
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.block.MadeBlock;
+import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.http.admin.LedgerInfo;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code hearsay publish}: replaces an ordering service in development. It creates a chain of
+ * blocks signed with an orderer's key and sends them to running nodes, which publish them in their
+ * organizations.
+ *
+ * <p>Several of them may publish at the same time: the node that comes first in the order of the
+ * addresses accepts one block of each number, and the others continue after that one.
+ */
+@Command(
+    name = "publish",
+    description =
+        "Creates blocks signed by an orderer and publishes them through running nodes. For"
+            + " development.",
+    mixinStandardHelpOptions = true)
+public final class PublishCommand implements Callable<Integer> {
+  private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(20);
+
+  @Option(names = "--channel", paramLabel = "NAME", required = true, description = "the channel")
+  private String channel = "";
+
+  @Option(
+      names = "--orderer",
+      paramLabel = "[MSPID=]DIR",
+      required = true,
+      description =
+          "the folder of the orderer that signs, or of its organization, as for hearsay channel"
+              + " create; then the first orderer signs")
+  private String orderer = "";
+
+  @Option(
+      names = "--blocks",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "number of blocks (default: ${DEFAULT-VALUE})")
+  private int blocks = 1;
+
+  @Mixin private BlockSizeOption blockSize = new BlockSizeOption();
+
+  @Option(
+      names = "--rate",
+      paramLabel = "PER_SECOND",
+      description = "blocks per second (default: as many as the nodes accept)")
+  private double rate = Workload.MAX_PER_SECOND;
+
+  @Option(
+      names = "--admin",
+      paramLabel = "HOST:PORT",
+      defaultValue = AdminOptions.DEFAULT_ADDRESS,
+      description =
+          "the hearsay.adminAddress of a node that publishes; repeatable: name one node of each"
+              + " organization, since blocks are sent within organizations only (default:"
+              + " ${DEFAULT-VALUE})")
+  private List<String> nodes = List.of();
+
+  @ArgGroup(exclusive = false)
+  private @Nullable TlsOptions tls;
+
+  private final SignatureAlgorithms algorithms;
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  /** Creates the command. */
+  public PublishCommand(SignatureAlgorithms algorithms) {
+    this.algorithms = algorithms;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    Workload workload =
+        UsageCheck.get(spec.commandLine(), () -> new Workload(blocks, blockSize.bytes(), rate));
+    ChannelId name = ChannelId.of(channel);
+    if (!name.isWellFormed()) {
+      throw new ParameterException(
+          spec.commandLine(), "--channel: '" + channel + "' is not a channel name");
+    }
+    try (Closer closer = new Closer()) {
+      List<AdminClient> clients =
+          nodes.stream()
+              .map(address -> AdminOptions.parse("--admin", address, spec))
+              .sorted(Comparator.comparing(Endpoint::text))
+              .map(node -> TlsOptions.connect(node, tls))
+              .map(closer::register)
+              .toList();
+      publish(name, workload, clients);
+      return ExitCodes.GOAL_MET;
+    } catch (AdminException e) {
+      return e.report(spec.commandLine().getErr());
+    }
+  }
+
+  private void publish(ChannelId name, Workload workload, List<AdminClient> clients)
+      throws InterruptedException {
+    SigningIdentity signer = OrganizationFiles.named("--orderer", orderer).firstOrderer(algorithms);
+    LedgerInfo ledger = commonLedger(name, clients);
+    long next = ledger.height();
+    BlockMaker maker = continuing(ledger, new BlockMaker(name, signer, new SecureRandom()));
+    long begin = System.nanoTime();
+    for (int i = 0; i < workload.blocks(); i++) {
+      Pacer.pause(Duration.ofNanos(begin + workload.dueNanos(i) - System.nanoTime()));
+      MadeBlock block = publishNext(name, workload, maker, clients.getFirst());
+      for (AdminClient client : clients.subList(1, clients.size())) {
+        client.publish(name, block.serialized());
+      }
+      next = block.number() + 1;
+    }
+    spec.commandLine()
+        .getOut()
+        .printf(
+            "%s: %s %s published, next block number %s%n",
+            name,
+            workload.blocks(),
+            workload.blocks() == 1 ? "block" : "blocks",
+            Long.toUnsignedString(next));
+  }
+
+  private static BlockMaker continuing(LedgerInfo ledger, BlockMaker maker) {
+    return maker.after(ledger.height() - 1, ledger.hash(), ledger.lastConfig());
+  }
+
+  /**
+   * Publishes the next block through the node that decides. If somebody else was faster, the block
+   * is made again after the other one.
+   */
+  private static MadeBlock publishNext(
+      ChannelId channel, Workload workload, BlockMaker maker, AdminClient first)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + SYNC_TIMEOUT.toNanos();
+    while (true) {
+      MadeBlock block = maker.next(workload.blockBytes());
+      try {
+        first.publish(channel, block.serialized());
+        return block;
+      } catch (AdminException.Overtaken overtaken) {
+        if (System.nanoTime() > deadline) {
+          throw overtaken;
+        }
+        Pacer.await(RETRY_INTERVAL.toNanos());
+        var ignored = continuing(first.ledger(channel), maker);
+      }
+    }
+  }
+
+  /** Waits until all nodes have the same last block, and no peer reports a newer one. */
+  private static LedgerInfo commonLedger(ChannelId channel, List<AdminClient> clients)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + SYNC_TIMEOUT.toNanos();
+    while (true) {
+      List<LedgerInfo> ledgers = new ArrayList<>();
+      for (AdminClient client : clients) {
+        ledgers.add(client.ledger(channel));
+      }
+      LedgerInfo first = ledgers.getFirst();
+      if (ledgers.stream().allMatch(each -> each.hasSameEnd(first) && !each.isBehind())) {
+        return first;
+      }
+      if (System.nanoTime() > deadline) {
+        throw new AdminException(
+            "the nodes do not have the same last block, or lack blocks of their peers: heights %s; publish through nodes that have all blocks"
+                .formatted(
+                    ledgers.stream().map(each -> Long.toUnsignedString(each.height())).toList()));
+      }
+      Pacer.await(POLL_INTERVAL.toNanos());
+    }
+  }
+}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.client;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ProtocolException;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The body of a response, whatever its sender does: it must end in time, and none of its parts is
+ * read beyond {@value #MAX_BYTES} bytes. The JDK's client limits the time for the headers only.
+ */
+final class ResponseBody implements AutoCloseable {
+  /** More than the state of thousands of nodes. */
+  private static final int MAX_BYTES = 16 << 20;
+
+  private final InputStream in;
+  private final CompletableFuture<Void> limit;
+  private volatile boolean late;
+
+  ResponseBody(InputStream in, Duration timeout) {
+    this.in = new BufferedInputStream(in);
+    this.limit =
+        CompletableFuture.runAsync(
+            this::interrupt,
+            CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS));
+  }
+
+  /** Ends the reading in another thread. */
+  private void interrupt() {
+    late = true;
+    closeInput();
+  }
+
+  private void closeInput() {
+    try {
+      in.close();
+    } catch (IOException closed) {
+      // it ends in any case
+    }
+  }
+
+  /**
+   * Reads all of it.
+   *
+   * @throws HttpTimeoutException if it does not end in time
+   * @throws ProtocolException if it is too long
+   */
+  byte[] readAll() throws IOException {
+    try {
+      byte[] all = in.readNBytes(MAX_BYTES + 1);
+      requireLength(all.length);
+      return all;
+    } catch (IOException e) {
+      if (late) {
+        throw new HttpTimeoutException("the response does not end");
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Reads the next line; null after the last one.
+   *
+   * @throws ProtocolException if it is too long
+   */
+  @Nullable String readLine() throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    int next = in.read();
+    if (next < 0) {
+      return null;
+    }
+    while (next >= 0 && next != '\n') {
+      line.write(next);
+      requireLength(line.size());
+      next = in.read();
+    }
+    return line.toString(StandardCharsets.UTF_8);
+  }
+
+  private static void requireLength(int bytes) throws ProtocolException {
+    if (bytes > MAX_BYTES) {
+      throw new ProtocolException("more than " + MAX_BYTES + " bytes");
+    }
+  }
+
+  @Override
+  public void close() {
+    limit.cancel(false);
+    closeInput();
+  }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.client;
+
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.grpc.PemSslContext;
+import dev.hearsay.grpc.TransportSecurity.KeyFiles;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The files for admin interfaces with TLS. */
+public final class TlsOptions {
+  @Option(
+      names = "--tls-cert",
+      paramLabel = "FILE",
+      required = true,
+      description = "the own certificate, for nodes with hearsay.adminTls")
+  private Path certificate = Path.of("");
+
+  @Option(
+      names = "--tls-key",
+      paramLabel = "FILE",
+      required = true,
+      description = "the key of that certificate")
+  private Path key = Path.of("");
+
+  @Option(
+      names = "--tls-root",
+      paramLabel = "FILE",
+      required = true,
+      description = "the authority of the nodes' certificates")
+  private Path root = Path.of("");
+
+  /**
+   * A client of a node.
+   *
+   * @param tls null for a node without TLS
+   * @throws dev.hearsay.domain.port.CommException if a file cannot be used
+   */
+  public static AdminClient connect(Endpoint node, @Nullable TlsOptions tls) {
+    return tls == null
+        ? new AdminClient(node)
+        : new AdminClient(
+            node, PemSslContext.of(new KeyFiles(tls.certificate, tls.key), List.of(tls.root)));
+  }
+}

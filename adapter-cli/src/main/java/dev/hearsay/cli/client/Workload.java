@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.client;
+
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.crypto.block.BlockMaker;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Blocks to be published at a steady rate.
+ *
+ * @param blocks their number, 0 or more
+ * @param blockBytes the payload of each, from 0 to {@link BlockMaker#MAX_PAYLOAD_BYTES}
+ * @param perSecond the rate, more than 0 and at most {@value #MAX_PER_SECOND}
+ */
+public record Workload(int blocks, int blockBytes, double perSecond) {
+  /** The highest rate. */
+  public static final int MAX_PER_SECOND = 100_000;
+
+  /**
+   * Checks the limits.
+   *
+   * @throws IllegalArgumentException with one line that names the option of the command line
+   */
+  public Workload {
+    if (blocks < 0) {
+      throw new IllegalArgumentException("--blocks " + blocks + " is negative");
+    }
+    UsageCheck.requireRange("--block-size", blockBytes, 0, BlockMaker.MAX_PAYLOAD_BYTES);
+    if (!(perSecond > 0 && perSecond <= MAX_PER_SECOND)) {
+      throw new IllegalArgumentException(
+          "--rate " + perSecond + " is not above 0 and at most " + MAX_PER_SECOND);
+    }
+  }
+
+  /** A workload with the same rate and block size that takes {@code time}. */
+  public Workload lasting(Duration time) {
+    double count = Math.ceil(perSecond * time.toNanos() / TimeUnit.SECONDS.toNanos(1));
+    return new Workload((int) Math.min(count, Integer.MAX_VALUE), blockBytes, perSecond);
+  }
+
+  /** When the block with this index is due, in nanoseconds after the first one. */
+  public long dueNanos(int index) {
+    return Math.round(index * (TimeUnit.SECONDS.toNanos(1) / perSecond));
+  }
+}

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.doctor;
+
+import dev.hearsay.cli.node.ConfigurationOptions;
+import dev.hearsay.cli.node.NodeLauncher;
+import dev.hearsay.cli.node.NodePreview;
+import dev.hearsay.cli.node.NodeProfile;
+import dev.hearsay.cli.node.OwnCertificate;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.grpc.TransportSecurity;
+import dev.hearsay.grpc.TransportSecurity.ClientAuth;
+import dev.hearsay.grpc.TransportSecurity.MutualTls;
+import dev.hearsay.http.operations.HttpAddress;
+import dev.hearsay.ledger.ChannelFile;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code hearsay check}: reads a configuration as {@code hearsay node} does, and prints what the
+ * node would be. It opens no port and contacts nobody.
+ */
+@Command(
+    name = "check",
+    description =
+        "Reads a configuration as 'hearsay node' does, without starting a node, and prints what the"
+            + " node would be. Exits with 0 if it would start, with 1 if its HSM is unavailable,"
+            + " and with 2 and the reason if the configuration is invalid.",
+    mixinStandardHelpOptions = true)
+public final class CheckCommand implements Callable<Integer> {
+  private final NodeLauncher launcher;
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private ConfigurationOptions options = new ConfigurationOptions();
+
+  /** Creates the command. */
+  public CheckCommand(NodeLauncher launcher) {
+    this.launcher = launcher;
+  }
+
+  @Override
+  public Integer call() {
+    NodeLauncher.Definition definition =
+        options.read(launcher, spec.commandLine().getErr()::println);
+    try (NodePreview node = definition.preview(options.channels())) {
+      print(node, spec.commandLine().getOut());
+    }
+    return ExitCodes.GOAL_MET;
+  }
+
+  private static void print(NodePreview node, PrintWriter out) {
+    NodeProfile settings = node.settings();
+    line(out, "node", name(node.crypto()));
+    line(out, "listens at", settings.listen().toString());
+    line(out, "admin", describe(settings.admin().address()));
+    line(out, "endpoint", settings.endpoints().internal().text());
+    line(out, "external", orNone(settings.endpoints().external(), "none: hidden from others"));
+    line(out, "bootstrap", joined(settings.endpoints().bootstrap(), "none"));
+    line(out, "TLS", describe(settings.transport().security()));
+    for (OwnCertificate certificate : settings.certificates()) {
+      line(
+          out,
+          "certificate",
+          "%s, until %s, in %s"
+              .formatted(certificate.use().words(), certificate.end(), certificate.file()));
+    }
+    for (ChannelFile channel : node.channels()) {
+      line(out, "channel", describe(channel));
+    }
+    if (node.channels().isEmpty()) {
+      line(out, "channel", "none");
+    }
+  }
+
+  private static void line(PrintWriter out, String subject, String text) {
+    out.println("%-12s %s".formatted(subject, text));
+  }
+
+  /** The name, the organization and the PKI-ID of a node. */
+  static String name(MessageCryptoService crypto) {
+    ValidatedIdentity self = crypto.self();
+    return "%s of %s, %s"
+        .formatted(crypto.nameOf(self.pkiId()).orElse("unnamed"), self.org(), self.pkiId());
+  }
+
+  private static String orNone(Endpoint endpoint, String none) {
+    return endpoint.isNone() ? none : endpoint.text();
+  }
+
+  private static String joined(List<Endpoint> endpoints, String none) {
+    return endpoints.isEmpty()
+        ? none
+        : endpoints.stream().map(Endpoint::text).collect(Collectors.joining(", "));
+  }
+
+  private static String describe(HttpAddress address) {
+    return switch (address) {
+      case HttpAddress.Off ignored -> "off";
+      case HttpAddress.On(var listen, var ignored) -> listen.toString();
+      case HttpAddress.Default(var listen, var ignored) -> listen + " if it is free";
+    };
+  }
+
+  private static String describe(TransportSecurity security) {
+    return switch (security) {
+      case TransportSecurity.Plaintext ignored -> "off";
+      case MutualTls tls ->
+          tls.clientAuth() instanceof ClientAuth.Required
+              ? "on; clients need a certificate of a known authority"
+              : "on";
+    };
+  }
+
+  private static String describe(ChannelFile channel) {
+    return "%s, from block %s, of %s"
+        .formatted(
+            channel.channel(),
+            Long.toUnsignedString(channel.headline().number()),
+            channel.config().applicationOrgs().stream()
+                .map(Organization::org)
+                .map(String::valueOf)
+                .collect(Collectors.joining(", ")));
+  }
+}

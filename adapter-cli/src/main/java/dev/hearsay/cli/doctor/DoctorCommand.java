@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.doctor;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.cli.node.ConfigurationOptions;
+import dev.hearsay.cli.node.JdkBugs;
+import dev.hearsay.cli.node.NodeLauncher;
+import dev.hearsay.cli.node.NodePreview;
+import dev.hearsay.cli.node.NodeProfile;
+import dev.hearsay.cli.node.OwnCertificate;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.Quantity;
+import dev.hearsay.ledger.ChannelFile;
+import java.io.PrintWriter;
+import java.time.Clock;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code hearsay doctor}: looks for mistakes in the configuration of a node and at the peers that
+ * it names. The node may be running.
+ */
+@Command(
+    name = "doctor",
+    description =
+        "Looks for mistakes in the configuration of a node, and contacts the peers and orderers"
+            + " that it names. The node may be running. Exits with 0 if nothing was found, with 1"
+            + " if something was or the HSM is unavailable, and with 2 if the configuration is"
+            + " invalid.",
+    mixinStandardHelpOptions = true)
+public final class DoctorCommand implements Callable<Integer> {
+  private final NodeLauncher launcher;
+  private final InstantSource clock;
+  private final Runtime.Version java;
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private ConfigurationOptions options = new ConfigurationOptions();
+
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "writes the findings as JSON to this file; - for standard output")
+  private @Nullable String json;
+
+  /** The command. */
+  public DoctorCommand(NodeLauncher launcher) {
+    this(launcher, Clock.systemUTC(), Runtime.version());
+  }
+
+  /** The command on a machine with this clock and this Java. */
+  DoctorCommand(NodeLauncher launcher, InstantSource clock, Runtime.Version java) {
+    this.launcher = launcher;
+    this.clock = clock;
+    this.java = java;
+  }
+
+  /**
+   * What the command has found.
+   *
+   * @param node the node, for people
+   * @param contacts the addresses that were contacted
+   */
+  private record Result(String node, List<String> contacts, List<Finding> findings) {
+    Map<String, @Nullable Object> toJson(Optional<String> javaFaults) {
+      Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+      fields.put("contacts", contacts);
+      javaFaults.ifPresent(faults -> fields.put("javaFaults", faults));
+      fields.put("findings", findings.stream().map(Finding::toJson).toList());
+      return fields;
+    }
+  }
+
+  /** Looks for mistakes at others. */
+  private interface Search {
+    List<Finding> find() throws InterruptedException;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    OutputTarget target = OutputTarget.fileOrStandardOutput("--json", json);
+    target.check();
+    NodeLauncher.Definition definition =
+        options.read(launcher, spec.commandLine().getErr()::println);
+    Result result = examine(definition, options.channels());
+    Optional<String> javaFaults = JdkBugs.describe(java);
+    print(result, javaFaults, OutputTarget.report(spec.commandLine(), target));
+    target.writeJson(result.toJson(javaFaults), spec.commandLine().getOut());
+    return result.findings().isEmpty() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
+  }
+
+  private Result examine(NodeLauncher.Definition definition, List<ChannelFile> channels)
+      throws InterruptedException {
+    NodeProfile settings = definition.profile();
+    String transport = settings.transportName();
+    if (!transport.equalsIgnoreCase("grpc")) {
+      throw new SetupException(
+          "hearsay.transport is '%s', but hearsay doctor contacts peers by gRPC only; use hearsay check"
+              .formatted(transport));
+    }
+    FileChecks files = new FileChecks(settings, clock.instant());
+    files.checkCertificates();
+    if (hasEnded(settings)) {
+      return new Result("a node that cannot start", List.of(), files.findings());
+    }
+    try (NodePreview node = definition.preview(channels);
+        PeerChecks peers = new PeerChecks(node, clock);
+        OrdererChecks orderers = new OrdererChecks(node, clock)) {
+      files.checkConfiguration(node);
+      List<Finding> findings = new ArrayList<>(files.findings());
+      SideBySide.ask(List.<Search>of(peers::find, orderers::find), Search::find)
+          .forEach(findings::addAll);
+      List<String> contacts = new ArrayList<>(peers.contacts());
+      contacts.addAll(orderers.contacts());
+      return new Result(CheckCommand.name(node.crypto()), contacts, findings);
+    }
+  }
+
+  /** Whether the node has no valid identity, with which it could contact others. */
+  private boolean hasEnded(NodeProfile settings) {
+    return settings.certificates().stream()
+        .filter(certificate -> certificate.use() == OwnCertificate.Use.ENROLLMENT)
+        .anyMatch(certificate -> certificate.isEndedAt(clock.instant()));
+  }
+
+  /** A fault of Java is no mistake of the configuration, so it has no part in the exit code. */
+  private static void print(Result result, Optional<String> javaFaults, PrintWriter out) {
+    int count = result.findings().size();
+    out.println(
+        result.node()
+            + ": "
+            + (count == 0 ? "no mistake" : Quantity.of(count, "mistake"))
+            + " found");
+    out.println(
+        "contacted: "
+            + (result.contacts().isEmpty() ? "nobody" : String.join(", ", result.contacts())));
+    javaFaults.ifPresent(faults -> out.println("update Java: " + faults));
+    for (Finding finding : result.findings()) {
+      out.println();
+      out.println(finding.mistake().key());
+      out.println("  seen:        " + finding.evidence());
+      out.println("  consequence: " + finding.mistake().consequence());
+      out.println("  remedy:      " + finding.mistake().remedy());
+    }
+    out.flush();
+  }
+}

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.doctor;
+
+import dev.hearsay.application.base.NodeEndpoints;
+import dev.hearsay.cli.node.NodePreview;
+import dev.hearsay.cli.node.NodeProfile;
+import dev.hearsay.cli.node.OwnCertificate;
+import dev.hearsay.crypto.msp.ChannelOrganizations;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.SecurityCheck;
+import dev.hearsay.grpc.GrpcKeepalive;
+import dev.hearsay.grpc.TransportSecurity.MutualTls;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.wire.config.ConfigBlocks;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the mistakes that can be seen in the files of a node, without contacting anybody. */
+final class FileChecks {
+  /** How far the clocks of a network may differ. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
+  private final NodeProfile settings;
+  private final Instant now;
+  private final List<Finding> findings = new ArrayList<>();
+
+  FileChecks(NodeProfile settings, Instant now) {
+    this.settings = settings;
+    this.now = now;
+  }
+
+  private void add(Mistake mistake, String evidence) {
+    findings.add(new Finding(mistake, evidence));
+  }
+
+  private Optional<MutualTls> tls() {
+    return settings.transport().security() instanceof MutualTls tls
+        ? Optional.of(tls)
+        : Optional.empty();
+  }
+
+  /** What was found so far. */
+  List<Finding> findings() {
+    return List.copyOf(findings);
+  }
+
+  /** Looks at the certificates, whether or not the node can use them. */
+  void checkCertificates() {
+    for (OwnCertificate certificate : settings.certificates()) {
+      String name = "the %s certificate".formatted(certificate.use().words());
+      checkDates(name, certificate.file(), certificate.noticeDate());
+    }
+    tls()
+        .map(MutualTls::roots)
+        .orElse(List.of())
+        .forEach(file -> checkDates("the TLS authority", file, now));
+  }
+
+  /**
+   * Checks the dates of a certificate.
+   *
+   * @param noticeDate from when on its end is a finding
+   */
+  private void checkDates(String name, Path file, Instant noticeDate) {
+    TlsCertificate.in(file)
+        .ifPresent(certificate -> {
+          Instant end = certificate.end();
+          if (now.isAfter(end)) {
+            add(Mistake.CERTIFICATE_ENDS, "%s in %s ended at %s".formatted(name, file, end));
+          } else if (now.isAfter(noticeDate)) {
+            add(Mistake.CERTIFICATE_ENDS, "%s in %s ends at %s".formatted(name, file, end));
+          }
+          checkClock(certificate.begin(), "%s in %s is valid from".formatted(name, file));
+        });
+  }
+
+  /** Reports that something dates from the future. */
+  private void checkClock(Instant past, String what) {
+    if (now.plus(CLOCK_TOLERANCE).isBefore(past)) {
+      add(Mistake.CLOCK_OFF, "this machine's clock shows %s, but %s %s".formatted(now, what, past));
+    }
+  }
+
+  /** Looks at the configuration of a node that would start. */
+  void checkConfiguration(NodePreview node) {
+    checkCrypto(node.crypto());
+    checkKeepalive(settings.transport().keepalive());
+    Optional<TlsCertificate> server =
+        tls().flatMap(tls -> TlsCertificate.in(tls.server().certificate()));
+    server.ifPresent(this::checkHosts);
+    server
+        .filter(certificate -> !certificate.isForServers())
+        .ifPresent(certificate ->
+            add(
+                Mistake.CERTIFICATE_PURPOSE,
+                "the node's TLS certificate is not for servers: " + certificate));
+    for (ChannelFile channel : node.channels()) {
+      ConfigBlocks.creationTime(channel.block())
+          .ifPresent(time -> checkClock(time, channel.file() + " was created at"));
+      if (isMember(channel.config(), node.crypto())) {
+        checkOrganizations(channel.config());
+        server
+            .filter(certificate -> !now.isAfter(certificate.end()) && certificate.isForServers())
+            .ifPresent(certificate -> checkTlsRoots(channel.config(), certificate));
+      } else if (ChannelOrganizations.requiredLevel(settings.mspFolder())
+              .compareTo(channel.config().rules().level())
+          > 0) {
+        add(
+            Mistake.OTHER_CONFIGURATION,
+            "%s does not accept this node's certificate: its key is Ed25519, and the channel lacks the capability V3_0, which such keys need"
+                .formatted(channel.file()));
+      } else {
+        add(
+            Mistake.OTHER_CONFIGURATION,
+            ("%s does not accept this node's certificate: %s has other authorities there than in"
+                    + " %s, or its peers may not read")
+                .formatted(channel.file(), own(), settings.mspFolder()));
+      }
+    }
+  }
+
+  /** Reports each security check that the node's crypto adapter lacks. */
+  void checkCrypto(MessageCryptoService crypto) {
+    SecurityCheck.missingFrom(crypto)
+        .forEach(check -> add(Mistake.SECURITY_CHECK_MISSING, check.warning()));
+  }
+
+  private void checkKeepalive(GrpcKeepalive keepalive) {
+    if (keepalive.clientInterval().compareTo(keepalive.minInterval()) < 0) {
+      add(
+          Mistake.KEEPALIVE_TOO_FREQUENT,
+          ("this node sends a keepalive ping after %s s (peer.keepalive.client.interval); peers"
+                  + " that are configured like it allow one in %s s (peer.keepalive.minInterval)")
+              .formatted(
+                  keepalive.clientInterval().toSeconds(), keepalive.minInterval().toSeconds()));
+    }
+  }
+
+  private void checkHosts(TlsCertificate server) {
+    NodeEndpoints endpoints = settings.endpoints();
+    List.of(endpoints.internal(), endpoints.external()).stream()
+        .filter(Endpoint::isDialable)
+        .filter(endpoint -> !server.isFor(endpoint.host()))
+        .distinct()
+        .forEach(endpoint ->
+            add(
+                Mistake.ENDPOINT_NOT_IN_CERTIFICATE,
+                "the node's endpoint is %s, and its TLS certificate is for %s"
+                    .formatted(endpoint, server.hosts())));
+  }
+
+  private OrgId own() {
+    return settings.org();
+  }
+
+  private void checkOrganizations(ChannelConfig channel) {
+    List<Organization> others =
+        channel.applicationOrgs().stream().filter(org -> !org.org().equals(own())).toList();
+    if (others.isEmpty()) {
+      return;
+    }
+    if (settings.endpoints().external().isNone()) {
+      add(
+          Mistake.EXTERNAL_ENDPOINT_EMPTY,
+          "peer.gossip.externalEndpoint is empty, and channel %s has other organizations"
+              .formatted(channel.channel()));
+    }
+    boolean hasOwnAnchor =
+        channel.applicationOrgs().stream()
+            .anyMatch(org -> org.org().equals(own()) && !org.anchors().isEmpty());
+    for (Organization other : others) {
+      if (!hasOwnAnchor && other.anchors().isEmpty()) {
+        add(
+            Mistake.ANCHOR_PEERS_MISSING,
+            "channel %s names no anchor peer of %s, and none of %s"
+                .formatted(channel.channel(), own(), other.org()));
+      }
+    }
+  }
+
+  private static boolean isMember(ChannelConfig channel, MessageCryptoService crypto) {
+    Bytes message = Bytes.utf8("hearsay doctor");
+    return crypto.verifyByChannel(
+        channel.channel(), crypto.self().identity(), crypto.sign(message), message);
+  }
+
+  private void checkTlsRoots(ChannelConfig channel, TlsCertificate server) {
+    for (Organization org : channel.applicationOrgs()) {
+      if (org.tlsCertificates().isEmpty()) {
+        add(
+            Mistake.TLS_ROOTS_MISSING,
+            "the configuration of channel %s has no TLS authority of %s"
+                .formatted(channel.channel(), org.org()));
+      } else if (org.org().equals(own()) && !server.isIssuedBy(org.tlsCertificates())) {
+        add(
+            Mistake.TLS_ROOTS_MISSING,
+            ("the configuration of channel %s has other TLS authorities of %s than that of this"
+                    + " node's certificate %s")
+                .formatted(channel.channel(), own(), server));
+      }
+    }
+  }
+}

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.doctor;
+
+import dev.hearsay.application.log.PrintableText;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A mistake that was found.
+ *
+ * @param evidence what was seen, in one line. Parts of it may come from other peers, so characters
+ *     that are not printable are replaced, and a long text is shortened
+ */
+record Finding(Mistake mistake, String evidence) {
+  private static final int MAX_LENGTH = 1_000;
+
+  Finding {
+    String printable = PrintableText.of(evidence.replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " "));
+    evidence =
+        printable.length() <= MAX_LENGTH ? printable : printable.substring(0, MAX_LENGTH) + "…";
+  }
+
+  /** The fields for other programs. */
+  Map<String, @Nullable Object> toJson() {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    fields.put("mistake", mistake.key());
+    fields.put("evidence", evidence);
+    fields.put("consequence", mistake.consequence());
+    fields.put("remedy", mistake.remedy());
+    return fields;
+  }
+}

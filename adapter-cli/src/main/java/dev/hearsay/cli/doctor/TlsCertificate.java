@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.doctor;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.grpc.FabricTrustManager;
+import dev.hearsay.grpc.TransportSecurity;
+import dev.hearsay.grpc.TransportSecurity.MutualTls;
+import dev.hearsay.wire.HashFunction;
+import dev.hearsay.wire.der.PemFile;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * A TLS certificate in a file, or the one that a server presents.
+ *
+ * @param chain the certificate, and those of its authorities that came with it; not empty
+ */
+record TlsCertificate(List<X509Certificate> chain) {
+  private static final int DNS_NAME = 2;
+  private static final int IP_ADDRESS = 7;
+
+  /** The extended key usages of RFC 5280 §4.2.1.12. */
+  private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+
+  private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+  private static final String ANY_USAGE = "2.5.29.37.0";
+
+  /** Some libraries report a certificate for another purpose as an error of their own. */
+  private static final Pattern REFUSED =
+      Pattern.compile(
+          "does not accept this node's TLS certificate|ended the handshake because of an error");
+
+  /** Copies the list. */
+  TlsCertificate {
+    chain = List.copyOf(chain);
+  }
+
+  // ---- where it is from
+
+  /** Reads a file; empty if the node finds no certificate there. */
+  static Optional<TlsCertificate> in(Path file) {
+    return Optional.of(parse(PemFile.read(file)))
+        .filter(chain -> !chain.isEmpty())
+        .map(TlsCertificate::new);
+  }
+
+  private static List<X509Certificate> parse(Bytes content) {
+    try {
+      return PemFile.certificates(content);
+    } catch (CertificateException damaged) {
+      return List.of();
+    }
+  }
+
+  /**
+   * Shakes hands with a server as a client without certificate that accepts any server.
+   *
+   * @param socket is connected, and closed by the caller
+   * @throws IOException if the server does not speak TLS
+   */
+  static TlsCertificate presentedTo(Socket socket, String host) throws IOException {
+    Presented presented = new Presented();
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[] {presented}, null);
+      SSLSocket tls =
+          (SSLSocket)
+              context.getSocketFactory().createSocket(socket, host, socket.getPort(), false);
+      SSLParameters parameters = tls.getSSLParameters();
+      parameters.setApplicationProtocols(new String[] {"h2"});
+      tls.setSSLParameters(parameters);
+      tls.startHandshake();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has TLS", e);
+    } catch (IOException e) {
+      // a server that ends the handshake for lack of a client certificate has presented its own
+      if (presented.chain.isEmpty()) {
+        throw e;
+      }
+    }
+    return new TlsCertificate(presented.chain);
+  }
+
+  /** Accepts and remembers the certificate of the server. */
+  private static final class Presented implements X509TrustManager {
+    private List<X509Certificate> chain = List.of();
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] presented, String type) {
+      chain = List.of(presented);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] presented, String type)
+        throws CertificateException {
+      throw new CertificateException("this is no server");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+
+  // ---- what it says
+
+  private X509Certificate leaf() {
+    return chain.getFirst();
+  }
+
+  /** When it begins to be valid. */
+  Instant begin() {
+    return leaf().getNotBefore().toInstant();
+  }
+
+  /** The last moment at which it is valid. */
+  Instant end() {
+    return leaf().getNotAfter().toInstant();
+  }
+
+  /** The certificate in DER. */
+  Bytes encoded() {
+    try {
+      return Bytes.wrap(leaf().getEncoded());
+    } catch (CertificateException e) {
+      throw new IllegalStateException("a parsed certificate has an encoding", e);
+    }
+  }
+
+  /** The hash to which peers bind their handshakes. */
+  Bytes hash() {
+    return HashFunction.SHA256.hash(encoded());
+  }
+
+  /** Whether one of {@code authorities}, in PEM or DER, has issued it for a server. */
+  boolean isIssuedBy(Collection<Bytes> authorities) {
+    List<X509Certificate> roots =
+        authorities.stream().flatMap(authority -> parse(authority).stream()).toList();
+    if (roots.isEmpty()) {
+      return false;
+    }
+    try {
+      new FabricTrustManager(roots)
+          .checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
+      return true;
+    } catch (CertificateException untrusted) {
+      return false;
+    }
+  }
+
+  /** Whether it was issued for servers. */
+  boolean isForServers() {
+    return hasUsage(SERVER_AUTH);
+  }
+
+  /** Whether it was issued for clients. */
+  boolean isForClients() {
+    return hasUsage(CLIENT_AUTH);
+  }
+
+  /**
+   * Whether the other side has ended a TLS connection because this node presents a certificate that
+   * is for servers only.
+   *
+   * @param detail how the transport describes the end
+   */
+  static boolean isRefusedAsClient(TransportSecurity security, String detail) {
+    return REFUSED.matcher(detail).find()
+        && security instanceof MutualTls tls
+        && in(tls.client().certificate())
+            .filter(certificate -> !certificate.isForClients())
+            .isPresent();
+  }
+
+  private boolean hasUsage(String usage) {
+    try {
+      List<String> usages = leaf().getExtendedKeyUsage();
+      return usages == null || usages.contains(usage) || usages.contains(ANY_USAGE);
+    } catch (CertificateException unreadable) {
+      return false;
+    }
+  }
+
+  /** Whether a server with it may answer at {@code host}. As for Go, its subject does not count. */
+  boolean isFor(String host) {
+    return alternativeNames().stream()
+        .anyMatch(name ->
+            switch ((Integer) name.get(0)) {
+              case DNS_NAME -> isDnsName(String.valueOf(name.get(1)), host);
+              case IP_ADDRESS -> isAddress(String.valueOf(name.get(1)), host);
+              default -> false;
+            });
+  }
+
+  private static boolean isDnsName(String name, String host) {
+    int dot = host.indexOf('.');
+    return !looksLikeAddress(host)
+        && (name.equalsIgnoreCase(host)
+            || (name.startsWith("*.")
+                && dot > 0
+                && name.substring(1).equalsIgnoreCase(host.substring(dot))));
+  }
+
+  private static boolean isAddress(String address, String host) {
+    try {
+      return looksLikeAddress(host)
+          && InetAddress.getByName(address).equals(InetAddress.getByName(host));
+    } catch (UnknownHostException e) {
+      return false;
+    }
+  }
+
+  /** Such text needs no look-up, and nobody finds it among the DNS names of a certificate. */
+  private static boolean looksLikeAddress(String host) {
+    return host.contains(":") || host.matches("[0-9.]+");
+  }
+
+  private Collection<List<?>> alternativeNames() {
+    try {
+      Collection<List<?>> names = leaf().getSubjectAlternativeNames();
+      return names == null ? List.of() : names;
+    } catch (CertificateException unreadable) {
+      return List.of();
+    }
+  }
+
+  /** The hosts that it is for. */
+  String hosts() {
+    List<String> hosts =
+        alternativeNames().stream()
+            .filter(name -> name.get(1) instanceof String)
+            .map(name -> describe((Integer) name.get(0), String.valueOf(name.get(1))))
+            .toList();
+    return hosts.isEmpty() ? "no host: it has no subjectAltName" : String.join(", ", hosts);
+  }
+
+  private static String describe(int type, String name) {
+    return type == DNS_NAME && looksLikeAddress(name)
+        ? "%1$s as a DNS name, which has to be IP:%1$s".formatted(name)
+        : name;
+  }
+
+  /** Its subject and issuer. */
+  @Override
+  public String toString() {
+    return "'%s', issued by '%s'"
+        .formatted(leaf().getSubjectX500Principal(), leaf().getIssuerX500Principal());
+  }
+}

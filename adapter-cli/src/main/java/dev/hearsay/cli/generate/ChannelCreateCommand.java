@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.generate;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.config.ChannelLevel;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.wire.config.NewChannel;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code hearsay channel create}: writes the genesis block of a new channel. Nodes of this program
+ * join the channel from it, as do Fabric's peers and orderers. It never overwrites anything.
+ */
+@Command(
+    name = "create",
+    description = "Writes the genesis block of a new channel, from which nodes join it.",
+    mixinStandardHelpOptions = true)
+public final class ChannelCreateCommand implements Callable<Integer> {
+  private static final String CAPABILITY = "--capability";
+
+  @Option(
+      names = "--channel",
+      paramLabel = "NAME",
+      required = true,
+      description = "the name of the channel")
+  private String name = "";
+
+  @ArgGroup(exclusive = false, multiplicity = "1..*")
+  private List<Member> members = new ArrayList<>();
+
+  @ArgGroup(exclusive = false, multiplicity = "1..*")
+  private List<Ordering> orderers = new ArrayList<>();
+
+  @Option(
+      names = CAPABILITY,
+      paramLabel = "LEVEL",
+      defaultValue = "V2_0",
+      description =
+          "required of all peers and orderers: V2_0 or V3_0 (default: ${DEFAULT-VALUE}, and V3_0"
+              + " if an organization has Ed25519 keys, which need it)")
+  private Capability capability = Capability.V2_0;
+
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      required = true,
+      description = "the file to write; it must not exist")
+  private Path out = Path.of("");
+
+  @Option(names = "--if-missing", description = "does nothing, successfully, if the file exists")
+  private boolean ifMissing;
+
+  private final SignatureAlgorithms algorithms;
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  /** The newest capability that the channel requires. */
+  enum Capability {
+    V2_0(ChannelLevel.V1_4_3),
+    V3_0(ChannelLevel.V3_0);
+
+    private final ChannelLevel level;
+
+    Capability(ChannelLevel level) {
+      this.level = level;
+    }
+  }
+
+  /**
+   * An organization whose peers join the channel. The addresses are an array, since all groups
+   * after the first would share, and fill, the list that a field begins with.
+   */
+  static final class Member {
+    @Option(
+        names = "--org",
+        paramLabel = "[MSPID=]DIR",
+        required = true,
+        description =
+            "the folder of a member organization; the MSP identifier may be omitted if hearsay"
+                + " crypto generate created the folder; repeatable")
+    private String folder = "";
+
+    @Option(
+        names = "--anchor",
+        paramLabel = "HOST:PORT",
+        description =
+            "an anchor peer of the organization named before, which peers of other organizations"
+                + " contact first; repeatable")
+    private String[] anchors = {};
+  }
+
+  /** An organization of the ordering service. */
+  static final class Ordering {
+    @Option(
+        names = "--orderer-org",
+        paramLabel = "[MSPID=]DIR",
+        required = true,
+        description = "the folder of an orderer organization; repeatable")
+    private String folder = "";
+
+    @Option(
+        names = "--orderer",
+        paramLabel = "HOST:PORT",
+        description =
+            "the address of an orderer of the organization named before, in the order of their"
+                + " names; default: the name of the orderer and port 7050; repeatable")
+    private String[] addresses = {};
+  }
+
+  /** Creates the command. */
+  public ChannelCreateCommand(SignatureAlgorithms algorithms) {
+    this.algorithms = algorithms;
+  }
+
+  @Override
+  public Integer call() {
+    requireOrder("--org", members.size(), "--anchor");
+    requireOrder("--orderer-org", orderers.size(), "--orderer");
+    if (ifMissing && Files.exists(out)) {
+      return nothingWritten();
+    }
+    Path folder = out.toAbsolutePath().getParent();
+    if (folder != null && !Files.isDirectory(folder)) {
+      throw new SetupException(
+          "--out %s: there is no folder %s; create it first".formatted(out, folder));
+    }
+    try {
+      Set<String> newerKeys = organizationsWithNewerKeys();
+      if (!newerKeys.isEmpty()
+          && !spec.commandLine().getParseResult().hasMatchedOption(CAPABILITY)) {
+        capability = Capability.V3_0;
+      }
+      Optional<SignatureAlgorithm> algorithm =
+          organizations().flatMap(each -> each.neededAlgorithm(algorithms).stream()).findFirst();
+      SignatureProvider signatures = SignatureAlgorithms.provider(algorithm);
+      ChannelFile written =
+          ChannelFile.create(out, channel(capability.level, signatures), signatures.hash());
+      PrintWriter text = spec.commandLine().getOut();
+      text.printf("%s: genesis block %s of %s%n", out, written.headline().hash().toHex(), name);
+      if (!newerKeys.isEmpty()) {
+        text.printf(
+            capability == Capability.V3_0
+                ? "capability V3_0, which the Ed25519 keys of %s need%n"
+                : "capability V2_0, with which nobody accepts the Ed25519 keys of %s: they need"
+                    + " V3_0%n",
+            String.join(" and ", newerKeys));
+      }
+      algorithm.ifPresent(
+          needed -> text.printf("hearsay.crypto must be %s in every node, for its keys%n", needed));
+      written.config().applicationOrgs().stream()
+          .map(ChannelCreateCommand::anchors)
+          .forEach(text::println);
+      return ExitCodes.GOAL_MET;
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+    } catch (SetupException e) {
+      if (ifMissing && Files.exists(out)) {
+        // another process was faster
+        return nothingWritten();
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * An address before the first of several organizations would go to that one, and so would the
+   * address of the second.
+   */
+  private void requireOrder(String organization, int organizations, String address) {
+    List<String> given =
+        spec.commandLine().getParseResult().matchedOptions().stream()
+            .map(OptionSpec::longestName)
+            .toList();
+    if (organizations > 1
+        && given.contains(address)
+        && given.indexOf(address) < given.indexOf(organization)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "%s stands before the first %s; write it after the organization that it belongs to"
+              .formatted(address, organization));
+    }
+  }
+
+  private Stream<OrganizationFiles> organizations() {
+    return Stream.concat(
+        members.stream().map(member -> OrganizationFiles.named("--org", member.folder)),
+        orderers.stream()
+            .map(ordering -> OrganizationFiles.named("--orderer-org", ordering.folder)));
+  }
+
+  private Set<String> organizationsWithNewerKeys() {
+    return organizations()
+        .filter(organization -> organization.requiredLevel() == ChannelLevel.V3_0)
+        .map(OrganizationFiles::mspId)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private int nothingWritten() {
+    spec.commandLine().getOut().println(out + ": exists, nothing written");
+    return ExitCodes.GOAL_MET;
+  }
+
+  private NewChannel channel(ChannelLevel level, SignatureProvider provider) {
+    return new NewChannel(
+        ChannelId.of(name),
+        level,
+        members.stream()
+            .map(member ->
+                OrganizationFiles.named("--org", member.folder)
+                    .verified(level, provider)
+                    .inChannel(endpoints(member.anchors)))
+            .toList(),
+        orderers.stream()
+            .map(ordering ->
+                OrganizationFiles.named("--orderer-org", ordering.folder)
+                    .verified(level, provider)
+                    .ordering(endpoints(ordering.addresses)))
+            .toList());
+  }
+
+  private static List<Endpoint> endpoints(String[] texts) {
+    return Arrays.stream(texts).map(Endpoint::parse).toList();
+  }
+
+  /** An anchor before the wrong organization shows here, not only when peers do not meet. */
+  private static String anchors(Organization member) {
+    String addresses =
+        member.anchors().stream().map(Endpoint::text).collect(Collectors.joining(", "));
+    return member.org()
+        + switch (member.anchors().size()) {
+          case 0 -> ": no anchor peer";
+          case 1 -> ": anchor peer " + addresses;
+          default -> ": anchor peers " + addresses;
+        };
+  }
+}

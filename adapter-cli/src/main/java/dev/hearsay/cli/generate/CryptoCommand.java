@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.generate;
+
+import dev.hearsay.cli.support.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** {@code hearsay crypto}. */
+@Command(
+    name = "crypto",
+    description = "Keys and certificates for development.",
+    mixinStandardHelpOptions = true,
+    subcommands = CryptoGenerateCommand.class)
+public final class CryptoCommand extends CommandGroup {}

@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.generate;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.cli.support.HomeDirectory;
+import dev.hearsay.cli.support.Quantity;
+import dev.hearsay.crypto.generate.GeneratedNetwork;
+import dev.hearsay.crypto.msp.ChannelOrganizations;
+import dev.hearsay.crypto.msp.Msp;
+import dev.hearsay.crypto.msp.MspFolder;
+import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.config.ChannelLevel;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.ledger.WholeFile;
+import dev.hearsay.wire.config.NewChannel.Orderer;
+import dev.hearsay.wire.config.NewChannel.Ordering;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The keys and certificates of an organization, in the folder layout of Fabric's {@code cryptogen}
+ * and of {@code hearsay crypto generate}.
+ *
+ * @param mspId the MSP identifier
+ * @param folder the folder of the organization, of one of its nodes, or an MSP folder
+ */
+public record OrganizationFiles(String mspId, Path folder) {
+  private static final int DEFAULT_PORT = 7050;
+
+  /** More than an identifier or a certificate has. */
+  private static final int MAX_BYTES = 1 << 20;
+
+  /** How far above an MSP folder the file with the identifier may be. */
+  private static final int LEVELS_ABOVE_MSP = 3;
+
+  /**
+   * Parses the argument of an option: {@code Org1MSP=DIR}, or {@code DIR} alone if {@code hearsay
+   * crypto generate} created the folder.
+   *
+   * @throws SetupException if there is no such folder, or the identifier is missing in both
+   */
+  public static OrganizationFiles named(String option, String text) {
+    int equals = text.indexOf('=');
+    Path folder = HomeDirectory.expand(equals > 0 ? text.substring(equals + 1) : text);
+    if (!Files.isDirectory(folder)) {
+      throw new SetupException(
+          "%s %s: there is no folder '%s'; name the folder of an organization"
+              .formatted(option, text, folder));
+    }
+    return new OrganizationFiles(
+        equals > 0 ? text.substring(0, equals) : mspIdIn(option, folder), folder);
+  }
+
+  private static String mspIdIn(String option, Path folder) {
+    Path organization = folder.toAbsolutePath().normalize();
+    for (int i = 0; i < LEVELS_ABOVE_MSP && !hasMspIdFile(organization); i++) {
+      organization = organization.resolveSibling("");
+    }
+    try {
+      return read(organization.resolve(GeneratedNetwork.MSP_ID_FILE)).toUtf8().strip();
+    } catch (IOException unnamed) {
+      throw new SetupException(
+          "%s %s: the MSP identifier of the organization is unknown; write it before the folder, such as %s Org1MSP=%s"
+              .formatted(option, folder, option, folder),
+          unnamed);
+    }
+  }
+
+  private static boolean hasMspIdFile(Path folder) {
+    return Files.exists(folder.resolve(GeneratedNetwork.MSP_ID_FILE));
+  }
+
+  /** The MSP folder. */
+  private Path msp() {
+    Path below = folder.resolve("msp");
+    return Files.isDirectory(below) ? below : folder;
+  }
+
+  /**
+   * The level that a channel needs for the keys of the organization and of the members whose
+   * folders are there.
+   *
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a folder cannot be read
+   */
+  ChannelLevel requiredLevel() {
+    return Stream.concat(
+            Stream.of(msp()),
+            Stream.of("peers", "orderers", "users")
+                .flatMap(kind -> folders(folder.resolve(kind)).stream())
+                .map(member -> member.resolve("msp")))
+        .map(ChannelOrganizations::requiredLevel)
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  /**
+   * The algorithm that nodes need for the keys of an organization, if Fabric does not have it.
+   *
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a folder cannot be read
+   */
+  Optional<SignatureAlgorithm> neededAlgorithm(SignatureAlgorithms algorithms) {
+    return algorithms.neededFor(ChannelOrganizations.roots(msp()));
+  }
+
+  /**
+   * Verifies the MSP as every node of a channel does.
+   *
+   * @return this
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if it is invalid; the message
+   *     names the file
+   */
+  OrganizationFiles verified(ChannelLevel level, SignatureProvider provider) {
+    var ignored = Msp.of(MspFolder.organization(msp(), mspId), level, provider);
+    return this;
+  }
+
+  /**
+   * The organization for the configuration of a channel.
+   *
+   * @param anchors its anchor peers
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a file cannot be read; the
+   *     message names the file
+   */
+  public Organization inChannel(List<Endpoint> anchors) {
+    return ChannelOrganizations.read(msp(), mspId, anchors);
+  }
+
+  /**
+   * The orderer organization for the configuration of a channel.
+   *
+   * @param endpoints the addresses of its orderers in the order of their names; if empty, each has
+   *     its own name and port {@value #DEFAULT_PORT}
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a file of the MSP cannot be
+   *     read
+   * @throws SetupException if there is no orderer, or the number of endpoints is wrong
+   */
+  public Ordering ordering(List<Endpoint> endpoints) {
+    Organization organization = inChannel(List.of());
+    List<Path> nodes = orderers();
+    if (!endpoints.isEmpty() && endpoints.size() != nodes.size()) {
+      throw new SetupException(
+          "%s has %s, but %s addresses are given; name one for each, or none"
+              .formatted(folder, Quantity.of(nodes.size(), "orderer"), endpoints.size()));
+    }
+    List<Orderer> orderers = new ArrayList<>();
+    for (Path node : nodes) {
+      Endpoint endpoint =
+          endpoints.isEmpty()
+              ? Endpoint.of(String.valueOf(node.getFileName()), DEFAULT_PORT)
+              : endpoints.get(orderers.size());
+      orderers.add(new Orderer(endpoint, tlsCertificate(node)));
+    }
+    return new Ordering(organization, orderers);
+  }
+
+  /**
+   * The identity that signs blocks: the first orderer of the organization, or the node whose folder
+   * this is.
+   *
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if its key or certificate cannot
+   *     be used; the message names the file
+   * @throws SetupException if there is no orderer
+   */
+  public SigningIdentity firstOrderer(SignatureAlgorithms algorithms) {
+    boolean isNode = Files.isDirectory(msp().resolve("keystore"));
+    return SigningIdentity.open(
+        isNode ? msp() : orderers().getFirst().resolve("msp"),
+        mspId,
+        SignatureAlgorithms.provider(neededAlgorithm(algorithms)),
+        Instant.now());
+  }
+
+  private List<Path> orderers() {
+    Path all = folder.resolve("orderers");
+    List<Path> found = folders(all);
+    if (found.isEmpty()) {
+      throw new SetupException(
+          all
+              + ": no orderers found; name the folder of an orderer organization, not only its MSP"
+              + " folder");
+    }
+    return found;
+  }
+
+  /** The folders in a folder, in the order of their names; none if it cannot be read. */
+  private static List<Path> folders(Path parent) {
+    try (Stream<Path> all = Files.list(parent)) {
+      return all.filter(Files::isDirectory).sorted().toList();
+    } catch (IOException unreadable) {
+      return List.of();
+    }
+  }
+
+  private static Bytes tlsCertificate(Path orderer) {
+    Path file = orderer.resolve("tls").resolve("server.crt");
+    try {
+      return read(file);
+    } catch (IOException unreadable) {
+      throw new SetupException(
+          file + ": cannot read the TLS certificate of the orderer", unreadable);
+    }
+  }
+
+  private static Bytes read(Path file) throws IOException {
+    return WholeFile.read(file, MAX_BYTES)
+        .map(Bytes::wrap)
+        .orElseThrow(() -> new IOException("larger than " + MAX_BYTES + " bytes"));
+  }
+}

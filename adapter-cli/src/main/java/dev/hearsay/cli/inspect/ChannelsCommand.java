@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.inspect;
+
+import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.cli.support.TextTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+/** {@code hearsay channels}. */
+@Command(
+    name = "channels",
+    description = "Lists the channels of a running node: heights, leaders, orderers and ledgers.",
+    mixinStandardHelpOptions = true)
+public final class ChannelsCommand extends StateCommand {
+  @Override
+  String path() {
+    return "/channels";
+  }
+
+  @Override
+  List<String> lines(JsonObject state) {
+    TextTable table = new TextTable("CHANNEL", "PEER", "ID", "HEIGHT", "ROLE");
+    List<String> sentences = new ArrayList<>();
+    for (JsonObject channel : state.objects("channels")) {
+      String name = channel.text("name");
+      String role = role(channel.text("leads").equals("true"));
+      table.add(name, "(this node)", "", channel.text("height"), role);
+      String leader = channel.object("leader").text("id");
+      for (JsonObject peer : channel.objects("peers")) {
+        role = role(peer.text("id").equals(leader));
+        table.add(name, peer.text("name"), peer.shortId(), peer.text("height"), role);
+      }
+      add(sentences, "%s is stored from block %s on", name, channel.text("firstBlock"));
+      add(
+          sentences,
+          "%s has its newest configuration in block %s",
+          name,
+          channel.text("lastConfig"));
+      add(sentences, "%s gets its blocks from orderer %s", name, channel.text("orderer"));
+      add(
+          sentences,
+          "%s gets no blocks from orderers: %s; 'hearsay doctor' says what to do",
+          name,
+          channel.text("ordererProblem"));
+      add(sentences, "%s has stopped: %s", name, channel.text("stopped"));
+    }
+    return Stream.concat(table.lines().stream(), sentences.stream()).toList();
+  }
+
+  private static String role(boolean isLeader) {
+    return isLeader ? "leader" : "";
+  }
+
+  /** Adds a sentence about a fact, unless the node does not state it. */
+  private static void add(List<String> sentences, String form, String channel, String fact) {
+    if (!fact.isEmpty()) {
+      sentences.add(PrintableText.of(form.formatted(channel, fact)));
+    }
+  }
+}

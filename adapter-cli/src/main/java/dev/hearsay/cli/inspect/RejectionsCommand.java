@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.inspect;
+
+import dev.hearsay.cli.support.TextTable;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hearsay rejections}. */
+@Command(
+    name = "rejections",
+    description = "Lists what a running node has rejected lately, and why.",
+    mixinStandardHelpOptions = true)
+public final class RejectionsCommand extends StateCommand {
+  @Option(
+      names = "--all",
+      description = "also what every healthy node rejects, such as messages that it has already")
+  private boolean all;
+
+  @Override
+  String path() {
+    return "/rejections";
+  }
+
+  @Override
+  List<String> lines(JsonObject state) {
+    TextTable table = new TextTable("LAST", "TIMES", "REASON", "SOURCE", "DETAIL");
+    for (JsonObject rejection : state.objects("rejections")) {
+      if (!all && rejection.text("usual").equals("true")) {
+        continue;
+      }
+      table.add(
+          rejection.time("time"),
+          rejection.text("count"),
+          rejection.text("reason"),
+          rejection.text("source"),
+          rejection.text("detail"));
+    }
+    return table.lines();
+  }
+}

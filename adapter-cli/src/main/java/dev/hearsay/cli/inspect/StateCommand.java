@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.inspect;
+
+import dev.hearsay.cli.client.AdminClient;
+import dev.hearsay.cli.client.AdminException;
+import dev.hearsay.cli.client.AdminOptions;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.OutputTarget;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Reads a part of a node's state and prints it for people or for programs. */
+abstract class StateCommand implements Callable<Integer> {
+  @Mixin private AdminOptions node = new AdminOptions();
+
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      arity = "0..1",
+      fallbackValue = "-",
+      description = "writes the state as JSON; without a file, to standard output")
+  private @Nullable String json;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  /** The resource of the admin interface. */
+  abstract String path();
+
+  /** The text for people. */
+  abstract List<String> lines(JsonObject state);
+
+  @Override
+  public Integer call() throws InterruptedException {
+    OutputTarget target = OutputTarget.fileOrStandardOutput("--json", json);
+    target.check();
+    try (AdminClient client = node.connect()) {
+      Map<String, Object> state = client.get(path());
+      if (target instanceof OutputTarget.Nowhere) {
+        lines(new JsonObject(state)).forEach(spec.commandLine().getOut()::println);
+      } else {
+        target.writeJson(new LinkedHashMap<>(state), spec.commandLine().getOut());
+      }
+      return ExitCodes.GOAL_MET;
+    } catch (AdminException e) {
+      return e.report(spec.commandLine().getErr());
+    }
+  }
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.inspect;
+
+import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.cli.client.AdminClient;
+import dev.hearsay.cli.client.AdminException;
+import dev.hearsay.cli.client.AdminOptions;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.Termination;
+import java.io.PrintWriter;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code hearsay tail}. */
+@Command(
+    name = "tail",
+    description =
+        "Prints the blocks of a channel as a running node gets them, until it is stopped.",
+    mixinStandardHelpOptions = true)
+public final class TailCommand implements Callable<Integer> {
+  @Mixin private AdminOptions node = new AdminOptions();
+
+  @Parameters(paramLabel = "CHANNEL", description = "the channel")
+  private String channel = "";
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  private final Map<String, String> names = new HashMap<>();
+
+  @Override
+  public Integer call() {
+    Thread reader = Thread.currentThread();
+    try (Termination termination = Termination.listen(reader::interrupt);
+        AdminClient client = node.connect()) {
+      // a channel that the node has not joined is an error
+      var ignored = client.get("/channels/" + channel);
+      termination.exitWith(ExitCodes.GOAL_MET);
+      while (true) {
+        readNames(client);
+        client.follow(event -> print(new JsonObject(event)));
+      }
+    } catch (InterruptedException stopped) {
+      return ExitCodes.GOAL_MET;
+    } catch (AdminException e) {
+      return e.report(spec.commandLine().getErr());
+    }
+  }
+
+  private void readNames(AdminClient client) throws InterruptedException {
+    new JsonObject(client.get("/identities"))
+        .objects("identities")
+        .forEach(known -> names.put(known.text("id"), known.text("name")));
+  }
+
+  private void print(JsonObject event) {
+    switch (event.text("type")) {
+      case "identity" -> names.put(event.text("peer"), event.text("name"));
+      case "block" -> {
+        if (event.text("channel").equals(channel)) {
+          PrintWriter out = spec.commandLine().getOut();
+          out.println(PrintableText.of(line(event)));
+          out.flush();
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private String line(JsonObject block) {
+    String from = block.text("from");
+    return "block %s: %s bytes, %s%s"
+        .formatted(
+            block.text("block"),
+            block.text("bytes"),
+            block.text("route"),
+            from.isEmpty() ? " here" : " from " + names.getOrDefault(from, from));
+  }
+}

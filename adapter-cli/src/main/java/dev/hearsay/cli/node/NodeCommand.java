@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.node;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.cli.node.NodeLauncher.Launched;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.LostOutputException;
+import dev.hearsay.cli.support.OneLineErrors;
+import dev.hearsay.cli.support.Termination;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code hearsay node}: runs a node until the process is stopped. If the node ends because of a
+ * bug, the process ends with {@link ExitCodes#GOAL_MISSED}, so that a supervisor can restart it.
+ */
+@Command(
+    name = "node",
+    description = "Runs a gossip node that is configured like a Fabric peer, until Ctrl-C.",
+    mixinStandardHelpOptions = true)
+public final class NodeCommand implements Callable<Integer> {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  private final NodeLauncher launcher;
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private ConfigurationOptions configuration = new ConfigurationOptions();
+
+  @Option(
+      names = "--block-log",
+      paramLabel = "FILE",
+      description =
+          "appends the blocks of the channel to this file, and continues from there after a"
+              + " restart; only for a node with one channel")
+  private @Nullable Path blockLog;
+
+  @Option(
+      names = "--tail",
+      description =
+          "prints a line for each block: channel, number, hash, transactions, size, sender, and the"
+              + " time from its first announcement to its delivery")
+  private boolean tail;
+
+  @Option(
+      names = "--record",
+      paramLabel = "FILE",
+      description =
+          "records all inputs of the node for hearsay replay in this new file, which only its owner"
+              + " may read; it contains internal endpoints and blocks")
+  private @Nullable Path recording;
+
+  /** Completes when nobody reads the lines of {@code --tail} any more. */
+  private final CompletableFuture<Void> unread = new CompletableFuture<>();
+
+  /** Creates the command. */
+  public NodeCommand(NodeLauncher launcher) {
+    this.launcher = launcher;
+  }
+
+  @Override
+  public Integer call() {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    var ignored = unread.thenRun(() -> end.complete(null));
+    try (Termination termination =
+        Termination.listen(() -> end.complete(null), launcher::flushLog)) {
+      return termination.exitWith(runUntil(end, termination));
+    }
+  }
+
+  @SuppressWarnings("try") // the signal handler is only to be closed
+  private int runUntil(CompletableFuture<Void> end, Termination termination) {
+    CompletableFuture<Launched> running = new CompletableFuture<>();
+    Runnable renewal =
+        () -> {
+          var ignored = running.thenCompose(Launched::renew);
+        };
+    try (HangUpSignal ignored = HangUpSignal.on(renewal);
+        Launched node = start(end)) {
+      termination.haltIfStuckAfter(node::hasFailed);
+      running.complete(node);
+      print(spec.commandLine().getOut(), node.introduction());
+      if (!configuration.hasChannels()) {
+        LOG.info(
+            "no channel is joined: name one with --channel to get blocks and to meet other"
+                + " organizations");
+      }
+      CompletableFuture.anyOf(end, node.termination().toCompletableFuture()).get();
+      LOG.info("stops after a signal");
+      return ExitCodes.GOAL_MET;
+    } catch (InterruptedException stopped) {
+      // a program that runs this command in a thread stops it like this
+      return ExitCodes.GOAL_MET;
+    } catch (ExecutionException failure) {
+      printError("hearsay: the node has stopped: " + reason(failure));
+      return ExitCodes.GOAL_MISSED;
+    } catch (RuntimeException failure) {
+      if (end.isDone()) {
+        // libraries that are loaded while the process ends may refuse to work
+        return ExitCodes.GOAL_MET;
+      }
+      throw failure;
+    }
+  }
+
+  /**
+   * Starts the node.
+   *
+   * @throws CancellationException if a signal came while the configuration or the key was read
+   */
+  private Launched start(CompletableFuture<Void> end) {
+    NodeLauncher.Definition node = configuration.read(launcher, this::printError);
+    NodeOptions options = options(end);
+    if (end.isDone()) {
+      throw new CancellationException("stopped before the start");
+    }
+    JdkBugs.describe(Runtime.version())
+        .ifPresent(faults -> LOG.warn("this node needs an update of Java: {}", faults));
+    return node.start(options);
+  }
+
+  private NodeOptions options(CompletableFuture<Void> end) {
+    return new NodeOptions(
+        configuration.channels(),
+        blockLog,
+        recording,
+        tail ? List.of(new BlockTail(this::printBlock)) : List.of(),
+        end);
+  }
+
+  private static String reason(ExecutionException failure) {
+    return switch (failure.getCause()) {
+      case UncheckedIOException disk -> OneLineErrors.oneLine(String.valueOf(disk.getMessage()));
+      case SetupException channel -> String.valueOf(channel.getMessage());
+      case null, default ->
+          "this is a bug, please report it: "
+              + OneLineErrors.oneLine(String.valueOf(failure.getCause()));
+    };
+  }
+
+  private void printBlock(String line) {
+    if (!print(spec.commandLine().getOut(), line)) {
+      unread.complete(null);
+    }
+  }
+
+  private void printError(String line) {
+    print(spec.commandLine().getErr(), line);
+  }
+
+  /**
+   * Prints a line. A node serves on if that fails.
+   *
+   * @return false if nobody reads any more
+   */
+  private static boolean print(PrintWriter where, String line) {
+    try {
+      where.println(line);
+      where.flush();
+      return true;
+    } catch (LostOutputException lost) {
+      return !lost.isReaderGone();
+    }
+  }
+}

@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * {@code hearsay node}. The command does not know how a node is configured or wired: {@code
+ * bootstrap} passes in a {@link dev.hearsay.cli.node.NodeLauncher}.
+ */
+@NullMarked
+package dev.hearsay.cli.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.support;
+
+import java.time.Duration;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Parses durations on the command line in the format of configuration files. */
+public final class DurationConverter implements ITypeConverter<Duration> {
+
+  @Override
+  public Duration convert(String text) {
+    return GoDuration.parse(text)
+        .orElseThrow(() ->
+            new TypeConversionException(
+                "'" + text + "' is not a duration such as 90s, 1500ms or 5m"));
+  }
+}

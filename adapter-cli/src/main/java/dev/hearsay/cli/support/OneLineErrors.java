@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.support;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.domain.port.CommException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/**
+ * Prints errors of the user in one line on standard error, with exit code 2. An unavailable HSM
+ * gets one line and exit code 1, because a later attempt may succeed. Any other exception is a bug:
+ * it keeps its stack trace and leads to exit code 1. So does an {@link Error}, or else the threads
+ * that the command has left would keep the process.
+ */
+public final class OneLineErrors
+    implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
+  private final Predicate<Throwable> isTransient;
+
+  /**
+   * Creates the handler.
+   *
+   * @param isTransient recognizes failures that a later attempt may not have, such as those of an
+   *     HSM
+   */
+  public OneLineErrors(Predicate<Throwable> isTransient) {
+    this.isTransient = isTransient;
+  }
+
+  /** Runs the command, or prints its help. */
+  @Override
+  public int execute(ParseResult parsed) {
+    try {
+      return new RunLast().execute(parsed);
+    } catch (LostOutputException help) {
+      // those of commands get to the handler below
+      return help.report(errorsOf(parsed));
+    } catch (OutOfMemoryError failed) {
+      errorsOf(parsed)
+          .println(
+              "hearsay: out of memory: %s. The heap has at most %s MB; enlarge it with -Xmx"
+                  .formatted(
+                      oneLine(String.valueOf(failed.getMessage())),
+                      Runtime.getRuntime().maxMemory() >> 20));
+      return ExitCodes.GOAL_MISSED;
+    } catch (Error failed) {
+      failed.printStackTrace(errorsOf(parsed));
+      return ExitCodes.GOAL_MISSED;
+    }
+  }
+
+  private static PrintWriter errorsOf(ParseResult parsed) {
+    return parsed.commandSpec().commandLine().getErr();
+  }
+
+  @Override
+  public int handleParseException(ParameterException error, String[] args) {
+    CommandLine command = error.getCommandLine();
+    String name = command.getCommandSpec().qualifiedName();
+    return print(
+        command, "%s%s; see '%s --help'".formatted(error.getMessage(), suggestion(error), name));
+  }
+
+  private static String suggestion(ParameterException error) {
+    List<String> similar =
+        error instanceof UnmatchedArgumentException typed ? typed.getSuggestions() : List.of();
+    return similar.isEmpty() ? "" : ", did you mean " + String.join(" or ", similar);
+  }
+
+  @Override
+  public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed)
+      throws Exception {
+    return switch (e) {
+      case SetupException settings -> print(command, String.valueOf(e.getMessage()));
+      case CryptoConfigurationException crypto -> print(command, String.valueOf(e.getMessage()));
+      case CommException transport -> print(command, String.valueOf(e.getMessage()));
+      case LostOutputException lost -> lost.report(command.getErr());
+      default -> {
+        Throwable hsm = transientCauseOf(e).orElseThrow(() -> e);
+        command.getErr().println("hearsay: " + oneLine(String.valueOf(hsm.getMessage())));
+        yield ExitCodes.GOAL_MISSED;
+      }
+    };
+  }
+
+  private Optional<Throwable> transientCauseOf(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (isTransient.test(cause)) {
+        return Optional.of(cause);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static int print(CommandLine command, String message) {
+    command.getErr().println("hearsay: " + oneLine(message));
+    return ExitCodes.WRONG_USAGE;
+  }
+
+  /** Replaces line breaks by spaces. */
+  public static String oneLine(String text) {
+    // the lookbehind scans each run of spaces only once
+    return text.strip().replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", " ");
+  }
+}

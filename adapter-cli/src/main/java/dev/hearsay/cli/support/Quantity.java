@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.support;
+
+/** Numbers of things in messages. */
+public final class Quantity {
+  private Quantity() {}
+
+  /** Such as {@code 1 block} or {@code 20 blocks}. */
+  public static String of(long count, String thing) {
+    return count + " " + thing + (count == 1 ? "" : "s");
+  }
+}

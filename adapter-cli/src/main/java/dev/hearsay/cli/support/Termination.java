@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.support;
+
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Lets a long-running command shut down in good order on Ctrl-C or SIGTERM, and end the process
+ * with an exit code of its choice instead of the JVM's.
+ *
+ * <p>Create it before the resources of the command, and close it after them.
+ */
+public final class Termination implements AutoCloseable {
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
+
+  /** How long a command that has failed may take to clean up. */
+  private static final int FAILURE_TIMEOUT_SECONDS = 10;
+
+  private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+  private final Runnable onSignal;
+  private final Runnable flushLog;
+  private final CompletableFuture<Integer> outcome = new CompletableFuture<>();
+  private final Thread hook = new Thread(this::shutDown, "hearsay-termination");
+  private int exitCode = ExitCodes.GOAL_MISSED;
+  private volatile boolean hasReturned;
+
+  private Termination(Runnable onSignal, Runnable flushLog) {
+    this.flushLog = flushLog;
+    this.onSignal = onSignal;
+  }
+
+  /**
+   * Registers a shutdown hook. If the process is ending already, the command is told at once, and
+   * the exit code is the JVM's.
+   *
+   * @param onSignal makes the command end soon; called at most once, usually on another thread
+   */
+  public static Termination listen(Runnable onSignal) {
+    return listen(onSignal, () -> {});
+  }
+
+  /**
+   * Like {@link #listen(Runnable)}, for a command that logs.
+   *
+   * @param flushLog writes pending log lines before the process halts
+   */
+  public static Termination listen(Runnable onSignal, Runnable flushLog) {
+    Termination termination = new Termination(onSignal, flushLog);
+    try {
+      Runtime.getRuntime().addShutdownHook(termination.hook);
+    } catch (IllegalStateException shuttingDown) {
+      onSignal.run();
+    }
+    return termination;
+  }
+
+  /**
+   * Sets the exit code that the process ends with after a signal; {@link ExitCodes#GOAL_MISSED}
+   * unless it is set.
+   *
+   * @return {@code code}
+   */
+  public int exitWith(int code) {
+    exitCode = code;
+    hasReturned = true;
+    return code;
+  }
+
+  /**
+   * Halts the process with {@link ExitCodes#GOAL_MISSED} if the command has failed and does not
+   * reach {@link #exitWith} within ten seconds, because cleanup or logging hangs or throws. This
+   * works with an exhausted heap, because everything is allocated now.
+   *
+   * @param hasFailed polled every second; must neither block nor allocate
+   */
+  public void haltIfStuckAfter(BooleanSupplier hasFailed) {
+    PrintStream err = System.err;
+    byte[] message =
+        "hearsay: halting after a failure; if the heap is exhausted, enlarge it with -Xmx%n"
+            .formatted()
+            .getBytes(StandardCharsets.US_ASCII);
+    Runtime runtime = Runtime.getRuntime();
+    // separate threads, because writing blocks while no process reads the stream
+    watch(hasFailed, FAILURE_TIMEOUT_SECONDS - 1, () -> err.write(message, 0, message.length));
+    watch(hasFailed, FAILURE_TIMEOUT_SECONDS, () -> runtime.halt(ExitCodes.GOAL_MISSED));
+  }
+
+  private void watch(BooleanSupplier hasFailed, int seconds, Runnable action) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("hearsay-watchdog")
+        .start(() -> {
+          if (isStuck(hasFailed, seconds)) {
+            action.run();
+          }
+        });
+  }
+
+  /** Waits until the command has finished, or has been failing for a number of seconds. */
+  private boolean isStuck(BooleanSupplier hasFailed, int seconds) {
+    int failing = 0;
+    while (!hasReturned && failing < seconds) {
+      LockSupport.parkNanos(NANOS_PER_SECOND);
+      if (hasFailed.getAsBoolean()) {
+        failing++;
+      } else if (outcome.isDone()) {
+        return false;
+      }
+    }
+    return !hasReturned;
+  }
+
+  /** Signals that the command has released its resources. */
+  @Override
+  public void close() {
+    outcome.complete(exitCode);
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException shuttingDown) {
+      // the hook is running, and waits for the outcome
+    }
+  }
+
+  /** Halts, since that is the only way to change the exit code during a shutdown. */
+  private void shutDown() {
+    onSignal.run();
+    int code = awaitOutcome();
+    flush();
+    Runtime.getRuntime().halt(code);
+  }
+
+  /**
+   * Writes what is left on another thread, and waits a second for it: while nobody reads a stream,
+   * whoever writes to it keeps its lock.
+   */
+  private void flush() {
+    Thread flush =
+        Thread.ofPlatform()
+            .daemon()
+            .start(() -> {
+              System.out.flush();
+              flushLog.run();
+              System.err.flush();
+            });
+    try {
+      flush.join(FLUSH_TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private int awaitOutcome() {
+    try {
+      return outcome.get(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException | ExecutionException | TimeoutException e) {
+      return ExitCodes.GOAL_MISSED;
+    }
+  }
+}

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.node;
+
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.bootstrap.configuration.PeerSettings;
+import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
+import dev.hearsay.bootstrap.log.LogLibrary;
+import dev.hearsay.cli.node.NodeLauncher;
+import dev.hearsay.cli.node.NodeLauncher.Launched;
+import dev.hearsay.cli.node.NodeOptions;
+import dev.hearsay.cli.node.NodePreview;
+import dev.hearsay.cli.node.NodeProfile;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.http.operations.HttpAddress;
+import dev.hearsay.http.operations.HttpSecurity;
+import dev.hearsay.http.operations.OperationsTls;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.metrics.PrometheusGossipMetrics;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** Gives the CLI the nodes that a {@code core.yaml} describes. */
+public final class CoreYamlLauncher implements NodeLauncher {
+  private final BiFunction<PeerSettings, NodeOptions, NodeProcess> starter;
+
+  /** Creates a launcher for nodes with the adapters that their configuration selects. */
+  public CoreYamlLauncher() {
+    this(NodeProcess::start);
+  }
+
+  CoreYamlLauncher(BiFunction<PeerSettings, NodeOptions, NodeProcess> starter) {
+    this.starter = starter;
+  }
+
+  @Override
+  public Definition read(Path configuration) {
+    return new Configured(new PeerSettingsReader().read(configuration));
+  }
+
+  @Override
+  public void flushLog() {
+    LogLibrary.flush();
+  }
+
+  private final class Configured implements Definition {
+    private final PeerSettings settings;
+
+    Configured(PeerSettings settings) {
+      this.settings = settings;
+    }
+
+    @Override
+    public List<String> notices() {
+      return settings.notices();
+    }
+
+    @Override
+    public NodeProfile profile() {
+      return new NodeProfile(
+          new OrgId(settings.msp().id()),
+          settings.msp().folder(),
+          new CredentialFiles(settings).ownCertificates(),
+          settings.listen(),
+          settings.endpoints(),
+          settings.adapters().transport(),
+          settings.transport(),
+          settings.delivery(),
+          settings.ordererTransport(),
+          settings.admin());
+    }
+
+    @Override
+    public NodePreview preview(List<ChannelFile> channels) {
+      NodeOptions options = NodeOptions.joining(channels);
+      Closer closer = new Closer();
+      try {
+        NodeFactory factory =
+            closer.register(
+                new NodeFactory(
+                    settings, options, new PrometheusGossipMetrics(), List.of(), false));
+        NodeFactory.Prepared node = factory.prepare(settings.listen().port());
+        NodePorts ports = node.ports();
+        closer.register(ports.comm());
+        checkFiles(settings.operations().security());
+        List<Bytes> tlsRoots = new ArrayList<>(ports.tls().configured());
+        factory.channels().check(node.commitPorts(), channel -> trust(channel, ports, tlsRoots));
+        if (!(settings.admin().address() instanceof HttpAddress.Off)) {
+          checkFiles(settings.admin().security());
+        }
+        return new NodePreview(
+            profile(), options.channels(), ports.crypto(), List.copyOf(tlsRoots), closer);
+      } catch (RuntimeException e) {
+        closer.close();
+        throw e;
+      }
+    }
+
+    @Override
+    public Launched start(NodeOptions options) {
+      return starter.apply(settings, options);
+    }
+  }
+
+  private static void checkFiles(HttpSecurity security) {
+    var ignored = OperationsTls.configurator(security);
+  }
+
+  private static void trust(ChannelConfig channel, NodePorts ports, List<Bytes> tlsRoots) {
+    channel.applicationOrgs().forEach(org -> tlsRoots.addAll(org.tlsCertificates()));
+    ports.tls().replaceTrusted(tlsRoots);
+    ports.channels().accept(channel);
+  }
+}

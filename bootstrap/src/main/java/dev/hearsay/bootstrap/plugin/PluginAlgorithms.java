@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.plugin;
+
+import dev.hearsay.cli.generate.SignatureAlgorithms;
+import dev.hearsay.crypto.SignatureAlgorithmProvider;
+import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.domain.provider.CryptoProvider;
+import java.util.Iterator;
+import java.util.List;
+
+/** The algorithms of identity keys, by name: those of Fabric, and those of {@link Plugins}. */
+public final class PluginAlgorithms implements SignatureAlgorithms {
+
+  private static AdapterChoice<SignatureAlgorithmProvider, SignatureAlgorithm> choice() {
+    AdapterChoice<SignatureAlgorithmProvider, SignatureAlgorithm> choice =
+        AdapterChoice.of(SignatureAlgorithmProvider.class, SignatureAlgorithmProvider::algorithm);
+    for (KeyAlgorithm ofFabric : KeyAlgorithm.values()) {
+      choice = choice.or(ofFabric.option(), ofFabric::algorithm);
+    }
+    return choice;
+  }
+
+  @Override
+  public Iterator<String> iterator() {
+    return choice().names().iterator();
+  }
+
+  @Override
+  public SignatureAlgorithm named(String option, String name) {
+    return choice().find(option, name).create();
+  }
+
+  /** The algorithm of the keys that a crypto plugin expects. */
+  public static SignatureAlgorithm of(CryptoProvider crypto) {
+    return crypto instanceof SignatureAlgorithmProvider provider
+        ? provider.algorithm()
+        : KeyAlgorithm.parse(crypto.name(), crypto.keyAlgorithm()).algorithm();
+  }
+
+  @Override
+  public List<SignatureAlgorithm> ofPlugins() {
+    return Plugins.installed().all(SignatureAlgorithmProvider.class).stream()
+        .map(SignatureAlgorithmProvider::algorithm)
+        .toList();
+  }
+}

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A client of a server that does not answer as a node does. */
+@Timeout(300)
+@Tag("slow")
+class AdminClientTest {
+  private static final Duration SHORT = Duration.ofMillis(300);
+  private static final Duration LONG = Duration.ofSeconds(30);
+
+  private ServerSocket server;
+
+  @BeforeEach
+  void listen() throws IOException {
+    server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    server.close();
+  }
+
+  private AdminClient client(Duration timeout) {
+    return new AdminClient(Endpoint.of("127.0.0.1", server.getLocalPort()), timeout);
+  }
+
+  /** What the server does after the request. */
+  private interface Answer {
+    void to(OutputStream out) throws IOException;
+  }
+
+  /** Answers the first connection, which stays open until the client closes it. */
+  private void answer(Answer answer) {
+    Thread.ofVirtual()
+        .start(() -> {
+          try (Socket socket = server.accept()) {
+            answer.to(socket.getOutputStream());
+            socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+          } catch (IOException gone) {
+            // the client has read enough
+          }
+        });
+  }
+
+  private static Answer text(String text) {
+    return out -> out.write(text.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "HTTP/1.1 200 OK\r\n",
+        "HTTP/1.1 200 OK\r\nContent-Length: 2000000000\r\n\r\n{\"id\":",
+        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n{\"id\"\r\n"
+      })
+  void answerThatStopsMidwayIsAnError(String begin) {
+    answer(text(begin));
+
+    try (AdminClient client = client(SHORT)) {
+      assertThatThrownBy(() -> client.get("/node"))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining("has not answered within");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Content-Length: 9000000000000", "Connection: close"})
+  void answerWithoutEndIsAnError(String header) {
+    answer(out -> {
+      text("HTTP/1.1 200 OK\r\n" + header + "\r\n\r\n").to(out);
+      writeForEver(out);
+    });
+
+    try (AdminClient client = client(LONG)) {
+      assertThatThrownBy(() -> client.get("/node"))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining("more than 16777216 bytes");
+    }
+  }
+
+  private static void writeForEver(OutputStream out) throws IOException {
+    byte[] spaces = new byte[64 << 10];
+    Arrays.fill(spaces, (byte) ' ');
+    while (true) {
+      out.write(spaces);
+    }
+  }
+
+  @Test
+  void eventsAreReadUntilTheNodeEndsTheStream() throws InterruptedException {
+    answer(out -> {
+      text("HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n:\n\nid: 1\ndata: {\"a\":1}\n\n").to(out);
+      text("id: 2\r\ndata: {\"a\":2}\r\n").to(out);
+      out.close();
+    });
+    List<Map<String, Object>> events = new ArrayList<>();
+
+    try (AdminClient client = client(LONG)) {
+      client.follow(events::add);
+    }
+
+    assertThat(events).containsExactly(Map.of("a", 1), Map.of("a", 2));
+  }
+
+  @Test
+  void eventWithoutEndIsAnError() {
+    answer(out -> {
+      text("HTTP/1.1 200 OK\r\nConnection: close\r\n\r\ndata: ").to(out);
+      writeForEver(out);
+    });
+
+    try (AdminClient client = client(LONG)) {
+      assertThatThrownBy(() -> client.follow(event -> {}))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining("more than 16777216 bytes");
+    }
+  }
+
+  @Test
+  void streamOfEventsThatDoesNotBeginIsAnError() {
+    answer(text(""));
+
+    try (AdminClient client = client(SHORT)) {
+      assertThatThrownBy(() -> client.follow(event -> {}))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining("has not answered within");
+    }
+  }
+
+  static List<String> malformedLedgers() {
+    return List.of(
+        "null",
+        "<html>",
+        "{}",
+        "{\"height\":\"1\"}",
+        "{\"height\":1,\"hash\":\"xyz\"}",
+        "{\"a\":" + "[".repeat(100_000));
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("malformedLedgers")
+  void malformedResponseIsAnError(String body) {
+    answer(text("HTTP/1.1 200 OK\r\nContent-Length: " + body.length() + "\r\n\r\n" + body));
+
+    try (AdminClient client = client(LONG)) {
+      assertThatThrownBy(() -> client.ledger(ChannelId.of("mychannel")))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining("sent a malformed response");
+    }
+  }
+
+  @Test
+  void eventThatIsNotAnObjectIsAnError() {
+    answer(text("HTTP/1.1 200 OK\r\nConnection: close\r\n\r\ndata: null\n"));
+
+    try (AdminClient client = client(LONG)) {
+      assertThatThrownBy(() -> client.follow(event -> {}))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining("sent a malformed response");
+    }
+  }
+
+  @Test
+  void channelNameThatCannotBeInAUrlIsAnError() {
+    try (AdminClient client = client(LONG)) {
+      assertThatThrownBy(() -> client.ledger(ChannelId.of("my channel")))
+          .isInstanceOf(AdminException.class)
+          .hasMessageContaining("is not a valid URL");
+    }
+  }
+}

@@ -1,0 +1,381 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.node.CoreYamlLauncher;
+import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.node.StubOrderer;
+import dev.hearsay.cli.doctor.TwoOrganizations.Diagnosis;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
+import dev.hearsay.domain.config.ChannelConfig.Organization;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.testkit.memory.RecordingMetrics;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/**
+ * The mistakes that can be made in the configuration of one node. Each is made beside a running
+ * peer of either organization, and found.
+ */
+@Tag("slow")
+class DoctorCommandTest {
+  @TempDir private static Path temporary;
+  private static TwoOrganizations network;
+  private static String channel;
+
+  @BeforeAll
+  static void startPeers() {
+    network = new TwoOrganizations(temporary);
+    channel = network.channel("mychannel");
+    network.startSecond(channel);
+    network.startOther(channel);
+  }
+
+  @AfterAll
+  static void stopPeers() {
+    network.close();
+  }
+
+  @BeforeEach
+  void configure() {
+    network.configureFirst();
+  }
+
+  private static NodeFolder configuration() {
+    return network.folder();
+  }
+
+  private static Diagnosis examineWithoutChannel() {
+    return network.examine(Clock.systemUTC());
+  }
+
+  private static Diagnosis examineAfter(Duration time) {
+    return network.examine(Clock.offset(Clock.systemUTC(), time));
+  }
+
+  // ---- healthy networks
+
+  @Test
+  void nothingIsFoundWhileTheNodeRunsAndItNoticesNoOtherNodeWithItsIdentity() {
+    RecordingMetrics events = new RecordingMetrics();
+    network.whileFirstRuns(channel, events, () -> network.examine(channel).assertHealthy());
+
+    assertThat(events.events(GossipEvent.DuplicateIdentity.class)).isEmpty();
+  }
+
+  @Test
+  void nothingIsFoundBeforeTheNodeRuns() {
+    network.examine(channel).assertHealthy();
+  }
+
+  @Test
+  void nothingIsFoundWithoutChannel() {
+    configuration().without("peer.gossip.externalEndpoint");
+
+    examineWithoutChannel().assertHealthy();
+  }
+
+  // ---- files
+
+  @Test
+  void findsAnEndpointThatIsNotInTheCertificate() {
+    configuration().with("peer.gossip.externalEndpoint", "peer.elsewhere:7051");
+
+    examineWithoutChannel().assertFound(Mistake.ENDPOINT_NOT_IN_CERTIFICATE, "peer.elsewhere:7051");
+  }
+
+  @Test
+  void findsAnEmptyExternalEndpoint() {
+    configuration().without("peer.gossip.externalEndpoint");
+
+    network.examine(channel).assertFound(Mistake.EXTERNAL_ENDPOINT_EMPTY, "mychannel");
+  }
+
+  @Test
+  void findsOrganizationsWithoutAnchorPeers() {
+    String without =
+        configuration()
+            .channel("without-anchors", configuration().firstOrgInChannel(), network.otherOrg());
+
+    network.examine(without).assertFound(Mistake.ANCHOR_PEERS_MISSING, "Org2MSP");
+  }
+
+  @Test
+  void findsAnOrganizationWithoutTlsRoots() throws IOException {
+    Path root =
+        configuration().secondOrgPeer().mspFolder().resolve("tlscacerts/tlsca.org2-cert.pem");
+    byte[] content = Files.readAllBytes(root);
+    Files.delete(root);
+    Organization incomplete = network.otherOrg();
+    Files.write(root, content);
+    String without =
+        configuration()
+            .channel(
+                "without-roots", configuration().firstOrgInChannel(network.second()), incomplete);
+
+    network.examine(without).assertFound(Mistake.TLS_ROOTS_MISSING, "Org2MSP");
+  }
+
+  @Test
+  void findsThatTheTlsRootOfTheOwnOrganizationIsMissing() {
+    configuration().without("peer.tls.rootcert.file");
+
+    examineWithoutChannel().assertFound(Mistake.TLS_ROOTS_MISSING, network.second().text());
+  }
+
+  @Test
+  void findsCertificatesThatEndSoon() {
+    examineAfter(Duration.ofDays(3645))
+        .assertFoundOnly(Mistake.CERTIFICATE_ENDS, "enrollment certificate");
+  }
+
+  @Test
+  void findsCertificatesThatHaveEnded() {
+    examineAfter(Duration.ofDays(4000))
+        .assertFoundOnly(Mistake.CERTIFICATE_ENDS, "enrollment certificate");
+  }
+
+  @Test
+  void findsAClockThatIsSlow() {
+    examineAfter(Duration.ofDays(-1))
+        .assertFoundOnly(Mistake.CLOCK_OFF, "this machine's clock shows");
+  }
+
+  @Test
+  void findsKeepalivePingsThatPeersDoNotAllow() {
+    configuration().with("peer.keepalive.client.interval", "10s");
+
+    examineWithoutChannel().assertFound(Mistake.KEEPALIVE_TOO_FREQUENT, "after 10 s");
+  }
+
+  /** It is no mistake of the node, so scripts that look at the exit code go on. */
+  @Test
+  void namesTheFaultsOfAnOldJava() {
+    StringWriter out = new StringWriter();
+
+    int exitCode =
+        new CommandLine(
+                new DoctorCommand(
+                    new CoreYamlLauncher(), Clock.systemUTC(), Runtime.Version.parse("25.0.2")))
+            .setOut(new PrintWriter(out, true))
+            .execute("--config", configuration().write("core.yaml").toString());
+
+    assertThat(out.toString())
+        .contains("no mistake found", "update Java: Java 25.0.2 has", "corrected in 25.0.4");
+    assertThat(exitCode).isZero();
+  }
+
+  // ---- addresses
+
+  @Test
+  void findsAClosedPort() {
+    String closed = "localhost:" + TestPorts.next();
+    configuration().with("peer.gossip.bootstrap", closed);
+
+    examineWithoutChannel().assertFound(Mistake.PEER_UNREACHABLE, closed);
+  }
+
+  @Test
+  @Tag("smoke")
+  void findsAnOwnEndpointThatIsClosed() {
+    String closed = "localhost:" + TestPorts.next();
+    configuration().with("peer.gossip.externalEndpoint", closed);
+
+    network.whileFirstRuns(
+        channel,
+        event -> {},
+        () -> examineWithoutChannel().assertFound(Mistake.OWN_ENDPOINT_UNREACHABLE, closed));
+  }
+
+  @Test
+  void findsAnOwnEndpointThatLeadsToAnotherPeer() {
+    configuration().with("peer.gossip.externalEndpoint", network.second().text());
+
+    network.whileFirstRuns(
+        channel,
+        event -> {},
+        () ->
+            examineWithoutChannel()
+                .assertFound(Mistake.OWN_ENDPOINT_UNREACHABLE, network.second().text()));
+  }
+
+  @Test
+  void findsABootstrapPeerOfAnotherOrganizationOfTheChannel() {
+    configuration().with("peer.gossip.bootstrap", network.other().text());
+
+    network
+        .examine(channel)
+        .assertFound(Mistake.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "is of Org2MSP");
+  }
+
+  @Test
+  void findsABootstrapPeerOfAnUnknownOrganization() {
+    configuration().with("peer.gossip.bootstrap", network.other().text());
+
+    examineWithoutChannel()
+        .assertFound(Mistake.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "is of Org2MSP");
+  }
+
+  @Test
+  void findsAnAnchorPeerOfAnotherOrganization() {
+    String wrong =
+        configuration()
+            .channel(
+                "wrong-anchor",
+                configuration().firstOrgInChannel(network.second()),
+                network.otherOrg(network.second()));
+
+    network
+        .examine(wrong)
+        .assertFound(Mistake.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION, "as anchor peer of Org2MSP");
+  }
+
+  // ---- orderers
+
+  @Test
+  @Tag("smoke")
+  void acceptsAnOrdererThatSendsBlocks() {
+    configuration().with("peer.gossip.orgLeader", "true");
+    try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), ordered())) {
+      network.examine(channel).assertHealthy();
+    }
+  }
+
+  @Test
+  void acceptsAnOrdererWithoutNewBlocks() {
+    configuration().with("peer.gossip.orgLeader", "true");
+    try (StubOrderer _ = StubOrderer.sending(configuration(), genesis())) {
+      network.examine(channel).assertHealthy();
+    }
+  }
+
+  /** The node may lead, or run here and get the blocks of others. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void findsThatTheNodeRejectsWhatOrderersSend(boolean leads) {
+    configuration()
+        .with("peer.gossip.orgLeader", String.valueOf(leads))
+        .with("hearsay.adminAddress", "127.0.0.1:" + TestPorts.next());
+    Path peer = Objects.requireNonNull(configuration().peer(0).mspFolder().getParent());
+    try (StubOrderer orderer =
+        StubOrderer.sending(configuration(), genesis(), firstBlock("Org1MSP", peer))) {
+      assertFoundWhileTheNodeRuns(
+          Mistake.BLOCKS_REJECTED,
+          orderer.address() + ": block 1: it is not signed as the channel demands");
+    }
+  }
+
+  @Test
+  void findsThatTheOrderersHaveAnotherLedger() {
+    configuration().with("peer.gossip.orgLeader", "true");
+    try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), genesis())) {
+      network
+          .examine(channel)
+          .assertFound(Mistake.BLOCKS_REJECTED, "block 1: it does not continue the node's ledger");
+    }
+  }
+
+  private void assertFoundWhileTheNodeRuns(Mistake mistake, String evidence) {
+    network.whileFirstRuns(
+        channel, event -> {}, () -> network.examine(channel).assertFound(mistake, evidence));
+  }
+
+  private static Bytes genesis() {
+    return ChannelFile.named("--channel", channel).block();
+  }
+
+  /** The first block after the genesis block. */
+  private static Bytes ordered() {
+    return firstBlock(
+        "OrdererMSP",
+        configuration().ordererOrganization().resolve("orderers").resolve("orderer0.orderer"));
+  }
+
+  private static Bytes firstBlock(String mspId, Path signer) {
+    return BlockMaker.open(mspId, signer, ChannelFile.named("--channel", channel).file())
+        .next("transaction")
+        .serialized();
+  }
+
+  @Test
+  void findsOrderersThatCannotBeReached() {
+    configuration().with("peer.gossip.orgLeader", "true");
+    StubOrderer stopped = StubOrderer.sending(configuration());
+    stopped.close();
+
+    network
+        .examine(channel)
+        .assertFound(Mistake.ORDERERS_UNREACHABLE, "channel mychannel: " + stopped.address());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, BAD_REQUEST: the clocks", "403, FORBIDDEN: this node may not read"})
+  void findsOrderersThatRefuseTheNode(int status, String evidence) {
+    configuration().with("peer.gossip.orgLeader", "true");
+    try (StubOrderer _ = StubOrderer.answering(configuration(), status)) {
+      network.examine(channel).assertFound(Mistake.ORDERERS_REFUSE, evidence);
+    }
+  }
+
+  @Test
+  void findsThatNobodyFetchesBlocks() {
+    configuration().with("hearsay.adminAddress", "127.0.0.1:" + TestPorts.next());
+    try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), ordered())) {
+      assertFoundWhileTheNodeRuns(Mistake.NOBODY_FETCHES_BLOCKS, "the orderers have block 1");
+    }
+  }
+
+  // ---- proxies
+
+  @Test
+  void findsAProxyWithACertificateOfTheOrganization() throws IOException {
+    assertProxyFound(configuration().peer(0), true);
+  }
+
+  @Test
+  void findsAProxyWithTheCertificateOfThePeer() throws IOException {
+    assertProxyFound(configuration().peer(1), false);
+  }
+
+  @Test
+  void findsAProxyWithTheCertificateOfThePeerThatPresentsItToThePeer() throws IOException {
+    assertProxyFound(configuration().peer(1), true);
+  }
+
+  @Test
+  void findsAProxyWithAnotherCertificate() throws IOException {
+    assertProxyFound(configuration().secondOrgPeer(), true);
+    assertProxyFound(configuration().secondOrgPeer(), false);
+  }
+
+  private static void assertProxyFound(Member member, boolean presents) throws IOException {
+    Path root = configuration().peer(1).tlsFolder().resolve("ca.crt");
+    try (TlsProxy proxy = new TlsProxy(member, root, network.second(), presents)) {
+      configuration().with("peer.gossip.bootstrap", proxy.endpoint().text());
+
+      examineWithoutChannel().assertFound(Mistake.TLS_ENDED_BY_PROXY, proxy.endpoint().text());
+    }
+  }
+}

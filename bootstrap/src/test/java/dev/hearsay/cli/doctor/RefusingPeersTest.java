@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.doctor;
+
+import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.bootstrap.node.RenewedFiles;
+import dev.hearsay.bootstrap.node.StubOrderer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The mistakes because of which a peer and the node refuse each other. */
+@Tag("slow")
+class RefusingPeersTest {
+  @TempDir private Path temporary;
+  private TwoOrganizations network;
+
+  @BeforeEach
+  void generateKeys() {
+    network = new TwoOrganizations(temporary);
+  }
+
+  @AfterEach
+  void stopPeers() {
+    network.close();
+  }
+
+  private String ownChannel() {
+    return network.folder().channel("own", network.folder().firstOrgInChannel());
+  }
+
+  @Test
+  void findsAClientCertificateThatAPeerDoesNotKnow() throws IOException {
+    network.startSecond(ownChannel(), "enabled: true, clientAuthRequired: true");
+    Path tls = network.folder().secondOrgPeer().tlsFolder();
+    network
+        .folder()
+        .with("peer.tls.clientCert.file", tls.resolve("server.crt").toString())
+        .with("peer.tls.clientKey.file", tls.resolve("server.key").toString());
+
+    network
+        .examine(Clock.systemUTC())
+        .assertFound(Mistake.CLIENT_CERTIFICATE_REFUSED, network.second().text());
+  }
+
+  @Test
+  void acceptsAPeerThatDemandsAClientCertificate() throws IOException {
+    network.startSecond(ownChannel(), "enabled: true, clientAuthRequired: true");
+
+    network.examine(Clock.systemUTC()).assertHealthy();
+  }
+
+  /** Authorities of the web issue only such. */
+  @Test
+  void findsACertificateForServersOnlyWhereAPeerDemandsOneForClients() throws IOException {
+    network.startSecond(ownChannel(), "enabled: true, clientAuthRequired: true");
+    renewFirst(KeyPurposeId.id_kp_serverAuth);
+
+    network
+        .examine(Clock.systemUTC())
+        .assertFound(Mistake.CERTIFICATE_PURPOSE, network.second() + " refuses");
+  }
+
+  @Test
+  void findsACertificateForServersOnlyWhereAnOrdererDemandsOneForClients() {
+    String channel = ownChannel();
+    network.startSecond(channel);
+    renewFirst(KeyPurposeId.id_kp_serverAuth);
+    network.folder().with("peer.gossip.orgLeader", "true");
+
+    try (StubOrderer orderer = StubOrderer.demandingCertificates(network.folder())) {
+      network.examine(channel).assertFound(Mistake.CERTIFICATE_PURPOSE, orderer.address());
+    }
+  }
+
+  @Test
+  void acceptsACertificateForServersOnlyWhereNobodyDemandsOneForClients() {
+    network.startSecond(ownChannel());
+    renewFirst(KeyPurposeId.id_kp_serverAuth);
+
+    network.examine(Clock.systemUTC()).assertHealthy();
+  }
+
+  @Test
+  void findsACertificateForClientsOnly() {
+    String channel = ownChannel();
+    network.startSecond(channel);
+    renewFirst(KeyPurposeId.id_kp_clientAuth);
+
+    network.examine(channel).assertFound(Mistake.CERTIFICATE_PURPOSE, "not for servers");
+  }
+
+  @Test
+  void findsAPeerWhoseCertificateIsForClientsOnly() {
+    NodeFolder folder = network.folder();
+    RenewedFiles.renewTls(folder.peer(1), folder.firstOrg(), KeyPurposeId.id_kp_clientAuth);
+    network.startSecond(ownChannel());
+
+    network
+        .examine(Clock.systemUTC())
+        .assertFound(Mistake.CERTIFICATE_PURPOSE, "of " + network.second() + " is not for servers");
+  }
+
+  private void renewFirst(KeyPurposeId purpose) {
+    NodeFolder folder = network.folder();
+    RenewedFiles.renewTls(folder.peer(0), folder.firstOrg(), purpose);
+  }
+
+  @Test
+  void findsAPeerWithoutTls() throws IOException {
+    network.startSecond(ownChannel(), "enabled: false");
+
+    network.examine(Clock.systemUTC()).assertFound(Mistake.NO_GOSSIP_PEER, "does not use TLS");
+  }
+
+  @Test
+  void findsAPeerWithTlsForANodeWithout() {
+    network.startSecond(ownChannel());
+    network.folder().with("peer.tls.enabled", "false");
+
+    network.examine(Clock.systemUTC()).assertFound(Mistake.NO_GOSSIP_PEER, network.second().text());
+  }
+
+  @Test
+  void findsAPeerWhoseChannelLacksTheOrganizationOfTheNode() {
+    network.startOther(network.folder().channel("theirs", network.otherOrg()));
+    network.startSecond(ownChannel());
+
+    network
+        .examine(network.channel("mychannel"))
+        .assertFound(Mistake.OTHER_CONFIGURATION, network.other() + " of Org2MSP refuses");
+  }
+
+  @Test
+  void findsAChannelOfANetworkWithOtherKeys() throws IOException {
+    network.startSecond(ownChannel());
+    NodeFolder earlier = new NodeFolder(Files.createDirectory(temporary.resolve("earlier")));
+    String channel = earlier.channel("mychannel", earlier.firstOrgInChannel());
+
+    network
+        .examine(channel)
+        .assertFound(Mistake.OTHER_CONFIGURATION, "does not accept this node's certificate");
+  }
+}
