@@ -54,6 +54,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-lab</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-embed</artifactId>
     </dependency>
     <dependency>

@@ -24,6 +24,7 @@
     <module>contracts</module>
     <module>simulator</module>
     <module>map</module>
+    <module>lab</module>
     <module>browser</module>
     <module>examples</module>
     <module>containers</module>

@@ -2,10 +2,7 @@
 
 package dev.hearsay.bootstrap;
 
-import dev.hearsay.bootstrap.lab.bench.BenchCommand;
-import dev.hearsay.bootstrap.lab.demo.DemoCommand;
-import dev.hearsay.bootstrap.lab.replay.ReplayCommand;
-import dev.hearsay.bootstrap.lab.simulate.SimulateCommand;
+import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
 import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
@@ -33,6 +30,10 @@ import dev.hearsay.cli.support.PathConverter;
 import dev.hearsay.cli.support.ResultStream;
 import dev.hearsay.http.operations.ProgramVersion;
 import dev.hearsay.pkcs11.TokenException;
+import dev.hearsay.testkit.lab.bench.BenchCommand;
+import dev.hearsay.testkit.lab.demo.DemoCommand;
+import dev.hearsay.testkit.lab.replay.ReplayCommand;
+import dev.hearsay.testkit.lab.simulate.SimulateCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
@@ -140,7 +141,8 @@ public final class Main extends CommandGroup {
   static CommandLine commandLine(String... args) {
     CommandLine line =
         new CommandLine(
-            new Main(), new CommandFactory(new CoreYamlLauncher(), new PluginAlgorithms()));
+            new Main(),
+            new CommandFactory(new CoreYamlLauncher(), new PluginAlgorithms(), new Lab()));
     List<Class<?>> named = COMMANDS.stream().filter(command -> isNamed(command, args)).toList();
     if (named.isEmpty() && !isVersion(args)) {
       COMMANDS.forEach(line::addSubcommand);

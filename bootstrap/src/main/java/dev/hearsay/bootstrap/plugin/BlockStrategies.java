@@ -7,23 +7,18 @@ import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.domain.routing.PushingNode;
 import dev.hearsay.domain.routing.StrategyProvider;
 import java.nio.file.Path;
-import java.util.Iterator;
 
 /** The ways to push blocks, by name: the built-in ones, and those of {@link Plugins}. */
-public final class BlockStrategies implements Iterable<String> {
+public final class BlockStrategies {
+  private BlockStrategies() {}
 
-  private static AdapterChoice<StrategyProvider, StrategyProvider> choice() {
+  /** The adapters by name. */
+  public static AdapterChoice<StrategyProvider, StrategyProvider> choice() {
     return AdapterChoice.<StrategyProvider, StrategyProvider>of(
             StrategyProvider.class, PluginStrategy::new)
         .or(
             PushSettings.strategies(),
             name -> PushSettings.defaults().withStrategy(name).strategyProvider());
-  }
-
-  /** All names, for the help of an option. */
-  @Override
-  public Iterator<String> iterator() {
-    return choice().names().iterator();
   }
 
   /**

@@ -6,19 +6,14 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.MetricsProvider;
-import java.util.Iterator;
 
 /** The listeners to the events of nodes that {@link Plugins} have, by name. None is built in. */
-public final class PluginMetrics implements Iterable<String> {
+public final class PluginMetrics {
+  private PluginMetrics() {}
 
-  private static AdapterChoice<MetricsProvider, MetricsProvider> choice() {
+  /** The adapters by name. */
+  public static AdapterChoice<MetricsProvider, MetricsProvider> choice() {
     return AdapterChoice.of(MetricsProvider.class, provider -> provider);
-  }
-
-  /** All names, for the help of an option. */
-  @Override
-  public Iterator<String> iterator() {
-    return choice().names().iterator();
   }
 
   /**

@@ -9,7 +9,7 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
-import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratorSettings;

@@ -4,8 +4,8 @@ package dev.hearsay.bootstrap.interop;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.interop.FabricPrograms.Outcome;
-import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.domain.id.ChannelId;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.Main;
-import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.StartedNode;
 import dev.hearsay.bootstrap.plugin.PluginJar;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
-import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.wiring.Assembly;
 import dev.hearsay.bootstrap.wiring.BcCryptoModule;
 import dev.hearsay.bootstrap.wiring.CodecModule;

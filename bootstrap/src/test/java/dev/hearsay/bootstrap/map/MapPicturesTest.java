@@ -7,15 +7,16 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.bootstrap.Main;
-import dev.hearsay.bootstrap.lab.network.BcCryptoSource;
-import dev.hearsay.bootstrap.lab.network.GrpcLinks;
-import dev.hearsay.bootstrap.lab.network.LinkSource;
-import dev.hearsay.bootstrap.lab.network.LocalNetwork;
-import dev.hearsay.bootstrap.lab.network.NetworkPlan;
+import dev.hearsay.bootstrap.lab.BcCryptoSource;
+import dev.hearsay.bootstrap.lab.GrpcLinks;
+import dev.hearsay.bootstrap.lab.LinkSource;
+import dev.hearsay.bootstrap.lab.LocalWiring;
 import dev.hearsay.http.admin.MapRoutes;
 import dev.hearsay.http.admin.MapServer;
 import dev.hearsay.http.report.EventFeed;
 import dev.hearsay.http.report.ObservedNodes;
+import dev.hearsay.testkit.lab.network.LocalNetwork;
+import dev.hearsay.testkit.lab.network.NetworkPlan;
 import dev.hearsay.testkit.map.Chromium;
 import dev.hearsay.testkit.map.WithChromium;
 import java.io.IOException;
@@ -69,7 +70,8 @@ class MapPicturesTest {
     NetworkPlan plan = NetworkPlan.uniform(2, 3, NodeSettings.defaults().faster(10));
     LinkSource links = new GrpcLinks();
     try (LocalNetwork network =
-            new LocalNetwork(plan, links, new BcCryptoSource(), slot -> List.of(), feed);
+            new LocalNetwork(
+                plan, new LocalWiring(links, new BcCryptoSource()), slot -> List.of(), feed);
         MapServer server =
             MapServer.start(0, MapRoutes.of("demo", new ObservedNodes(network::observed), feed))) {
       long _ = network.start();

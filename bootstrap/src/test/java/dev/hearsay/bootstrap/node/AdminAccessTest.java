@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.CommandResult;
-import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.TestPorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.compatibility.Promises;
-import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;

@@ -5,8 +5,8 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.howto.HowToPage;
-import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.domain.id.Endpoint;
 import java.io.IOException;
 import java.io.PrintWriter;

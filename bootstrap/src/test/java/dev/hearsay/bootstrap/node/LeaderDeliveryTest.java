@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.domain.event.GossipEvent.LeaderChanged;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.testkit.memory.RecordingMetrics;

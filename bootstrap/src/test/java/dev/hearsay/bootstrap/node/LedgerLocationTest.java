@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.bootstrap.CommandResult;
-import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.log.EventLog;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.bootstrap.lab.network.TestPorts;
 import dev.hearsay.bootstrap.node.PromQuery.Selector;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.event.GossipEvent;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;

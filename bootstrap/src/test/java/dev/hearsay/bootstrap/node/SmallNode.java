@@ -5,7 +5,7 @@ package dev.hearsay.bootstrap.node;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.Main;
-import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.ChannelId;

@@ -4,7 +4,7 @@ package dev.hearsay.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.lab.network.TestPorts;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.bootstrap.node.StubOrderer;

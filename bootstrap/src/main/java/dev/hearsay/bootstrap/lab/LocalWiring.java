@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.lab;
+
+import com.google.inject.Module;
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.bootstrap.wiring.Assembly;
+import dev.hearsay.bootstrap.wiring.HearsayModule;
+import dev.hearsay.bootstrap.wiring.LedgerModule;
+import dev.hearsay.bootstrap.wiring.ListenerModule;
+import dev.hearsay.bootstrap.wiring.NodePlan;
+import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.testkit.lab.network.NodeSlot;
+import dev.hearsay.testkit.lab.network.NodeWiring;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Wires the nodes of a local network with {@link HearsayModule}. */
+public final class LocalWiring implements NodeWiring {
+  private final Closer closer = new Closer();
+  private final LinkSource links;
+  private final CryptoSource crypto;
+  private final NodeRuntime runtime;
+
+  /** Creates the wiring of one network. It closes {@code links}. */
+  public LocalWiring(LinkSource links, CryptoSource crypto) {
+    this.links = closer.register(links);
+    this.crypto = crypto;
+    this.runtime = closer.register(new NodeRuntime());
+  }
+
+  @Override
+  public String transport() {
+    return links.name();
+  }
+
+  @Override
+  public SignatureAlgorithm keys() {
+    return crypto.keys();
+  }
+
+  @Override
+  public List<Integer> ports(int count) {
+    return links.ports(count);
+  }
+
+  @Override
+  public NodeStartup wire(
+      NodeSlot slot,
+      NodeSettings settings,
+      StartupPlan plan,
+      @Nullable Path blockLog,
+      List<GossipMetrics> listeners) {
+    List<Module> adapters =
+        List.of(
+            crypto.moduleFor(slot),
+            links.moduleFor(slot),
+            blockLog == null ? LedgerModule.none() : LedgerModule.inFile(blockLog, slot.name()),
+            new ListenerModule(listeners));
+    NodePlan node = new NodePlan(settings, slot.internalEndpoint(), slot.externalEndpoint());
+    return Assembly.injector(new HearsayModule(node, plan, runtime, adapters))
+        .getInstance(NodeStartup.class);
+  }
+
+  @Override
+  public void close() {
+    closer.close();
+  }
+}

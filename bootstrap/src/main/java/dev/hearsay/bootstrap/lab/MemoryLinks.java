@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.lab;
+
+import com.google.inject.Module;
+import dev.hearsay.bootstrap.wiring.MemoryTransportModule;
+import dev.hearsay.testkit.lab.network.NodeSlot;
+import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryNetwork;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Links within the process, without sockets and TLS. */
+public final class MemoryLinks implements LinkSource {
+  private static final int FIRST_PORT = 7051;
+
+  private final MemoryNetwork network = new MemoryNetwork(Delivery.immediate());
+
+  @Override
+  public String name() {
+    return "memory";
+  }
+
+  @Override
+  public List<Integer> ports(int count) {
+    return IntStream.range(FIRST_PORT, FIRST_PORT + count).boxed().toList();
+  }
+
+  @Override
+  public Module moduleFor(NodeSlot slot) {
+    return new MemoryTransportModule(
+        network,
+        slot.name(),
+        Stream.of(slot.internalEndpoint(), slot.externalEndpoint())
+            .filter(endpoint -> !endpoint.isNone())
+            .toList());
+  }
+
+  @Override
+  public void close() {
+    // nothing to close
+  }
+}

@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Chooses the adapters of the nodes in {@code demo} and {@code bench}, and wires these nodes with
+ * the same {@link dev.hearsay.bootstrap.wiring.HearsayModule} as {@code hearsay node}.
+ */
+@NullMarked
+package dev.hearsay.bootstrap.lab;
+
+import org.jspecify.annotations.NullMarked;

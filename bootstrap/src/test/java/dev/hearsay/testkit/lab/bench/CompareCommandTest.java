@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import dev.hearsay.bootstrap.Main;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(300)
+@EnabledOnOs({OS.LINUX, OS.MAC})
+@Tag("slow")
+class CompareCommandTest {
+  /**
+   * Creates a file and runs until it is ended; the process that creates it is the one that runs.
+   */
+  private static final String ENDLESS = "(touch '%s'; exec tail -f '%<s')";
+
+  @TempDir private Path folder;
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+
+  @Test
+  void comparesStrategiesAndAnotherProgram() throws IOException {
+    int exitCode =
+        compare(
+            "--strategy",
+            "fabric-push,flood",
+            "--with",
+            "echo starts; echo '{\"cpuSeconds\": 1e6, \"nodes\": 3}'",
+            "--json",
+            "-");
+
+    assertThat(exitCode).as(out + "\n" + err).isZero();
+    List<Map<String, Object>> benchmarks = benchmarks();
+    assertThat(benchmarks)
+        .extracting(each -> each.get("name"))
+        .containsExactly("fabric-push", "flood", "other");
+    assertThat(runs(benchmarks.get(1)).getFirst())
+        .containsEntry("strategy", "flood")
+        .containsEntry("transport", "memory")
+        .containsEntry("blocksPublished", 10);
+    assertThat((Map<?, ?>) benchmarks.getLast().get("medians"))
+        .isEqualTo(Map.of("cpuSeconds", 1e6, "nodes", 3.0));
+    assertThat(err.toString()).contains("run 1 of 1: flood").contains("cpuSeconds");
+  }
+
+  @Test
+  void eachMistakeIsReportedBeforeAnythingRuns() {
+    assertThat(errorOf(2)).contains("nothing to compare with").contains("--with");
+    assertThat(errorOf(2, "--strategy", "flood,rumour")).contains("--strategy").contains("rumour");
+    assertThat(errorOf(2, "--with", "true", "--runs", "0")).contains("--runs 0");
+    assertThat(errorOf(2, "--with", "true", "--nodes", "0")).contains("--nodes 0");
+    assertThat(errorOf(2, "--with", "true", "--warmup", "1h")).contains("--timeout 600 s");
+    assertThat(errorOf(2, "--with", "true", "--stopped-member")).contains("--stopped-member");
+    assertThat(errorOf(2, "--with", "true", "--json", "absent/x")).contains("--json absent/x");
+    assertThat(out.toString()).isEmpty();
+  }
+
+  @Test
+  void programWithoutAResultIsReported() {
+    assertThat(errorOf(2, "--with", "absent-program -x")).contains("absent-program -x: ");
+    assertThat(errorOf(1, "--with", "echo no disk >&2; exit 3"))
+        .contains("exit code 3")
+        .contains("no disk");
+    assertThat(errorOf(1, "--with", "echo 5")).contains("prints no JSON object");
+    assertThat(errorOf(1, "--with", "echo '{5'")).contains("prints no valid JSON");
+    assertThat(errorOf(1, "--with", "yes")).contains("prints more than a result");
+  }
+
+  @Test
+  void programThatDoesNotEndIsEnded() {
+    Path started = folder.resolve("started");
+
+    assertThat(errorOf(1, "--timeout", "1s", "--with", ENDLESS.formatted(started)))
+        .contains("has not ended after 1 s");
+
+    assertThat(processesThatName(started)).isEmpty();
+  }
+
+  @Test
+  void interruptionEndsThePrograms() throws InterruptedException {
+    Path started = folder.resolve("started");
+    AtomicInteger exitCode = new AtomicInteger(-1);
+    Thread command =
+        Thread.ofPlatform()
+            .start(() -> exitCode.set(compare("--with", ENDLESS.formatted(started) + " | cat")));
+    await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(started));
+
+    command.interrupt();
+    command.join();
+
+    assertThat(exitCode).hasValue(1);
+    assertThat(processesThatName(started)).isEmpty();
+  }
+
+  private static List<String> processesThatName(Path file) {
+    return ProcessHandle.allProcesses()
+        .flatMap(process -> process.info().commandLine().stream())
+        .filter(line -> line.contains(file.toString()))
+        .toList();
+  }
+
+  @SuppressWarnings("unchecked")
+  private List<Map<String, Object>> benchmarks() throws IOException {
+    return (List<Map<String, Object>>)
+        JSON.std.mapFrom(out.toString()).getOrDefault("benchmarks", List.of());
+  }
+
+  @SuppressWarnings("unchecked")
+  private static List<Map<String, Object>> runs(Map<String, Object> benchmark) {
+    return (List<Map<String, Object>>) benchmark.getOrDefault("runs", List.of());
+  }
+
+  private String errorOf(int exitCode, String... args) {
+    err.getBuffer().setLength(0);
+    assertThat(compare(args)).as(err.toString()).isEqualTo(exitCode);
+    assertThat(err.toString().lines().toList()).singleElement().asString().startsWith("hearsay: ");
+    return err.toString();
+  }
+
+  private int compare(String... more) {
+    List<String> args =
+        new ArrayList<>(
+            List.of("bench", "compare", "--transport=memory", "--blocks=10", "--rate=1000"));
+    for (String preset : List.of("--runs=1", "--nodes=3", "--warmup=0")) {
+      if (!List.of(more).contains(preset.substring(0, preset.indexOf('=')))) {
+        args.add(preset);
+      }
+    }
+    args.addAll(List.of(more));
+    return Main.run(
+        args.toArray(String[]::new), new PrintWriter(out, true), new PrintWriter(err, true));
+  }
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.bootstrap.lab.Lab;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@Timeout(300)
+@EnabledOnOs(OS.LINUX)
+@Tag("slow")
+class MemberProcessTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+  @Test
+  void joinsAndEndsWithTheNetworkAlthoughItIsSuspended() {
+    ProcessHandle process;
+    try (LocalNetwork network =
+        new LocalNetwork(
+            NetworkPlan.uniform(1, 1, NodeSettings.defaults().faster(10)).withMemberProcess(),
+            new Lab().wiring(LabHost.GRPC, LabHost.BC),
+            slot -> List.of(),
+            null)) {
+      network.start();
+      MemberProcess member = network.startMemberProcess(new Lab());
+      process = ProcessHandle.of(member.pid()).orElseThrow();
+      await()
+          .atMost(TIMEOUT)
+          .failFast(() -> assertThat(member.isAlive()).as(member.lastWords()).isTrue())
+          .until(() -> network.isSeen(member));
+
+      assertThat(member.suspend()).isTrue();
+
+      Path status = Path.of("/proc/" + member.pid() + "/status");
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> Files.readString(status).lines().anyMatch("State:\tT (stopped)"::equals));
+      assertThat(member.isAlive()).isTrue();
+      assertThat(network.names()).containsExactly("peer0.org1");
+    }
+    assertThat(process.isAlive()).isFalse();
+  }
+
+  @Test
+  void endsWithAProgramThatIsKilled() throws IOException, InterruptedException {
+    Process program =
+        new ProcessBuilder(
+                new Lab()
+                    .command(
+                        List.of(
+                            "bench",
+                            "dissemination",
+                            "--nodes=1",
+                            "--blocks=1000000",
+                            "--warmup=0",
+                            "--stopped-member")))
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    try (BufferedReader lines = program.inputReader()) {
+      assertThat(lines.lines().anyMatch(line -> line.startsWith("measuring"))).isTrue();
+      ProcessHandle member = program.children().findFirst().orElseThrow();
+
+      program.destroyForcibly().waitFor();
+
+      member.onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+      assertThat(member.isAlive()).isFalse();
+    } finally {
+      program.destroyForcibly();
+    }
+  }
+}

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.bench;
+
+import dev.hearsay.cli.support.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** {@code hearsay bench}. */
+@Command(
+    name = "bench",
+    description = "Measures speed and cost of gossip.",
+    mixinStandardHelpOptions = true,
+    subcommands = {DisseminationCommand.class, CompareCommand.class, CatchUpCommand.class})
+public final class BenchCommand extends CommandGroup {}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.bench;
+
+import dev.hearsay.cli.support.BlockSizeOption;
+import dev.hearsay.cli.support.JsonOption;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.testkit.lab.network.NetworkPlan;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of {@code hearsay bench catch-up}. */
+final class CatchUpOptions {
+  @Option(
+      names = "--peers",
+      paramLabel = "N",
+      description = "nodes that have the blocks (default: ${DEFAULT-VALUE})")
+  int peers = 3;
+
+  @Option(
+      names = "--blocks",
+      paramLabel = "N",
+      description = "blocks in their ledgers (default: ${DEFAULT-VALUE})")
+  int blocks = 10_000;
+
+  @Mixin final BlockSizeOption blockSize = new BlockSizeOption();
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description =
+          "how often the new node starts, each time without blocks; the JIT compiler slows down the"
+              + " first runs (default: ${DEFAULT-VALUE})")
+  int runs = 5;
+
+  @Mixin private JsonOption json = new JsonOption();
+
+  /**
+   * Checks the limits.
+   *
+   * @throws IllegalArgumentException with one line that names the option
+   */
+  void check() {
+    UsageCheck.requireRange("--peers", peers, 1, NetworkPlan.MAX_NODES - 1);
+    UsageCheck.requireRange("--blocks", blocks, 1, Integer.MAX_VALUE);
+    UsageCheck.requireRange("--block-size", blockSize.bytes(), 0, BlockMaker.MAX_PAYLOAD_BYTES);
+    UsageCheck.requireRange("--runs", runs, 1, 1_000);
+  }
+
+  /** Where the result is written. */
+  OutputTarget json() {
+    return json.target();
+  }
+}

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.bench;
+
+import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.cli.support.Pacer;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.testkit.lab.network.LocalNetwork;
+import dev.hearsay.testkit.lab.network.LocalNode;
+import dev.hearsay.testkit.lab.network.NetworkPlan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures how fast a new node gets the blocks of nodes that have them in their ledgers only, as
+ * after a restart. All nodes run in this process, with block logs on disk.
+ */
+final class CatchUpRun implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
+  private static final long FIRST_BLOCK = 1;
+
+  private final CatchUpOptions options;
+  private final Consumer<String> progress;
+  private final LocalNetwork network;
+
+  /**
+   * A start of the new node.
+   *
+   * @param firstMillis until it had stored the first blocks
+   * @param millis until it had stored all
+   * @param cpuSeconds the processor time of all nodes meanwhile
+   */
+  record Run(double firstMillis, double millis, double cpuSeconds) {
+
+    @Override
+    public String toString() {
+      return String.format(
+          Locale.ROOT,
+          "first blocks after %.2f s, all after %.2f s with %.2f s of processor time",
+          firstMillis / 1_000,
+          millis / 1_000,
+          cpuSeconds);
+    }
+  }
+
+  /** The result of all runs. */
+  record Result(CatchUpOptions options, List<Run> runs) {
+
+    String summary() {
+      List<Run> sorted = runs.stream().sorted(Comparator.comparingDouble(Run::millis)).toList();
+      return String.format(
+          Locale.ROOT,
+          "%.0f blocks a second (median), %.0f (best)",
+          rate(sorted.get(sorted.size() / 2)),
+          rate(sorted.getFirst()));
+    }
+
+    private double rate(Run run) {
+      return options.blocks * 1_000 / run.millis();
+    }
+
+    /** The JSON fields, in their order. */
+    Map<String, @Nullable Object> toJson() {
+      Map<String, @Nullable Object> json = new LinkedHashMap<>();
+      json.put("peers", options.peers);
+      json.put("blocks", options.blocks);
+      json.put("blockSize", options.blockSize.bytes());
+      json.put(
+          "firstBlockMillis", runs.stream().map(run -> Math.round(run.firstMillis())).toList());
+      json.put("completeMillis", runs.stream().map(run -> Math.round(run.millis())).toList());
+      json.put("cpuSeconds", runs.stream().map(Run::cpuSeconds).toList());
+      return json;
+    }
+  }
+
+  /** Generates keys and blocks. */
+  CatchUpRun(LabHost host, CatchUpOptions options, Consumer<String> progress) {
+    this.options = options;
+    this.progress = progress;
+    this.network =
+        new LocalNetwork(
+            NetworkPlan.uniform(1, options.peers + 1, NodeSettings.defaults()).withBlockLogs(),
+            host.wiring(LabHost.GRPC, LabHost.BC),
+            slot -> List.of(),
+            null);
+  }
+
+  /**
+   * Runs the measurement.
+   *
+   * @throws InterruptedException if the thread is interrupted
+   * @throws NotFormedException if the nodes do not find each other, or the new one does not get all
+   *     blocks, within three minutes
+   */
+  Result run() throws InterruptedException, NotFormedException {
+    List<String> names = network.names();
+    List<String> peers = names.subList(0, options.peers);
+    fillLogs(peers);
+    peers.forEach(network::start);
+    await(() -> network.channelProgress().isComplete(), "the nodes do not know each other");
+    LocalNode late = network.node(names.getLast()).orElseThrow();
+    List<Run> runs = new ArrayList<>();
+    while (runs.size() < options.runs) {
+      runs.add(catchUp(late));
+      network.kill(late.slot().name());
+      BlockLog.delete(network.blockLogOf(late.slot().name()));
+      progress.accept("run " + runs.size() + ": " + runs.getLast());
+    }
+    return new Result(options, runs);
+  }
+
+  private Run catchUp(LocalNode late) throws InterruptedException, NotFormedException {
+    ResourceMeter meter = ResourceMeter.start(network);
+    network.start(late.slot().name());
+    await(() -> late.height() > FIRST_BLOCK, "the new node gets no blocks");
+    double firstMillis = meter.used(0).wallSeconds() * 1_000;
+    await(() -> late.height() == FIRST_BLOCK + options.blocks, "the new node lacks blocks");
+    ResourceMeter.Usage usage = meter.used(0);
+    return new Run(firstMillis, usage.wallSeconds() * 1_000, usage.cpuSeconds());
+  }
+
+  private void fillLogs(List<String> nodes) {
+    List<BlockLog> open = new ArrayList<>();
+    for (String node : nodes) {
+      open.add(BlockLog.open(network.blockLogOf(node), FIRST_BLOCK));
+    }
+    IntFunction<Content.Payload> maker = network.blockMaker();
+    for (int i = 0; i < options.blocks; i++) {
+      Content.Payload block = maker.apply(options.blockSize.bytes());
+      open.forEach(log -> log.appendLater(block.number(), block.block()));
+    }
+    open.forEach(BlockLog::close);
+  }
+
+  private static void await(BooleanSupplier condition, String problem)
+      throws InterruptedException, NotFormedException {
+    long end = System.nanoTime() + TIMEOUT.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - end >= 0) {
+        throw new NotFormedException(
+            "%s after %s minutes; use fewer nodes or blocks"
+                .formatted(problem, TIMEOUT.toMinutes()));
+      }
+      Pacer.await(POLL_INTERVAL.toNanos());
+    }
+  }
+
+  @Override
+  public void close() {
+    network.close();
+  }
+}

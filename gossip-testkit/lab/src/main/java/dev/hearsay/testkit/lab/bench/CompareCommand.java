@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.bench;
+
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.DurationConverter;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.OneLineErrors;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.Termination;
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.testkit.lab.bench.Comparison.Benchmark;
+import dev.hearsay.testkit.lab.bench.ProgramRun.NoResultException;
+import dev.hearsay.testkit.lab.network.LabHost;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code hearsay bench compare}: runs {@code bench dissemination} with several strategies, or
+ * beside another program, in turn. Each run has a process of its own, so that none profits from
+ * what the JIT compiler has done for the one before.
+ */
+@Command(
+    name = "compare",
+    description = {
+      "Compares block dissemination with several strategies, such as --strategy"
+          + " fabric-push,flood, or with another program, by the medians of several runs.",
+      "The other options are those of bench dissemination. Exits with 0 if every run had a result."
+    },
+    mixinStandardHelpOptions = true)
+public final class CompareCommand implements Callable<Integer> {
+  private static final String STRATEGY = "--strategy";
+  private static final String JSON = "--json";
+  private static final int MAX_RUNS = 100;
+
+  private final LabHost host;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description = "runs of each benchmark, in turn (default: ${DEFAULT-VALUE})")
+  private int runs = 3;
+
+  @Option(
+      names = "--with",
+      paramLabel = "COMMAND",
+      description =
+          "a command for the shell that runs another benchmark; it prints one JSON object, of which"
+              + " the numbers with the same names are compared")
+  private @Nullable String other;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      defaultValue = "10m",
+      description = "how long a run may take (default: ${DEFAULT-VALUE})")
+  private Duration timeout = Duration.ofMinutes(10);
+
+  @Mixin private DisseminationOptions options;
+
+  /** Creates the command. */
+  public CompareCommand(LabHost host) {
+    this.host = host;
+    this.options = new DisseminationOptions(host);
+  }
+
+  /**
+   * A benchmark to run.
+   *
+   * @param name for the table
+   * @param option the option that asked for it, for error messages
+   * @param command the program and its arguments
+   */
+  private record Program(String name, String option, List<String> command) {}
+
+  @Override
+  public Integer call() {
+    List<Program> programs = programs();
+    OutputTarget json = options.json();
+    json.check();
+    Thread runner = Thread.currentThread();
+    try (Termination termination = Termination.listen(runner::interrupt)) {
+      return termination.exitWith(run(programs, json));
+    }
+  }
+
+  private int run(List<Program> programs, OutputTarget json) {
+    PrintWriter out = OutputTarget.report(spec.commandLine(), json);
+    List<Benchmark> benchmarks =
+        programs.stream().map(program -> new Benchmark(program.name(), new ArrayList<>())).toList();
+    for (int run = 1; run <= runs; run++) {
+      // the other program is the last one: if its command line is wrong, that shows at once
+      for (int i = programs.size() - 1; i >= 0; i--) {
+        Program program = programs.get(i);
+        out.println("run %s of %s: %s".formatted(run, runs, program.name()));
+        out.flush();
+        try {
+          benchmarks.get(i).results().add(ProgramRun.resultOf(program.command(), timeout));
+        } catch (NoResultException e) {
+          String line = OneLineErrors.oneLine(program.option() + ": " + e.getMessage());
+          spec.commandLine().getErr().println("hearsay: " + line);
+          return e.exitCode();
+        } catch (InterruptedException stopped) {
+          return ExitCodes.GOAL_MISSED;
+        }
+      }
+    }
+    Comparison comparison = new Comparison(benchmarks);
+    comparison.table().forEach(out::println);
+    json.writeJson(comparison.toJson(), spec.commandLine().getOut());
+    return ExitCodes.GOAL_MET;
+  }
+
+  // ---- the options
+
+  /**
+   * The benchmarks, ours first.
+   *
+   * @throws ParameterException if an option is wrong, or there is nothing to compare
+   */
+  private List<Program> programs() {
+    UsageCheck.run(spec.commandLine(), () -> UsageCheck.requireRange("--runs", runs, 1, MAX_RUNS));
+    String strategies = given(STRATEGY).orElse(spec.findOption(STRATEGY).defaultValueString());
+    List<Program> programs = new ArrayList<>();
+    for (String strategy : strategies.split(",", -1)) {
+      programs.add(dissemination(strategy.strip()));
+    }
+    if (other != null) {
+      programs.add(new Program("other", "--with " + other, List.of("sh", "-c", other)));
+    }
+    if (programs.size() < 2) {
+      throw wrong(
+          "nothing to compare with: name two strategies, such as --strategy fabric-push,flood, or"
+              + " another program by --with");
+    }
+    return programs;
+  }
+
+  /** Our benchmark with one strategy; the other options are passed on as they are. */
+  private Program dissemination(String strategy) {
+    List<String> words = new ArrayList<>();
+    for (OptionSpec option : CommandSpec.forAnnotatedObject(options).options()) {
+      String name = option.longestName();
+      if (!List.of(STRATEGY, JSON).contains(name)) {
+        given(name).ifPresent(value -> words.add(name + "=" + value));
+      }
+    }
+    words.add(STRATEGY + "=" + strategy);
+    check(
+        CommandLine.populateCommand(new DisseminationOptions(host), words.toArray(String[]::new)));
+    words.addAll(0, List.of("bench", "dissemination"));
+    words.add(JSON + "=-");
+    return new Program(strategy, STRATEGY + " " + strategy, host.command(words));
+  }
+
+  /** Finds out now what each run would complain about. */
+  private void check(DisseminationOptions run) {
+    UsageCheck.run(spec.commandLine(), run::check);
+    Workload workload = run.workload();
+    Duration shortest = run.warmup.plusNanos(workload.dueNanos(workload.blocks()));
+    if (timeout.compareTo(shortest) <= 0) {
+      throw wrong(
+          "--timeout %s s is too short for a run, which takes more than %s s"
+              .formatted(timeout.toSeconds(), shortest.toSeconds()));
+    }
+  }
+
+  /** The value of an option as it was typed; empty if it was not. */
+  private Optional<String> given(String option) {
+    return Optional.ofNullable(spec.commandLine().getParseResult().matchedOption(option))
+        .map(matched -> matched.originalStringValues().getLast());
+  }
+
+  private ParameterException wrong(String line) {
+    return new ParameterException(spec.commandLine(), line);
+  }
+}

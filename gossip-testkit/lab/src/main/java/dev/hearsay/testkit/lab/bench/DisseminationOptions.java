@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.bench;
+
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.DurationConverter;
+import dev.hearsay.cli.support.JsonOption;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.domain.block.BlockSettings;
+import dev.hearsay.testkit.lab.load.WorkloadOptions;
+import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.testkit.lab.network.LocalNetworkOptions;
+import dev.hearsay.testkit.lab.network.NetworkPlan;
+import java.time.Duration;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * The options of {@code hearsay bench dissemination}. A field has the value that was typed; what
+ * has to be looked up has a method.
+ */
+final class DisseminationOptions {
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "nodes in all organizations together (default: ${DEFAULT-VALUE})")
+  int nodes = 8;
+
+  @Mixin final LocalNetworkOptions network;
+
+  @Option(
+      names = "--blocks",
+      paramLabel = "N",
+      description = "blocks to measure (default: ${DEFAULT-VALUE})")
+  private int blocks = 500;
+
+  @Mixin private WorkloadOptions workload = new WorkloadOptions(50);
+
+  @Option(
+      names = "--kept-blocks",
+      paramLabel = "N",
+      description =
+          "blocks that each node stores for others, like Fabric's maxBlockCountToStore; 0: limited"
+              + " by bytes and age only (default: ${DEFAULT-VALUE})")
+  private int keptBlocks = 0;
+
+  @Option(
+      names = "--stopped-member",
+      description =
+          "one further member runs in a process of its own, and is stopped with SIGSTOP when the"
+              + " measurement begins: it stays connected, but does not answer. Only the other nodes"
+              + " are measured")
+  boolean stoppedMember;
+
+  @Option(
+      names = "--warmup",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      defaultValue = "20s",
+      description =
+          "how long the same workload runs before the measurement; with less than 20s the JIT"
+              + " compiler distorts the result (default: ${DEFAULT-VALUE})")
+  Duration warmup = Duration.ofSeconds(20);
+
+  @Option(
+      names = "--idle",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      defaultValue = "0",
+      description =
+          "measures the processor time of the idle network for this time before the first block")
+  Duration idle = Duration.ZERO;
+
+  @Mixin private JsonOption json = new JsonOption();
+
+  DisseminationOptions(LabHost host) {
+    this.network = new LocalNetworkOptions(host, 1);
+  }
+
+  /**
+   * Checks the values.
+   *
+   * @throws IllegalArgumentException with one line that names the option
+   * @throws dev.hearsay.application.base.SetupException likewise, for an adapter that is not there
+   */
+  void check() {
+    workload();
+    boolean inMemory = network.transport().equals(LabHost.MEMORY);
+    boolean ofFabric = network.crypto().equals(LabHost.BC);
+    network.strategy();
+    int orgs = network.orgs();
+    UsageCheck.requireRange("--nodes", nodes, 1, NetworkPlan.MAX_NODES);
+    if (orgs < 1 || nodes % orgs != 0) {
+      throw new IllegalArgumentException(
+          "--orgs " + orgs + " does not divide --nodes " + nodes + " evenly");
+    }
+    if (blocks < 1) {
+      throw new IllegalArgumentException("--blocks 0: nothing to measure");
+    }
+    if (stoppedMember && inMemory) {
+      throw new IllegalArgumentException(
+          "--stopped-member runs in another process, which --transport memory cannot reach; use"
+              + " grpc");
+    }
+    if (stoppedMember && !ofFabric) {
+      throw new IllegalArgumentException(
+          "--stopped-member runs in another process, which has --crypto bc only; use that");
+    }
+    if (keptBlocks < 0) {
+      throw new IllegalArgumentException(
+          "--kept-blocks "
+              + keptBlocks
+              + " is negative; 0 means that only bytes and age are limited");
+    }
+  }
+
+  /** The blocks to measure. */
+  Workload workload() {
+    return workload.of(blocks);
+  }
+
+  /** The network to start. */
+  NetworkPlan plan() {
+    NetworkPlan plan = network.plan(nodes / network.orgs(), nodeSettings());
+    return stoppedMember ? plan.withMemberProcess() : plan;
+  }
+
+  /** The defaults, with the number of blocks that each node stores. */
+  private NodeSettings nodeSettings() {
+    NodeSettings defaults = NodeSettings.defaults();
+    BlockSettings usual = defaults.channels().blocks();
+    BlockSettings.Store store =
+        new BlockSettings.Store(usual.store().maxBytes(), usual.store().ttl(), keptBlocks);
+    return defaults.with(
+        defaults.channels().withBlocks(usual.with(changed -> changed.store = store)));
+  }
+
+  /** Where the result is written. */
+  OutputTarget json() {
+    return json.target();
+  }
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.bench;
+
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.testkit.lab.load.DeliveryReport;
+import dev.hearsay.testkit.lab.load.LatencyPercentiles;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a measurement. Scripts depend on the names of the JSON fields.
+ *
+ * @param options what was measured
+ * @param membership the formation of the network
+ * @param deliveries the deliveries of the measured blocks
+ * @param cost the resources that they took
+ * @param publishSeconds the time from the first to the last publication
+ * @param rejections the number of rejections during the measurement by reason
+ */
+record DisseminationResult(
+    DisseminationOptions options,
+    Membership membership,
+    DeliveryReport deliveries,
+    Cost cost,
+    double publishSeconds,
+    Map<Rejection, Long> rejections) {
+
+  /**
+   * The formation of the network.
+   *
+   * @param millis the time from the start of the last node until all nodes knew each other
+   * @param dials all dials until the end of the measurement
+   * @param idle the processor time of the idle network in seconds per minute; negative if it was
+   *     not measured
+   */
+  record Membership(long millis, long dials, double idle) {}
+
+  /**
+   * The resources that the blocks took.
+   *
+   * @param usage until half a second after the last block was published
+   * @param heapBytes the used heap after garbage collections: at the start, in each quarter, at the
+   *     end
+   */
+  record Cost(ResourceMeter.Usage usage, List<Long> heapBytes) {
+    /** Keeps a copy. */
+    Cost {
+      heapBytes = List.copyOf(heapBytes);
+    }
+  }
+
+  /** Whether every node received every block exactly once. */
+  boolean goalMet() {
+    return deliveries.published() == options.workload().blocks() && deliveries.isExact();
+  }
+
+  /** The result in one line. */
+  String summary() {
+    LatencyPercentiles pushed = deliveries.latencies().pushed();
+    String latency =
+        pushed.count() == 0
+            ? ""
+            : String.format(
+                Locale.ROOT,
+                "; push latency %.1f / %.1f / %.1f ms (p50, p90, p99)",
+                pushed.millis(50),
+                pushed.millis(90),
+                pushed.millis(99));
+    return String.format(
+        Locale.ROOT,
+        "%d of %d deliveries, %d pulled, %d duplicates%s; %.1f s of CPU time in %.1f s",
+        deliveries.deliveries(),
+        deliveries.expected(),
+        deliveries.pulled(),
+        deliveries.duplicates(),
+        latency,
+        cost.usage().cpuSeconds(),
+        cost.usage().wallSeconds());
+  }
+
+  /** The JSON fields, in their order. */
+  Map<String, @Nullable Object> toJson() {
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("nodes", options.nodes);
+    json.put("orgs", options.network.orgs());
+    json.put("transport", options.network.transport());
+    json.put("crypto", options.network.crypto());
+    json.put("converged", true);
+    json.put("membershipMillis", membership.millis());
+    json.putAll(deliveries.toJson());
+    json.put("rejections", rejectionsByName());
+    json.put("strategy", options.network.strategy().name());
+    json.put("stoppedMember", options.stoppedMember);
+    json.put("blockSize", options.workload().blockBytes());
+    json.put("rate", options.workload().perSecond());
+    json.put("lastNodeMillis", deliveries.latencies().lastNode().toJson());
+    json.put("lastNodePushOnlyMillis", deliveries.latencies().lastNodePushOnly().toJson());
+    json.put("blocksPerSecond", blocksPerSecond());
+    putResources(json);
+    return json;
+  }
+
+  private SortedMap<String, Long> rejectionsByName() {
+    SortedMap<String, Long> byName = new TreeMap<>();
+    rejections.forEach((reason, count) -> byName.put(reason.name(), count));
+    return byName;
+  }
+
+  /** Null for a single block. */
+  private @Nullable Double blocksPerSecond() {
+    return publishSeconds > 0
+        ? (Double) hundredths((deliveries.published() - 1) / publishSeconds)
+        : null;
+  }
+
+  private void putResources(Map<String, @Nullable Object> json) {
+    ResourceMeter.Usage usage = cost.usage();
+    json.put("cpuSeconds", hundredths(usage.cpuSeconds()));
+    json.put("wallSeconds", hundredths(usage.wallSeconds()));
+    json.put("blockCopiesSent", usage.blockCopies());
+    json.put("bytesSent", usage.bytesSent());
+    json.put("signatureVerifications", usage.signatures());
+    json.put("dials", usage.dials());
+    json.put("dialsSinceStart", membership.dials());
+    json.put("linksPerNode", hundredths(usage.linksPerNode()));
+    json.put("heapPeakBytes", usage.heapPeakBytes());
+    json.put("heapAfterGcBytes", cost.heapBytes());
+    json.put("rssPeakBytes", usage.rssPeakBytes());
+    if (membership.idle() >= 0) {
+      json.put("idleCpuSecondsPerMinute", hundredths(membership.idle()));
+    }
+  }
+
+  private static double hundredths(double value) {
+    return Math.round(value * 100) / 100.0;
+  }
+}

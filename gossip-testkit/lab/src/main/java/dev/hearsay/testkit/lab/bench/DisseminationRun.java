@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.bench;
+
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.Pacer;
+import dev.hearsay.cli.support.Quantity;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.testkit.lab.bench.DisseminationResult.Cost;
+import dev.hearsay.testkit.lab.bench.DisseminationResult.Membership;
+import dev.hearsay.testkit.lab.load.BlockPublisher;
+import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.testkit.lab.network.LocalNetwork;
+import dev.hearsay.testkit.lab.network.MemberProcess;
+import dev.hearsay.testkit.lab.network.NodeStatistics;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+
+/**
+ * One measurement: starts the network, measures it while it is idle if requested, publishes a
+ * workload as warm-up, and then publishes and measures it again. Everything happens in the thread
+ * that calls {@link #run}, which must be a platform thread.
+ */
+final class DisseminationRun {
+  private static final Duration FORMATION_TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration COOL_DOWN = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+  /** The number of periods for which the heap is reported. */
+  private static final int PARTS = 4;
+
+  private final LabHost host;
+  private final DisseminationOptions options;
+  private final Workload workload;
+  private final LocalNetwork network;
+  private final Consumer<String> progress;
+  private final TimedBlockMaker maker;
+
+  /** Creates blocks and measures the processor time that this takes, since nodes do not use it. */
+  private static final class TimedBlockMaker {
+    private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    private final IntFunction<Content.Payload> maker;
+    private long cpuNanos;
+
+    private TimedBlockMaker(IntFunction<Content.Payload> maker) {
+      this.maker = maker;
+    }
+
+    private Content.Payload next(int payloadBytes) {
+      long before = threads.getCurrentThreadCpuTime();
+      Content.Payload block = maker.apply(payloadBytes);
+      cpuNanos += threads.getCurrentThreadCpuTime() - before;
+      return block;
+    }
+  }
+
+  /**
+   * Prepares a measurement.
+   *
+   * @param network a network that is not started
+   * @param progress receives a line at the beginning of each phase
+   */
+  DisseminationRun(
+      LabHost host, DisseminationOptions options, LocalNetwork network, Consumer<String> progress) {
+    this.host = host;
+    this.options = options;
+    this.workload = options.workload();
+    this.network = network;
+    this.progress = progress;
+    this.maker = new TimedBlockMaker(network.blockMaker());
+  }
+
+  /**
+   * Runs the measurement.
+   *
+   * @throws InterruptedException if the thread is interrupted
+   * @throws NotFormedException if the network does not form within three minutes
+   */
+  DisseminationResult run() throws InterruptedException, NotFormedException {
+    long membershipMillis = form();
+    Optional<MemberProcess> further = startFurtherMember();
+    double idle = idle();
+    int uncounted = warmUp();
+    if (further.isPresent() && !further.get().suspend()) {
+      throw ended(further.get());
+    }
+    progress.accept("measuring " + Quantity.of(workload.blocks(), "block"));
+    Map<Rejection, Long> before = network.rejections();
+    long makerNanosBefore = maker.cpuNanos;
+    try (HeapMonitor heap = HeapMonitor.start(PARTS)) {
+      ResourceMeter meter = ResourceMeter.start(network);
+      double publishSeconds = publish(workload, published -> heap.enter(partOf(published)));
+      Pacer.pause(COOL_DOWN);
+      ResourceMeter.Usage usage = meter.used(maker.cpuNanos - makerNanosBefore);
+      await(DELIVERY_TIMEOUT, network.deliveries()::isComplete);
+      return new DisseminationResult(
+          options,
+          new Membership(membershipMillis, network.sum(NodeStatistics::dials), idle),
+          network.deliveries().report(uncounted + 1L),
+          new Cost(usage, heap.end()),
+          publishSeconds,
+          rejectedSince(before));
+    }
+  }
+
+  private long form() throws InterruptedException, NotFormedException {
+    progress.accept("starting");
+    long lastStart = network.start();
+    boolean known = await(FORMATION_TIMEOUT, () -> network.membershipProgress().isComplete());
+    long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastStart);
+    if (!known || !await(FORMATION_TIMEOUT, () -> network.channelProgress().isComplete())) {
+      throw new NotFormedException(
+          "the nodes do not know each other after %s minutes; use fewer nodes"
+              .formatted(FORMATION_TIMEOUT.toMinutes()));
+    }
+    return millis;
+  }
+
+  /** Starts the member that is to be stopped, and waits until the others know it. */
+  private Optional<MemberProcess> startFurtherMember()
+      throws InterruptedException, NotFormedException {
+    if (!options.stoppedMember) {
+      return Optional.empty();
+    }
+    progress.accept("starting one more member in a process of its own");
+    MemberProcess member = network.startMemberProcess(host);
+    await(FORMATION_TIMEOUT, () -> network.isSeen(member) || !member.isAlive());
+    if (!network.isSeen(member)) {
+      throw ended(member);
+    }
+    return Optional.of(member);
+  }
+
+  private static NotFormedException ended(MemberProcess member) {
+    return new NotFormedException(
+        "%s, which runs in a process of its own, %s: %s"
+            .formatted(
+                member.slot().name(),
+                member.isAlive() ? "has not joined" : "has ended",
+                member.lastWords()));
+  }
+
+  /** Returns the processor time in seconds per minute; negative if not requested. */
+  private double idle() throws InterruptedException {
+    if (options.idle.isZero()) {
+      return -1;
+    }
+    progress.accept("measuring the idle network");
+    Pacer.pause(options.warmup);
+    ResourceMeter meter = ResourceMeter.start(network);
+    Pacer.pause(options.idle);
+    return meter.used(0).cpuSecondsPerMinute();
+  }
+
+  /** Returns the number of blocks published. */
+  private int warmUp() throws InterruptedException {
+    Workload warmup = workload.lasting(options.warmup);
+    progress.accept("warming up with " + Quantity.of(warmup.blocks(), "block"));
+    publish(warmup, ignored -> {});
+    await(DELIVERY_TIMEOUT, network.deliveries()::isComplete);
+    return warmup.blocks();
+  }
+
+  /**
+   * Publishes all blocks and returns the seconds between the first and the last one.
+   *
+   * @param progressed receives the number of blocks published so far
+   */
+  private double publish(Workload blocks, IntConsumer progressed) throws InterruptedException {
+    long begin = System.nanoTime();
+    BlockPublisher publisher = new BlockPublisher(blocks, maker::next, network::publish, begin);
+    long last = begin;
+    while (!publisher.isDone()) {
+      long now = System.nanoTime();
+      int before = publisher.published();
+      long wait = publisher.publishDue(now);
+      if (publisher.published() > before) {
+        last = now;
+        progressed.accept(publisher.published());
+      }
+      Pacer.await(Math.min(wait, POLL_INTERVAL.toNanos()));
+    }
+    return (last - begin) / 1e9;
+  }
+
+  private int partOf(int published) {
+    return (int) ((published - 1L) * PARTS / workload.blocks());
+  }
+
+  private Map<Rejection, Long> rejectedSince(Map<Rejection, Long> before) {
+    Map<Rejection, Long> growth = network.rejections();
+    before.forEach((reason, count) -> growth.merge(reason, -count, Long::sum));
+    growth.values().removeIf(count -> count == 0);
+    return growth;
+  }
+
+  private static boolean await(Duration timeout, BooleanSupplier condition)
+      throws InterruptedException {
+    long end = System.nanoTime() + timeout.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() - end >= 0) {
+        return false;
+      }
+      Pacer.await(POLL_INTERVAL.toNanos());
+    }
+    return true;
+  }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.bench;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.hearsay.application.node.NodeView;
+import dev.hearsay.testkit.lab.network.LocalNetwork;
+import dev.hearsay.testkit.lab.network.NodeStatistics;
+import dev.hearsay.testkit.lab.network.ProcessMemory;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.util.List;
+
+/**
+ * Measures the resources that the process and its nodes have used since its creation. Not
+ * thread-safe.
+ *
+ * <p>The peak of the heap is the sum of the peaks of its pools, which may have occurred at
+ * different times, so it is an upper bound. It includes garbage.
+ */
+final class ResourceMeter {
+  private final LocalNetwork network;
+  private final Reading start;
+
+  /**
+   * The resources that a network has used in a period.
+   *
+   * @param cpuSeconds the processor time of all threads
+   * @param wallSeconds the length of the period
+   * @param blockCopies pushed copies of blocks
+   * @param bytesSent bytes of all sent messages
+   * @param signatures verified signatures
+   * @param dials attempted connections
+   * @param heapPeakBytes the peak of the used heap, including garbage
+   * @param rssPeakBytes the peak of the resident memory since the start of the process; 0 if
+   *     unknown
+   * @param linksPerNode the open links of a node at the end, on average
+   */
+  record Usage(
+      double cpuSeconds,
+      double wallSeconds,
+      long blockCopies,
+      long bytesSent,
+      long signatures,
+      long dials,
+      long heapPeakBytes,
+      long rssPeakBytes,
+      double linksPerNode) {
+
+    /** Processor time in seconds per minute. */
+    double cpuSecondsPerMinute() {
+      return cpuSeconds / wallSeconds * 60;
+    }
+  }
+
+  private record Reading(
+      long atNanos, long cpuNanos, long bytes, long copies, long signatures, long dials) {}
+
+  private ResourceMeter(LocalNetwork network) {
+    this.network = network;
+    heap().forEach(MemoryPoolMXBean::resetPeakUsage);
+    this.start = read();
+  }
+
+  /** Starts a measurement. */
+  static ResourceMeter start(LocalNetwork network) {
+    return new ResourceMeter(network);
+  }
+
+  private Reading read() {
+    return new Reading(
+        System.nanoTime(),
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime(),
+        network.sum(NodeStatistics::bytesSent),
+        network.sum(NodeStatistics::blockCopies),
+        network.sum(NodeStatistics::signatures),
+        network.sum(NodeStatistics::dials));
+  }
+
+  private static List<MemoryPoolMXBean> heap() {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .toList();
+  }
+
+  /**
+   * The resources used so far.
+   *
+   * @param otherCpuNanos processor time to subtract, since the nodes have not used it
+   */
+  Usage used(long otherCpuNanos) {
+    Reading now = read();
+    return new Usage(
+        (now.cpuNanos() - start.cpuNanos() - otherCpuNanos) / 1e9,
+        (now.atNanos() - start.atNanos()) / 1e9,
+        now.copies() - start.copies(),
+        now.bytes() - start.bytes(),
+        now.signatures() - start.signatures(),
+        now.dials() - start.dials(),
+        heap().stream().mapToLong(pool -> pool.getPeakUsage().getUsed()).sum(),
+        ProcessMemory.peakBytes(),
+        linksPerNode());
+  }
+
+  private double linksPerNode() {
+    return network.running().stream()
+        .flatMap(node -> node.view().stream())
+        .mapToInt(NodeView::links)
+        .average()
+        .orElse(0);
+  }
+}

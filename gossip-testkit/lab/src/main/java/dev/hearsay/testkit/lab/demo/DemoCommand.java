@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.demo;
+
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.log.EventLog;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.Quantity;
+import dev.hearsay.cli.support.Termination;
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.http.admin.MapRoutes;
+import dev.hearsay.http.admin.MapServer;
+import dev.hearsay.http.report.EventFeed;
+import dev.hearsay.http.report.ObservedNodes;
+import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.testkit.lab.network.LocalNetwork;
+import dev.hearsay.testkit.lab.network.NodeSlot;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code hearsay demo}: starts a network of nodes and publishes blocks, while the user watches and
+ * stops or starts nodes.
+ */
+@Command(
+    name = "demo",
+    description =
+        "Starts a network of production nodes in one process and shows how they find each other and"
+            + " disseminate blocks. On a terminal it accepts commands and runs until 'q', or until"
+            + " the end of the duration if --blocks or --duration is given; without a terminal it"
+            + " ends when every node has every block.",
+    mixinStandardHelpOptions = true)
+public final class DemoCommand implements Callable<Integer> {
+  private static final int FAST = 10;
+
+  /** Those of about a minute with a hundred nodes. */
+  private static final int MAX_EVENTS = 50_000;
+
+  private final LabHost host;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private DemoOptions options;
+
+  /** Creates the command. */
+  public DemoCommand(LabHost host) {
+    this.host = host;
+    this.options = new DemoOptions(host);
+  }
+
+  @Override
+  public Integer call() {
+    UsageCheck.run(spec.commandLine(), options::check);
+    options.json().check();
+    BlockingQueue<PromptCommand> commands = new LinkedBlockingQueue<>();
+    try (Termination termination =
+        Termination.listen(() -> commands.add(new PromptCommand.Quit()), host::flushLog)) {
+      return termination.exitWith(run(commands));
+    }
+  }
+
+  private int run(BlockingQueue<PromptCommand> commands) {
+    PrintWriter text = OutputTarget.report(spec.commandLine(), options.json());
+    text.println("generating keys for " + Quantity.of(options.nodes(), "node"));
+    text.flush();
+    Display display = display(text);
+    AtomicBoolean finished = new AtomicBoolean();
+    Integer port = options.web;
+    EventFeed feed = port == null ? null : new EventFeed(MAX_EVENTS);
+    try (Closer closer = new Closer();
+        LocalNetwork network = network(slot -> listeners(slot, display, finished, closer), feed)) {
+      if (port != null && feed != null) {
+        MapServer map = closer.register(serveMap(port, network, feed));
+        display.keep("live map at " + map.url());
+      }
+      if (display.hasPrompt()) {
+        Terminal.readLines(new Prompt(network.names()), commands::add);
+      }
+      DemoResult result = new DemoRun(options, network, display, commands).run();
+      finished.set(true);
+      options.json().writeJson(result.toJson(), spec.commandLine().getOut());
+      return result.goalMet() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
+    } catch (InterruptedException stopped) {
+      return ExitCodes.GOAL_MISSED;
+    }
+  }
+
+  /** A table on a terminal, also if that is standard error beside the JSON; lines elsewhere. */
+  private Display display(PrintWriter text) {
+    boolean besideJson = options.json() instanceof OutputTarget.StandardOutput;
+    int file = besideJson ? WindowSize.STANDARD_ERROR : WindowSize.STANDARD_OUTPUT;
+    return !options.noUi && Terminal.isPresent() && (!besideJson || WindowSize.of(file).isPresent())
+        ? Terminal.table(text, file)
+        : new ProgressLines(text);
+  }
+
+  private static MapServer serveMap(int port, LocalNetwork network, EventFeed feed) {
+    return MapServer.start(port, MapRoutes.of("demo", new ObservedNodes(network::observed), feed));
+  }
+
+  private LocalNetwork network(
+      Function<NodeSlot, List<GossipMetrics>> listeners, @Nullable EventFeed feed) {
+    NodeSettings settings = NodeSettings.defaults().faster(options.fast ? FAST : 1);
+    return options.network.open(options.network.plan(options.peers, settings), listeners, feed);
+  }
+
+  /** Logs the events of the nodes unless there is a table, which log lines would disturb. */
+  private List<GossipMetrics> listeners(
+      NodeSlot slot, Display display, AtomicBoolean finished, Closer closer) {
+    List<GossipMetrics> all = new ArrayList<>();
+    for (String name : options.metrics()) {
+      all.add(host.openMetrics(name, slot, closer));
+    }
+    if (!display.hasPrompt()) {
+      all.add(log(slot, finished));
+    }
+    return all;
+  }
+
+  /** Nothing is logged while the nodes are stopped one after the other. */
+  private static GossipMetrics log(NodeSlot slot, AtomicBoolean finished) {
+    EventLog log =
+        new EventLog(LoggerFactory.getLogger("hearsay." + slot.name()), System::nanoTime);
+    return event -> {
+      if (!finished.get()) {
+        log.on(event);
+      }
+    };
+  }
+}

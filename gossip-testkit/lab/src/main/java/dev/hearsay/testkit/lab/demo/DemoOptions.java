@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.demo;
+
+import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.DurationConverter;
+import dev.hearsay.cli.support.JsonOption;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.http.admin.MapServer;
+import dev.hearsay.testkit.lab.load.WorkloadOptions;
+import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.testkit.lab.network.LocalNetworkOptions;
+import dev.hearsay.testkit.lab.network.NetworkPlan;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * The options of {@code hearsay demo}. A field has the value that was typed; what depends on
+ * several options has a method.
+ */
+final class DemoOptions {
+  private static final int MAX_ORGS = 26;
+  private static final Duration SHOWN_DURATION = Duration.ofMinutes(10);
+
+  /** One each second. */
+  private static final int SHOWN_BLOCKS = (int) SHOWN_DURATION.toSeconds();
+
+  private final LabHost host;
+
+  @Mixin final LocalNetworkOptions network;
+
+  @Option(
+      names = "--peers",
+      paramLabel = "N",
+      description = "nodes in each organization (default: ${DEFAULT-VALUE})")
+  int peers = 3;
+
+  @Option(
+      names = "--blocks",
+      paramLabel = "N",
+      description =
+          "blocks to publish (default: ${DEFAULT-VALUE}; on a terminal there is no limit, unless"
+              + " --duration is given)")
+  private int blocks = 20;
+
+  @Mixin private WorkloadOptions workload = new WorkloadOptions(5);
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      defaultValue = "60s",
+      description =
+          "the longest duration, such as 90s or 5m (default: ${DEFAULT-VALUE}; on a terminal there"
+              + " is no limit, unless --blocks is given)")
+  private Duration duration = Duration.ofMinutes(1);
+
+  @Option(
+      names = "--fast",
+      description = "divides all intervals by ten: an alive message every 500 ms, dead after 2.5 s")
+  boolean fast;
+
+  @Option(
+      names = "--metrics",
+      paramLabel = "METRICS",
+      split = ",",
+      completionCandidates = Metrics.class,
+      description = "metrics of plugins that get the events of each node, separated by commas")
+  private List<String> metrics = List.of();
+
+  @Option(
+      names = "--measure-idle",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      defaultValue = "0",
+      description =
+          "when all nodes know each other, measures the processor time of the idle network for"
+              + " this time")
+  Duration measureIdle = Duration.ZERO;
+
+  @Option(
+      names = "--no-ui",
+      description = "no table and no prompt; ends when all blocks are delivered")
+  boolean noUi;
+
+  @Option(
+      names = "--web",
+      paramLabel = "PORT",
+      arity = "0..1",
+      fallbackValue = "0",
+      description =
+          "shows the network in the browser, at an address that is printed; the port is any free"
+              + " one unless it is given. Then there is a block each second, without a terminal for"
+              + " ten minutes, unless other options say otherwise")
+  @Nullable Integer web;
+
+  @Mixin private JsonOption json = new JsonOption();
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec = CommandSpec.create();
+
+  DemoOptions(LabHost host) {
+    this.host = host;
+    this.network = new LocalNetworkOptions(host, 2);
+  }
+
+  /**
+   * Checks the values.
+   *
+   * @throws IllegalArgumentException with one line that names the option
+   * @throws dev.hearsay.application.base.SetupException likewise, for an adapter that is not there
+   */
+  void check() {
+    workload();
+    network.transport();
+    network.crypto();
+    metrics();
+    network.strategy();
+    int orgs = network.orgs();
+    UsageCheck.requireRange("--orgs", orgs, 1, MAX_ORGS);
+    if (peers < 1) {
+      throw new IllegalArgumentException("--peers " + peers + " is less than 1");
+    }
+    if ((long) orgs * peers > NetworkPlan.MAX_NODES) {
+      throw new IllegalArgumentException(
+          "--orgs %s --peers %s: more than %s nodes".formatted(orgs, peers, NetworkPlan.MAX_NODES));
+    }
+    MapServer.requirePort(web);
+    if (!duration().isPositive()) {
+      throw new IllegalArgumentException("--duration must be positive");
+    }
+  }
+
+  /** The number of all nodes. */
+  int nodes() {
+    return network.orgs() * peers;
+  }
+
+  /** The blocks to publish. */
+  Workload workload() {
+    Workload typed = workload.of(orOnMap("--blocks", blocks, SHOWN_BLOCKS));
+    return new Workload(
+        typed.blocks(), typed.blockBytes(), orOnMap("--rate", typed.perSecond(), 1.0));
+  }
+
+  /** After this time the demo ends. */
+  Duration duration() {
+    return orOnMap("--duration", duration, SHOWN_DURATION);
+  }
+
+  /** Whether the user has said how long the demo is to last. */
+  boolean isLimited() {
+    return isTyped("--blocks") || isTyped("--duration");
+  }
+
+  /** The value of an option, or the default for a live map. */
+  private <T> T orOnMap(String option, T value, T shown) {
+    return web == null || isTyped(option) ? value : shown;
+  }
+
+  private boolean isTyped(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
+  /** The names of metrics of plugins. */
+  List<String> metrics() {
+    return metrics.stream()
+        .map(name -> host.resolve(LabHost.Kind.METRICS, name))
+        .distinct()
+        .toList();
+  }
+
+  /** Where the result is written. */
+  OutputTarget json() {
+    return json.target();
+  }
+
+  /** The candidates in the help. */
+  public static final class Metrics extends LabHost.Names {
+    /** Called by picocli. */
+    public Metrics(LabHost host) {
+      super(host, LabHost.Kind.METRICS);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.demo;
+
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.testkit.lab.load.DeliveryReport;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a demo. Scripts depend on the names of the JSON fields.
+ *
+ * @param nodes the number of nodes
+ * @param orgs the number of organizations
+ * @param transport the name of the transport
+ * @param formation whether and when all nodes knew each other
+ * @param deliveries the deliveries of the blocks
+ * @param complete whether all blocks were published
+ * @param cost resources and rejections
+ */
+public record DemoResult(
+    int nodes,
+    int orgs,
+    String transport,
+    Formation formation,
+    DeliveryReport deliveries,
+    boolean complete,
+    Cost cost) {
+
+  /** Whether every node has seen all nodes that it should. */
+  public sealed interface Formation {
+    /**
+     * Yes.
+     *
+     * @param membershipMillis the time since the start of the last node
+     */
+    record Complete(long membershipMillis) implements Formation {}
+
+    /** No. */
+    record Incomplete() implements Formation {}
+  }
+
+  /**
+   * Resources and rejections of all nodes.
+   *
+   * @param dials attempted connections
+   * @param rejections the number of rejections by reason
+   * @param rssPeakBytes the peak of the resident memory; 0 if unknown
+   * @param idle the cost of the idle network
+   */
+  public record Cost(
+      long dials, Map<Rejection, Long> rejections, long rssPeakBytes, IdleCost idle) {
+    /** Keeps a copy in the order of the reasons. */
+    public Cost {
+      Map<Rejection, Long> sorted = new EnumMap<>(Rejection.class);
+      sorted.putAll(rejections);
+      rejections = Collections.unmodifiableMap(sorted);
+    }
+  }
+
+  /** The processor time of the idle network. */
+  public sealed interface IdleCost {
+    /** Not measured. */
+    record Unknown() implements IdleCost {}
+
+    /** Of all threads, in seconds per minute. */
+    record Measured(double cpuSecondsPerMinute) implements IdleCost {}
+  }
+
+  /**
+   * Whether all nodes knew each other, all blocks were published, and every node received every
+   * block exactly once.
+   */
+  public boolean goalMet() {
+    return hasFormed() && complete && deliveries.isExact();
+  }
+
+  private boolean hasFormed() {
+    return formation instanceof Formation.Complete;
+  }
+
+  /** The JSON fields, in their order. */
+  public Map<String, @Nullable Object> toJson() {
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("nodes", nodes);
+    json.put("orgs", orgs);
+    json.put("transport", transport);
+    json.put("converged", hasFormed());
+    json.put(
+        "membershipMillis",
+        switch (formation) {
+          case Formation.Complete(long millis) -> millis;
+          case Formation.Incomplete incomplete -> null;
+        });
+    json.putAll(deliveries.toJson());
+    json.put("rejections", rejectionsByName());
+    json.put("dials", cost.dials());
+    json.put("rssPeakBytes", cost.rssPeakBytes());
+    if (cost.idle() instanceof IdleCost.Measured(double seconds)) {
+      json.put("idleCpuSecondsPerMinute", seconds);
+    }
+    return json;
+  }
+
+  private Map<String, Long> rejectionsByName() {
+    Map<String, Long> byName = new LinkedHashMap<>();
+    cost.rejections().forEach((reason, count) -> byName.put(reason.name(), count));
+    return byName;
+  }
+}

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.demo;
+
+import dev.hearsay.cli.support.Quantity;
+import dev.hearsay.cli.support.TextTable;
+import dev.hearsay.http.report.NodeSummary;
+import dev.hearsay.testkit.lab.demo.DemoSnapshot.Node;
+import dev.hearsay.testkit.lab.demo.DemoSnapshot.State;
+import dev.hearsay.testkit.lab.demo.DemoSnapshot.State.Running;
+import dev.hearsay.testkit.lab.network.LocalNetwork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Renders a snapshot as a table: a row for each node with the nodes that it knows, its traffic and
+ * its ledger. Status and response follow. Nothing is wider than the window, and the last line stays
+ * free for the prompt: what is least important is left out.
+ */
+final class DemoTable {
+  private static final int MIN_NAME = 8;
+
+  /** Rows of nodes that a long response leaves. */
+  private static final int MIN_NODES = 3;
+
+  /** In narrower windows the status always takes two lines, so that the prompt stays in place. */
+  private static final int LONG_STATUS = 100;
+
+  private final WindowSize window;
+  private final Symbols symbols;
+
+  /** A table for a window. */
+  DemoTable(WindowSize window, Symbols symbols) {
+    this.window = window;
+    this.symbols = symbols;
+  }
+
+  /** Explains the columns. */
+  static List<String> explanation(Symbols symbols) {
+    return List.of(
+        "1 2 3: what a row's node thinks of these nodes: " + symbols.legend(),
+        Column.ALL.stream()
+            .map(column -> column.title + ": " + column.meaning)
+            .collect(Collectors.joining("; ")));
+  }
+
+  /**
+   * All lines above the prompt.
+   *
+   * @param kept lines that are never left out
+   * @param status one line about the progress
+   * @param response to the last command; may be empty
+   */
+  List<String> render(
+      DemoSnapshot snapshot, List<String> kept, String status, List<String> response) {
+    Layout layout = new Layout(snapshot);
+    List<String> statusLines = new ArrayList<>(wrapped(status));
+    if (statusLines.size() < 2 && window.columns() < LONG_STATUS) {
+      statusLines.add("");
+    }
+    statusLines.addAll(0, kept.stream().flatMap(line -> wrapped(line).stream()).toList());
+    List<String> nodes = new ArrayList<>();
+    for (int i = 0; i < snapshot.nodes().size(); i++) {
+      nodes.add(layout.row(i));
+    }
+    int free = window.rows() - statusLines.size() - 3; // title, header and prompt
+    List<String> answer =
+        cut(
+            response.stream().flatMap(line -> wrapped(line).stream()).toList(),
+            free - Math.min(nodes.size(), MIN_NODES));
+    nodes = cut(nodes, free - answer.size());
+    free -= answer.size() + nodes.size();
+
+    List<String> lines = new ArrayList<>();
+    lines.add(title(snapshot));
+    if (free >= 3) {
+      lines.add("");
+    }
+    lines.add(layout.header());
+    lines.addAll(nodes);
+    if (free >= 4) {
+      lines.add("");
+    }
+    if (free >= 2) {
+      lines.add(legend(layout));
+    }
+    if (free >= 1) {
+      lines.add("kill NAME   start NAME   pause NAME   publish   help   q");
+    }
+    lines.addAll(statusLines);
+    lines.addAll(answer);
+    int above = Math.max(0, lines.size() - Math.max(0, window.rows() - 1));
+    return lines.subList(above, lines.size()).stream().map(this::truncate).toList();
+  }
+
+  /** The first lines, and how many are missing if there are more than {@code most}. */
+  private static List<String> cut(List<String> lines, int most) {
+    if (lines.size() <= most) {
+      return lines;
+    }
+    int shown = Math.max(0, most - 1);
+    List<String> cut = new ArrayList<>(lines.subList(0, shown));
+    if (most > 0) {
+      cut.add("... %s more; enlarge the window".formatted(lines.size() - shown));
+    }
+    return cut;
+  }
+
+  /** Breaks a line that does not fit, after a semicolon or else between words. */
+  private List<String> wrapped(String line) {
+    List<String> lines = new ArrayList<>();
+    String rest = line;
+    while (rest.length() > window.columns()) {
+      int clause = rest.lastIndexOf("; ", window.columns() - 1) + 1;
+      int space = clause > 0 ? clause : rest.lastIndexOf(' ', window.columns());
+      int end = space > 0 ? space : window.columns();
+      lines.add(rest.substring(0, end));
+      rest = rest.substring(end).stripLeading();
+    }
+    lines.add(rest);
+    return lines;
+  }
+
+  private static String title(DemoSnapshot snapshot) {
+    long orgs = snapshot.nodes().stream().map(Node::org).distinct().count();
+    return "hearsay demo   %s of %s running, %s   up %s"
+        .formatted(
+            snapshot.nodes().stream().filter(node -> node.state() instanceof Running).count(),
+            Quantity.of(snapshot.nodes().size(), "node"),
+            Quantity.of(orgs, "organization"),
+            clock(snapshot.uptime()));
+  }
+
+  private String legend(Layout layout) {
+    return layout.matrixFits
+        ? symbols.legend() + ": what the node of a row thinks of node 1, 2, ..."
+        : "too many nodes for the matrix";
+  }
+
+  private String truncate(String line) {
+    String stripped = line.stripTrailing();
+    return stripped.length() <= window.columns()
+        ? stripped
+        : stripped.substring(0, window.columns());
+  }
+
+  /** Minutes and seconds, with hours if there are any. */
+  private static String clock(Duration time) {
+    String minutes =
+        String.format(Locale.ROOT, "%02d:%02d", time.toMinutesPart(), time.toSecondsPart());
+    return time.toHours() == 0 ? minutes : time.toHours() + ":" + minutes;
+  }
+
+  /** The columns of one snapshot. */
+  private final class Layout {
+    private final DemoSnapshot snapshot;
+    private final int digits;
+    private final int name;
+    private final boolean matrixFits;
+    private final List<Column> columns;
+
+    private Layout(DemoSnapshot snapshot) {
+      this.snapshot = snapshot;
+      this.digits = String.valueOf(snapshot.nodes().size()).length();
+      this.name =
+          snapshot.nodes().stream()
+              .mapToInt(node -> node.name().length())
+              .reduce(MIN_NAME, Math::max);
+      int matrix = snapshot.nodes().size() * (digits + 1) + 2;
+      int free = window.columns() - start("", "").length() - 2;
+      this.matrixFits = free - matrix >= Column.width(Column.ESSENTIAL);
+      this.columns = Column.fitting(matrixFits ? free - matrix : free);
+    }
+
+    private String header() {
+      StringBuilder numbers = new StringBuilder();
+      for (int i = 1; i <= snapshot.nodes().size(); i++) {
+        numbers.append(cell(String.valueOf(i)));
+      }
+      return start("", "node") + matrix(numbers) + figures(column -> column.title);
+    }
+
+    private String row(int index) {
+      Node node = snapshot.nodes().get(index);
+      String start = start(String.valueOf(index + 1), node.name());
+      return switch (node.state()) {
+        case State.Stopped ignored -> start + "   stopped";
+        case State.Paused ignored -> start + "   paused";
+        case Running state ->
+            start + matrix(cells(state.summary())) + figures(column -> column.value.apply(state));
+      };
+    }
+
+    private String cells(NodeSummary node) {
+      return snapshot.nodes().stream()
+          .map(other -> cell(String.valueOf(symbols.of(node.opinionOf(other.id())))))
+          .collect(Collectors.joining());
+    }
+
+    private String figures(Function<Column, String> text) {
+      return columns.stream()
+          .map(column -> TextTable.right(text.apply(column), column.width))
+          .collect(Collectors.joining("", "  ", ""));
+    }
+
+    private String matrix(CharSequence cells) {
+      return matrixFits ? "  " + cells : "";
+    }
+
+    private String start(String number, String name) {
+      return " " + TextTable.right(number, digits) + " " + TextTable.left(name, this.name);
+    }
+
+    private String cell(String text) {
+      return " " + TextTable.right(text, digits);
+    }
+  }
+
+  /** A column right of the matrix. */
+  private record Column(String title, int width, String meaning, Function<Running, String> value) {
+    private static final Column ALIVE =
+        new Column(
+            "alive",
+            5,
+            "how many it considers alive",
+            state -> String.valueOf(state.summary().alive().size()));
+    private static final Column DEAD =
+        new Column(
+            "dead", 5, "how many dead", state -> String.valueOf(state.summary().dead().size()));
+    private static final Column LINKS =
+        new Column("links", 6, "its connections", state -> String.valueOf(state.summary().links()));
+    private static final Column MESSAGES =
+        new Column(
+            "msg/s",
+            8,
+            "messages that it sends and gets per second",
+            state -> rounded(state.messagesPerSecond()));
+    private static final Column HEIGHT =
+        new Column(
+            "height",
+            7,
+            "blocks in its ledger",
+            state -> Long.toUnsignedString(state.summary().height(LocalNetwork.CHANNEL)));
+    private static final Column LATENCY =
+        new Column(
+            "ms",
+            7,
+            "how long the latest block took to reach it, - if it publishes them",
+            state -> rounded(state.latestMillis()));
+    private static final Column UP =
+        new Column("up", 8, "time since its start", state -> clock(state.uptime()));
+
+    private static final List<Column> ALL =
+        List.of(ALIVE, DEAD, LINKS, MESSAGES, HEIGHT, LATENCY, UP);
+    private static final List<Column> ESSENTIAL = List.of(ALIVE, DEAD, HEIGHT);
+
+    /** The others, the most important first. */
+    private static final List<Column> FURTHER = List.of(LATENCY, MESSAGES, LINKS, UP);
+
+    private static int width(Collection<Column> columns) {
+      return columns.stream().mapToInt(Column::width).sum();
+    }
+
+    /** As many as fit, in their order. */
+    private static List<Column> fitting(int width) {
+      List<Column> fitting = new ArrayList<>(ESSENTIAL);
+      for (Column column : FURTHER) {
+        if (width(fitting) + column.width <= width) {
+          fitting.add(column);
+        }
+      }
+      return ALL.stream().filter(fitting::contains).toList();
+    }
+  }
+
+  /** One decimal place below 1,000, none above, so that the value fits its column. */
+  static String rounded(double value) {
+    return Double.isNaN(value)
+        ? "-"
+        : String.format(Locale.ROOT, value < 1_000 ? "%.1f" : "%.0f", value);
+  }
+}

@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * {@code hearsay demo}: {@link dev.hearsay.testkit.lab.demo.DemoRun} runs a network and executes
+ * the commands of the user. {@link dev.hearsay.testkit.lab.demo.DemoTable} renders the state of the
+ * nodes, and {@link dev.hearsay.testkit.lab.demo.Prompt} parses commands.
+ */
+@NullMarked
+package dev.hearsay.testkit.lab.demo;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.load;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Percentiles of measured times. */
+public final class LatencyPercentiles {
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  /** Different times in ascending order. */
+  private final long[] nanos;
+
+  /** How many measured times do not exceed each of them. */
+  private final long[] ranks;
+
+  private LatencyPercentiles(long[] nanos, long[] ranks) {
+    this.nanos = nanos;
+    this.ranks = ranks;
+  }
+
+  /** The percentiles of times in nanoseconds, in any order. */
+  public static LatencyPercentiles of(long[] nanos) {
+    SortedMap<Long, Long> counts = new TreeMap<>();
+    for (long time : nanos) {
+      counts.merge(time, 1L, Long::sum);
+    }
+    return of(counts);
+  }
+
+  /** The percentiles of times in nanoseconds, each with the number of its occurrences. */
+  static LatencyPercentiles of(SortedMap<Long, Long> counts) {
+    long[] ranks = counts.values().stream().mapToLong(Long::longValue).toArray();
+    Arrays.parallelPrefix(ranks, Long::sum);
+    return new LatencyPercentiles(
+        counts.keySet().stream().mapToLong(Long::longValue).toArray(), ranks);
+  }
+
+  /** The number of measured times. */
+  public long count() {
+    return ranks.length == 0 ? 0 : ranks[ranks.length - 1];
+  }
+
+  /**
+   * The smallest measured time that {@code percent} of all times do not exceed, in milliseconds
+   * with three decimal places.
+   *
+   * @param percent more than 0, at most 100
+   * @throws IllegalStateException if nothing was measured
+   */
+  public double millis(double percent) {
+    if (count() == 0) {
+      throw new IllegalStateException("nothing was measured; check count() first");
+    }
+    long rank = Math.max((long) Math.ceil(percent / 100 * count()), 1);
+    int found = Arrays.binarySearch(ranks, rank);
+    // between two ranks, the time with the higher one
+    long time = nanos[found < 0 ? -found - 1 : found];
+    return Math.round(time / NANOS_PER_MILLI * 1e3) / 1e3;
+  }
+
+  /** p50, p90, p99 and the maximum in milliseconds; null if nothing was measured. */
+  public Map<String, @Nullable Double> toJson() {
+    Map<String, @Nullable Double> json = new LinkedHashMap<>();
+    json.put("p50", orNull(50));
+    json.put("p90", orNull(90));
+    json.put("p99", orNull(99));
+    json.put("max", orNull(100));
+    return json;
+  }
+
+  private @Nullable Double orNull(double percent) {
+    return count() == 0 ? null : (Double) millis(percent);
+  }
+}

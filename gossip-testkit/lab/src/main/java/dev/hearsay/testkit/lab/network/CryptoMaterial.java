@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.network;
+
+import dev.hearsay.cli.generate.OrganizationFiles;
+import dev.hearsay.cli.support.TemporaryFolder;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.block.MadeBlock;
+import dev.hearsay.crypto.generate.CryptoGenerator;
+import dev.hearsay.crypto.generate.GeneratedNetwork;
+import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
+import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
+import dev.hearsay.crypto.generate.GeneratorSettings;
+import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.generate.OrganizationPlan;
+import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.crypto.signature.ProviderPreference;
+import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.config.ChannelLevel;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.wire.config.NewChannel;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Generated keys and certificates of a network, in a temporary folder that is deleted on close. */
+final class CryptoMaterial implements AutoCloseable {
+  private static final String ORDERERS = "OrdererMSP";
+
+  private static final long BLOCK_SEED = 20_150_717;
+  private static final long GENESIS = 0;
+
+  /** Permits all kinds of keys. */
+  private static final ChannelLevel LEVEL = ChannelLevel.V3_0;
+
+  private final TemporaryFolder folder;
+  private final GeneratedNetwork network;
+  private final SignatureProvider signatures;
+
+  private CryptoMaterial(
+      TemporaryFolder folder, GeneratedNetwork network, SignatureProvider signatures) {
+    this.folder = folder;
+    this.network = network;
+    this.signatures = signatures;
+  }
+
+  /**
+   * Generates authorities, nodes and administrators for all organizations, and an orderer.
+   *
+   * @param keys the algorithm of identity keys
+   * @throws UncheckedIOException if the folder cannot be created
+   */
+  static CryptoMaterial generate(NetworkPlan plan, SignatureAlgorithm keys) {
+    TemporaryFolder folder = TemporaryFolder.create();
+    try {
+      List<OrganizationPlan> organizations =
+          IntStream.range(0, plan.organizations().size())
+              .mapToObj(
+                  i -> OrganizationPlan.of(plan.organizations().get(i).mspId(), plan.members(i)))
+              .toList();
+      GeneratorSettings settings =
+          new GeneratorSettings(
+              folder.path(),
+              organizations,
+              List.of(OrganizationPlan.of(ORDERERS, 1)),
+              KeyAlgorithm.P256,
+              List.of());
+      return new CryptoMaterial(
+          folder,
+          new CryptoGenerator(Clock.systemUTC()).generate(settings, keys),
+          SignatureProvider.select(ProviderPreference.AUTO).with(keys));
+    } catch (RuntimeException e) {
+      folder.close();
+      throw e;
+    }
+  }
+
+  /** The folder that is deleted on close. */
+  Path folder() {
+    return folder.path();
+  }
+
+  /** The nodes of the organization with this index in the plan. */
+  List<Member> members(int organization) {
+    return network.peerOrganizations().get(organization).nodes();
+  }
+
+  /**
+   * Writes the genesis block of a channel with all organizations, like {@code hearsay channel
+   * create}.
+   *
+   * @param anchors the anchor peers of each organization
+   */
+  ChannelFile channel(ChannelId channel, Function<OrgId, List<Endpoint>> anchors) {
+    NewChannel created =
+        new NewChannel(
+            channel,
+            LEVEL,
+            network.peerOrganizations().stream()
+                .map(org -> folder(org).inChannel(anchors.apply(orgId(org))))
+                .toList(),
+            network.ordererOrganizations().stream()
+                .map(org -> folder(org).ordering(List.of()))
+                .toList());
+    return ChannelFile.create(folder().resolve(channel + ".block"), created, signatures.hash());
+  }
+
+  private static OrganizationFiles folder(Organization organization) {
+    return new OrganizationFiles(
+        organization.plan().mspId(), organization.mspFolder().resolveSibling(""));
+  }
+
+  private static OrgId orgId(Organization organization) {
+    return new OrgId(organization.plan().mspId());
+  }
+
+  /** Creates blocks of a channel after its genesis block, signed by the orderer. */
+  IntFunction<Content.Payload> blockMaker(ChannelFile channel) {
+    Member orderer = network.ordererOrganizations().getFirst().nodes().getFirst();
+    SigningIdentity identity =
+        SigningIdentity.open(orderer.mspFolder(), ORDERERS, signatures, Instant.now());
+    BlockMaker maker =
+        new BlockMaker(channel.channel(), identity, new SplittableRandom(BLOCK_SEED))
+            .after(GENESIS, channel.headline().hash(), GENESIS);
+    return payloadBytes -> payload(maker.next(payloadBytes));
+  }
+
+  private static Content.Payload payload(MadeBlock block) {
+    return new Content.Payload(block.number(), block.serialized(), List.of());
+  }
+
+  /** Deletes the folder with its content. */
+  @Override
+  public void close() {
+    folder.close();
+  }
+}

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.network;
+
+import dev.hearsay.application.commit.CommitListener;
+import dev.hearsay.application.ledger.LedgerFollower;
+import dev.hearsay.application.node.NodeView;
+import dev.hearsay.domain.channel.ChannelPeer;
+import dev.hearsay.domain.channel.ChannelView;
+import dev.hearsay.domain.discovery.NetworkMember;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.testkit.lab.load.DeliveryTracker;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The channel of all nodes of a {@link LocalNetwork}. In each organization the first running node
+ * publishes the blocks, as an elected leader does.
+ */
+final class LocalChannel {
+  static final ChannelId NAME = ChannelId.of("mychannel");
+
+  private final DeliveryTracker deliveries;
+  private final RecentBlocks blocks = new RecentBlocks();
+
+  /**
+   * A channel that no node has joined yet.
+   *
+   * @param deliveries is notified of each published and each received block
+   */
+  LocalChannel(DeliveryTracker deliveries) {
+    this.deliveries = deliveries;
+  }
+
+  /** A listener that records when a node commits each block. */
+  GossipMetrics listenerOf(String node) {
+    return new Commits(node, deliveries);
+  }
+
+  private record Commits(String node, DeliveryTracker deliveries)
+      implements GossipMetrics, CommitListener {
+    @Override
+    public void on(GossipEvent event) {}
+
+    @Override
+    public void committing(ChannelId channel, long number, Bytes block) {
+      deliveries.received(node, number, System.nanoTime());
+    }
+  }
+
+  /**
+   * Publishes a block through several nodes. A node that lacks blocks before it gets these too, as
+   * from an orderer: no other node of its organization may have run when they were published.
+   *
+   * @return completes when all of them can take another one
+   */
+  CompletionStage<?> publish(Content.Payload block, List<LocalNode> publishers) {
+    deliveries.published(block.number(), System.nanoTime());
+    blocks.add(block);
+    return CompletableFuture.allOf(
+        publishers.stream()
+            .flatMap(node ->
+                node.ledger().stream().map(ledger -> publishMissing(node.slot().name(), ledger)))
+            .map(CompletionStage::toCompletableFuture)
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletionStage<Void> publishMissing(String node, LedgerFollower ledger) {
+    CompletionStage<Void> all = CompletableFuture.completedStage(null);
+    for (Content.Payload block : blocks.from(ledger.height())) {
+      all = all.thenCompose(ignored -> publish(block, node, ledger));
+    }
+    return all;
+  }
+
+  /** Publishes a block through a node. */
+  CompletionStage<Void> publish(Content.Payload block, String node, LedgerFollower ledger) {
+    deliveries.publishedBy(node, block.number());
+    return ledger
+        .publish(block.number(), block.block())
+        .exceptionallyCompose(LocalChannel::ignoreStopped);
+  }
+
+  /** Ignores that a node was stopped while it published. */
+  private static CompletionStage<Void> ignoreStopped(Throwable thrown) {
+    return thrown.getCause() instanceof IllegalStateException
+        ? CompletableFuture.completedFuture(null)
+        : CompletableFuture.failedFuture(thrown);
+  }
+
+  /**
+   * Counts pairs of nodes in one organization of which the first sees the second in the channel.
+   */
+  static FormationProgress progress(List<LocalNode> running) {
+    int known = 0;
+    int expected = 0;
+    for (LocalNode observer : running) {
+      Set<PkiId> peers = peersOf(observer);
+      for (LocalNode subject : running) {
+        if (subject != observer && observer.slot().org().equals(subject.slot().org())) {
+          expected++;
+          known += peers.contains(subject.pkiId()) ? 1 : 0;
+        }
+      }
+    }
+    return new FormationProgress(known, expected);
+  }
+
+  private static Set<PkiId> peersOf(LocalNode observer) {
+    return membersSeenBy(observer).map(NetworkMember::pkiId).collect(Collectors.toSet());
+  }
+
+  /** Whether a node sees another one of its organization in the channel. */
+  static boolean sees(LocalNode observer, NodeSlot other) {
+    return membersSeenBy(observer)
+        .anyMatch(member -> member.internalEndpoint().equals(other.internalEndpoint()));
+  }
+
+  private static Stream<NetworkMember> membersSeenBy(LocalNode observer) {
+    return observer.view().flatMap(view -> view.channel(NAME)).map(ChannelView::peers).stream()
+        .flatMap(Collection::stream)
+        .map(ChannelPeer::member);
+  }
+
+  /** The ledger height that a node publishes; 0 if it is not in the channel. */
+  static long height(NodeView view) {
+    return view.channel(NAME).map(ChannelView::ledgerHeight).orElse(0L);
+  }
+}

@@ -1,0 +1,384 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.network;
+
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
+import dev.hearsay.domain.connection.ConnectionSettings;
+import dev.hearsay.domain.discovery.Seed;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.http.report.EventFeed;
+import dev.hearsay.http.report.NodeObserver;
+import dev.hearsay.http.report.ObservedNode;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.testkit.lab.load.DeliveryTracker;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Nodes of several organizations in one process. The first node of each organization is the
+ * bootstrap peer of the others and its anchor peer in the channel that all nodes join.
+ *
+ * <p>The constructor generates keys and creates the nodes, and {@link #start} starts them. {@link
+ * #close} stops them and deletes the keys. Not thread-safe.
+ */
+public final class LocalNetwork implements AutoCloseable {
+  /** The channel that all nodes join. */
+  public static final ChannelId CHANNEL = LocalChannel.NAME;
+
+  private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(70);
+
+  private final Closer closer = new Closer();
+  private final NetworkPlan plan;
+  private final NodeWiring wiring;
+  private final Function<NodeSlot, List<GossipMetrics>> listeners;
+  private final @Nullable EventFeed feed;
+  private final CryptoMaterial material;
+  private final Map<String, LocalNode> nodes = new LinkedHashMap<>();
+  private final DeliveryTracker deliveries;
+  private final ChannelFile genesis;
+  private final LocalChannel channel;
+
+  /** Completes when the nodes have accepted the last block. */
+  private CompletionStage<?> published = CompletableFuture.completedStage(null);
+
+  /** Of the member that runs in a process of its own; null if there is none in the plan. */
+  private final @Nullable NodeSlot separateSlot;
+
+  /**
+   * A network of nodes that are not started.
+   *
+   * @param wiring closed with the network
+   * @param listeners further listeners to the events of each node
+   * @param feed gets what the live map shows; null if there is none
+   */
+  public LocalNetwork(
+      NetworkPlan plan,
+      NodeWiring wiring,
+      Function<NodeSlot, List<GossipMetrics>> listeners,
+      @Nullable EventFeed feed) {
+    this.plan = plan;
+    this.wiring = closer.register(wiring);
+    this.listeners = listeners;
+    this.feed = feed;
+    try {
+      this.material = closer.register(CryptoMaterial.generate(plan, wiring.keys()));
+      List<NodeSlot> slots = slots();
+      this.separateSlot = plan.hasMemberProcess() ? removeSeparate(slots) : null;
+      this.deliveries = new DeliveryTracker(slots.stream().map(NodeSlot::name).toList());
+      this.genesis = material.channel(CHANNEL, org -> anchors(slots, org));
+      this.channel = new LocalChannel(deliveries);
+      slots.forEach(this::prepare);
+    } catch (RuntimeException e) {
+      closer.close();
+      throw e;
+    }
+  }
+
+  private List<NodeSlot> slots() {
+    List<Integer> ports = new ArrayList<>(wiring.ports(plan.members()));
+    List<NodeSlot> slots = new ArrayList<>();
+    for (int i = 0; i < plan.organizations().size(); i++) {
+      NetworkPlan.Organization organization = plan.organizations().get(i);
+      for (Member member : material.members(i)) {
+        slots.add(slot(organization, member, ports.removeFirst()));
+      }
+    }
+    return slots;
+  }
+
+  /** The last one of the first organization. */
+  private NodeSlot removeSeparate(List<NodeSlot> slots) {
+    return slots.remove(plan.members(0) - 1);
+  }
+
+  /** The two endpoints differ, so that tests can see which of them another node knows. */
+  private static NodeSlot slot(NetworkPlan.Organization organization, Member member, int port) {
+    return new NodeSlot(
+        new OrgId(organization.mspId()),
+        member,
+        Endpoint.of("localhost", port),
+        organization.visibleToOthers() ? Endpoint.of("127.0.0.1", port) : Endpoint.NONE);
+  }
+
+  /** The first node of an organization; none if it has no external endpoint. */
+  private static List<Endpoint> anchors(List<NodeSlot> slots, OrgId org) {
+    return slots.stream()
+        .filter(slot -> slot.org().equals(org))
+        .map(NodeSlot::externalEndpoint)
+        .limit(1)
+        .filter(endpoint -> !endpoint.isNone())
+        .toList();
+  }
+
+  private void prepare(NodeSlot slot) {
+    NodeStatistics statistics = new NodeStatistics();
+    List<GossipMetrics> all =
+        new ArrayList<>(
+            List.of(
+                statistics, deliveries.listenerOf(slot.name()), channel.listenerOf(slot.name())));
+    all.addAll(listeners.apply(slot));
+    NodeObserver observer = feed == null ? null : new NodeObserver(feed, Clock.systemUTC());
+    if (observer != null) {
+      all.add(observer);
+    }
+    NodeMaker maker = NodeMaker.withStrategy(plan.strategies());
+    Path blockLog = plan.storesBlocks() ? blockLogOf(slot.name()) : null;
+    Function<ChannelManager, NodeStartup> wire =
+        channels -> {
+          StartupPlan startup =
+              new StartupPlan(
+                  List.of(), channels, DeliveryClientSettings.defaults(Leadership.NONE));
+          return wiring.wire(slot, nodeSettings(), startup, blockLog, all);
+        };
+    nodes.put(
+        slot.name(),
+        new LocalNode(slot, statistics, maker, genesis, plan.storesBlocks(), wire, observer));
+  }
+
+  /**
+   * The plan's settings, adapted to many nodes in one process: they share one limit of concurrent
+   * dials, so a dial may have to wait before it begins.
+   */
+  private NodeSettings nodeSettings() {
+    ConnectionSettings connections = plan.settings().connections();
+    return plan.settings()
+        .with(
+            connections.withDialling(
+                connections.dialling().with(dialling -> dialling.timeout = DIAL_TIMEOUT)));
+  }
+
+  /** All nodes, by organization and number. */
+  public List<LocalNode> nodes() {
+    return List.copyOf(nodes.values());
+  }
+
+  /** The state of the running nodes for the live map. Thread-safe. */
+  public List<ObservedNode> observed() {
+    return nodes.values().stream().flatMap(node -> node.observed().stream()).toList();
+  }
+
+  /** The names of all nodes, in the same order. */
+  public List<String> names() {
+    return List.copyOf(nodes.keySet());
+  }
+
+  /** The node called {@code name}. */
+  public Optional<LocalNode> node(String name) {
+    return Optional.ofNullable(nodes.get(name));
+  }
+
+  /** The name of the transport. */
+  public String transport() {
+    return wiring.transport();
+  }
+
+  /**
+   * Starts all nodes one after the other; then all of them join the channel.
+   *
+   * @return when the start of the last node began, by {@link System#nanoTime}
+   * @throws dev.hearsay.domain.port.CommException if a node cannot serve
+   */
+  public long start() {
+    long lastStart = System.nanoTime();
+    for (LocalNode node : nodes.values()) {
+      lastStart = System.nanoTime();
+      startWithBootstrap(node);
+    }
+    nodes.values().stream()
+        .map(node -> CompletableFuture.runAsync(node::joinChannel, Thread::startVirtualThread))
+        .toList()
+        .forEach(CompletableFuture::join);
+    return lastStart;
+  }
+
+  /** The block log of a node, if the plan has block logs. It is deleted with the network. */
+  public Path blockLogOf(String node) {
+    return material.folder().resolve(node + ".blocks");
+  }
+
+  /**
+   * Starts the node called {@code name}. Its bootstrap peer is the first running node of its
+   * organization. Has no effect if it is running or does not exist.
+   *
+   * @throws dev.hearsay.domain.port.CommException if it cannot serve, for example because its port
+   *     is in use
+   */
+  public void start(String name) {
+    node(name)
+        .filter(node -> !node.isRunning())
+        .ifPresent(node -> {
+          startWithBootstrap(node);
+          node.joinChannel();
+        });
+  }
+
+  /**
+   * Starts the member of the plan that runs in a process of its own, with the same strategy and
+   * transport as the nodes. The process ends with the network.
+   *
+   * @throws IllegalStateException if the plan has none
+   * @throws dev.hearsay.application.base.SetupException if this system has no shell as on Linux and
+   *     macOS
+   */
+  public MemberProcess startMemberProcess(LabHost host) {
+    NodeSlot slot = separateSlot;
+    if (slot == null) {
+      throw new IllegalStateException("not in the plan");
+    }
+    Endpoint bootstrap = nodes().getFirst().slot().internalEndpoint();
+    return closer.register(
+        MemberProcess.start(
+            host,
+            slot,
+            bootstrap,
+            genesis,
+            Map.of("transport", wiring.transport(), "dissemination", plan.strategies().name())));
+  }
+
+  /** Whether all running nodes of its organization see {@code member} in the channel. */
+  public boolean isSeen(MemberProcess member) {
+    return running().stream()
+        .filter(node -> node.slot().org().equals(member.slot().org()))
+        .allMatch(node -> LocalChannel.sees(node, member.slot()));
+  }
+
+  /** Stops the node called {@code name} without notifying other nodes. */
+  public void kill(String name) {
+    node(name).ifPresent(LocalNode::kill);
+  }
+
+  /**
+   * Pauses the node called {@code name}, as if its process hung: its links stay open, but it
+   * neither sends nor answers. If it is publishing a block, it is paused afterwards. Has no effect
+   * if it is not running.
+   */
+  public void pause(String name) {
+    published
+        .handle((accepted, failure) -> Optional.ofNullable(failure))
+        .toCompletableFuture()
+        .join();
+    node(name).ifPresent(LocalNode::pause);
+  }
+
+  /** Ends the pause of the node called {@code name}, if there is one. */
+  public void resume(String name) {
+    node(name).ifPresent(LocalNode::resume);
+  }
+
+  private void startWithBootstrap(LocalNode node) {
+    GossipService service = node.start();
+    firstRunning(node.slot().org(), node)
+        .map(LocalNode::slot)
+        .map(NodeSlot::internalEndpoint)
+        .ifPresent(endpoint -> service.connect(new Seed.Bootstrap(endpoint)));
+  }
+
+  private Set<OrgId> organizations() {
+    Set<OrgId> orgs = new LinkedHashSet<>();
+    nodes.values().forEach(node -> orgs.add(node.slot().org()));
+    return orgs;
+  }
+
+  private Optional<LocalNode> firstRunning(OrgId org) {
+    return running().stream().filter(node -> node.slot().org().equals(org)).findFirst();
+  }
+
+  private Optional<LocalNode> firstRunning(OrgId org, LocalNode except) {
+    return running().stream()
+        .filter(node -> node.slot().org().equals(org) && node != except)
+        .findFirst();
+  }
+
+  /** After this time without an alive message, nodes consider another one dead. */
+  public Duration deadAfter() {
+    return plan.settings().discovery().aliveExpirationTimeout();
+  }
+
+  /** How many pairs of running nodes know each other, apart from those that are paused. */
+  public FormationProgress membershipProgress() {
+    return FormationProgress.ofMembership(running());
+  }
+
+  /** The running nodes, apart from those that are paused. */
+  public List<LocalNode> running() {
+    return nodes.values().stream().filter(node -> node.isRunning() && !node.isPaused()).toList();
+  }
+
+  /** How many pairs of running nodes in one organization know each other in the channel. */
+  public FormationProgress channelProgress() {
+    return LocalChannel.progress(running());
+  }
+
+  /** The deliveries of all blocks. */
+  public DeliveryTracker deliveries() {
+    return deliveries;
+  }
+
+  /** The sum of a count of all nodes. */
+  public long sum(ToLongFunction<NodeStatistics> count) {
+    return nodes.values().stream().map(LocalNode::statistics).mapToLong(count).sum();
+  }
+
+  /** What all nodes have rejected, by reason. */
+  public Map<Rejection, Long> rejections() {
+    Map<Rejection, Long> sum = new EnumMap<>(Rejection.class);
+    for (LocalNode node : nodes.values()) {
+      node.statistics()
+          .rejections()
+          .forEach((reason, count) -> sum.merge(reason, count, Long::sum));
+    }
+    return sum;
+  }
+
+  /** Creates signed blocks of the channel with a payload of this many bytes, from number 1 on. */
+  public IntFunction<Content.Payload> blockMaker() {
+    return material.blockMaker(genesis);
+  }
+
+  /**
+   * Publishes a block through the first running node of each organization that is not paused.
+   *
+   * @return completes when these nodes can take another one
+   */
+  public CompletionStage<?> publish(Content.Payload block) {
+    published =
+        channel.publish(
+            block, organizations().stream().flatMap(org -> firstRunning(org).stream()).toList());
+    return published;
+  }
+
+  @Override
+  public void close() {
+    nodes.values().forEach(LocalNode::kill);
+    closer.close();
+  }
+}

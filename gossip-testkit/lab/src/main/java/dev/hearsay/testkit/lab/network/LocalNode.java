@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.network;
+
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.ledger.LedgerFollower;
+import dev.hearsay.application.node.NodeMaker;
+import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.startup.FullNode;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.domain.discovery.SelfDescription;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.http.report.NodeObserver;
+import dev.hearsay.http.report.ObservedNode;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node of a {@link LocalNetwork}. It can be stopped and started again, with the same keys and
+ * endpoints and a new incarnation. Not thread-safe.
+ */
+public final class LocalNode {
+  private final NodeSlot slot;
+  private final NodeStatistics statistics;
+  private final NodeMaker maker;
+  private final JoinBlock genesis;
+  private final boolean storesBlocks;
+  private final Function<ChannelManager, NodeStartup> wire;
+  private final PkiId pkiId;
+  private final @Nullable NodeObserver observer;
+
+  /** Without a block log, it outlives restarts, so that the node continues at its height. */
+  private volatile ChannelManager channels;
+
+  /** Also read by the threads of the live map. */
+  private volatile State state;
+
+  private sealed interface State {
+    /** It is created, but not started. */
+    record Ready(NodeStartup node) implements State {}
+
+    /** It is running, and may be paused. */
+    record Running(FullNode full, PausableNode node, long sinceNanos) implements State {
+      GossipService service() {
+        return full.service();
+      }
+    }
+
+    /** It is stopped. */
+    record Stopped() implements State {}
+  }
+
+  LocalNode(
+      NodeSlot slot,
+      NodeStatistics statistics,
+      NodeMaker maker,
+      JoinBlock genesis,
+      boolean storesBlocks,
+      Function<ChannelManager, NodeStartup> wire,
+      @Nullable NodeObserver observer) {
+    this.slot = slot;
+    this.statistics = statistics;
+    this.maker = maker;
+    this.genesis = genesis;
+    this.storesBlocks = storesBlocks;
+    this.wire = wire;
+    this.observer = observer;
+    this.channels = new ChannelManager(List.of(genesis));
+    NodeStartup first = wire.apply(channels);
+    this.pkiId = first.commit().crypto().self().pkiId();
+    this.state = new State.Ready(first);
+  }
+
+  /** Its name, organization and endpoints. */
+  public NodeSlot slot() {
+    return slot;
+  }
+
+  /** What it has done, including restarts. */
+  public NodeStatistics statistics() {
+    return statistics;
+  }
+
+  /** Its PKI-ID. */
+  public PkiId pkiId() {
+    return pkiId;
+  }
+
+  /** Whether it is running; also while it is paused. */
+  public boolean isRunning() {
+    return state instanceof State.Running;
+  }
+
+  /** Whether it is paused. */
+  public boolean isPaused() {
+    return state instanceof State.Running running && running.node().isPaused();
+  }
+
+  /** Its view of the network; empty if it is not running. */
+  public Optional<NodeView> view() {
+    return service().map(GossipService::view);
+  }
+
+  /** The ledger height that it publishes; 0 if it is not in the channel. */
+  public long height() {
+    return view().map(LocalChannel::height).orElse(0L);
+  }
+
+  /** Nanoseconds since its last start; 0 if it is not running. */
+  public long uptimeNanos() {
+    return state instanceof State.Running running ? System.nanoTime() - running.sinceNanos() : 0;
+  }
+
+  Optional<GossipService> service() {
+    return state instanceof State.Running running
+        ? Optional.of(running.service())
+        : Optional.empty();
+  }
+
+  /** Starts it. Has no effect if it is running. */
+  GossipService start() {
+    return switch (state) {
+      case State.Running running -> running.service();
+      case State.Ready(NodeStartup node) -> run(node);
+      case State.Stopped ignored -> run(wire.apply(channels));
+    };
+  }
+
+  private GossipService run(NodeStartup node) {
+    long now = System.nanoTime();
+    state = new State.Stopped();
+    if (observer != null) {
+      MessageCryptoService crypto = node.commit().crypto();
+      observer.starts(
+          new SelfDescription(
+              slot.externalEndpoint(), slot.internalEndpoint(), Bytes.EMPTY, crypto.self()),
+          crypto::nameOf);
+    }
+    AtomicReference<@Nullable PausableNode> pausable = new AtomicReference<>();
+    FullNode full =
+        node.serve((settings, self, ports, environment, created) -> {
+          PausableNode made =
+              new PausableNode(maker.make(settings, self, ports, environment, created));
+          pausable.set(made);
+          return made;
+        });
+    state = new State.Running(full, Objects.requireNonNull(pausable.get()), now);
+    return full.service();
+  }
+
+  /** Joins the channel after {@link #start}. */
+  void joinChannel() {
+    if (state instanceof State.Running running) {
+      running.full().joinChannels();
+    }
+  }
+
+  /** What passes blocks to its ledger; empty if it is not running, or has not joined yet. */
+  Optional<LedgerFollower> ledger() {
+    return isRunning()
+        ? channels.find(genesis.channel()).map(JoinedChannel::follower)
+        : Optional.empty();
+  }
+
+  /** Pauses it. Has no effect if it is not running. */
+  void pause() {
+    if (state instanceof State.Running running) {
+      running.node().pause();
+    }
+  }
+
+  /** Ends its pause, if there is one. */
+  void resume() {
+    if (state instanceof State.Running running) {
+      running.node().resume();
+    }
+  }
+
+  /** Stops it without notifying other nodes. Has no effect if it is not running. */
+  void kill() {
+    if (state instanceof State.Running running) {
+      running.node().kill();
+      running.full().close();
+      if (storesBlocks) {
+        channels.close();
+        channels = new ChannelManager(List.of(genesis));
+      }
+      if (observer != null) {
+        observer.stopped();
+      }
+    }
+    state = new State.Stopped();
+  }
+
+  /** Its state for the live map; empty if it is not running, or not observed. */
+  Optional<ObservedNode> observed() {
+    NodeObserver reported = observer;
+    return reported == null
+        ? Optional.empty()
+        : service().map(service -> new ObservedNode(service, reported, List::of));
+  }
+}

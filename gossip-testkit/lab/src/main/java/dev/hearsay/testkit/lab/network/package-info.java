@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Networks of production nodes in one process, for demos and benchmarks. Each node has its own
+ * keys, endpoints and links; only threads are shared.
+ *
+ * <p>{@link dev.hearsay.testkit.lab.network.LocalNetwork} creates, starts and stops the nodes of a
+ * {@link dev.hearsay.testkit.lab.network.NetworkPlan}. The composition root in {@code bootstrap}
+ * wires them, behind {@link dev.hearsay.testkit.lab.network.LabHost}.
+ */
+@NullMarked
+package dev.hearsay.testkit.lab.network;
+
+import org.jspecify.annotations.NullMarked;

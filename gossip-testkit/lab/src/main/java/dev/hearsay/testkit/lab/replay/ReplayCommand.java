@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.replay;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.recording.NoRecordingException;
+import dev.hearsay.application.recording.Replay;
+import dev.hearsay.application.recording.ReplayReport;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.wire.ProtobufCodec;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code hearsay replay}: gives a recorded node its inputs again, on one thread. */
+@Command(
+    name = "replay",
+    description =
+        "Replays what hearsay node --record wrote: the same node handles the same inputs, on one"
+            + " thread, without keys or network. Exits with 0 if it does the same as recorded.",
+    mixinStandardHelpOptions = true)
+public final class ReplayCommand implements Callable<Integer> {
+
+  private final LabHost host;
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(paramLabel = "FILE", description = "the recording")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--until",
+      paramLabel = "N",
+      description = "replays at most N inputs instead of all")
+  private long until = Replay.ALL;
+
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "writes the result as JSON to this file, or to standard output for -")
+  private @Nullable String json;
+
+  /** Creates the command. */
+  public ReplayCommand(LabHost host) {
+    this.host = host;
+  }
+
+  @Override
+  public Integer call() {
+    if (until < 0) {
+      throw new ParameterException(spec.commandLine(), "--until " + until + " is negative");
+    }
+    OutputTarget target = OutputTarget.fileOrStandardOutput("--json", json);
+    if (target.isSameAs(new OutputTarget.File("FILE", file))) {
+      throw new ParameterException(
+          spec.commandLine(), "--json " + json + " would replace the recording; name another file");
+    }
+    target.check();
+    ReplayReport report = replay();
+    PrintWriter text = OutputTarget.report(spec.commandLine(), target);
+    ReplayText.lines(report).forEach(text::println);
+    text.flush();
+    target.writeJson(ReplayJson.of(report), spec.commandLine().getOut());
+    return report.isSame() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
+  }
+
+  private ReplayReport replay() {
+    try {
+      return Replay.of(file, new ProtobufCodec(), until, name -> host.recordedStrategy(file, name));
+    } catch (NoRecordingException e) {
+      throw new SetupException(String.valueOf(e.getMessage()), e);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import dev.hearsay.cli.support.BlockSizeOption;
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The blocks of a simulation: how many, how large, how fast, and from how many publishers. */
+final class BlockOptions {
+  private static final int MAX_BLOCKS = 100_000;
+  private static final long MAX_BLOCK_BYTES = 256L << 20;
+  private static final int MAX_LOAD_PERCENT = 1_000;
+  private static final Pattern PERCENT = Pattern.compile("(\\d{1,4})%");
+
+  @Option(
+      names = "--blocks",
+      paramLabel = "N",
+      description = "blocks of each channel, at regular intervals (default: ${DEFAULT-VALUE})")
+  private int blocks = 50;
+
+  @Mixin private BlockSizeOption blockSize = new BlockSizeOption();
+
+  @Option(
+      names = "--small-blocks",
+      paramLabel = "PERCENT",
+      description =
+          "share of blocks, chosen at random, that have 1 KiB instead of --block-size (default:"
+              + " none)")
+  private String smallBlocks = "0%";
+
+  @Option(
+      names = "--load",
+      paramLabel = "PERCENT",
+      description =
+          "publishes the blocks as a stream at this share of --uplink, such as 80%% or 150%%"
+              + " (default: single blocks with pauses between them)")
+  private @Nullable String load;
+
+  @Option(
+      names = "--publishers",
+      paramLabel = "N",
+      description =
+          "members of each organization that publish each block, as if they all got it from the"
+              + " orderers (default: ${DEFAULT-VALUE})")
+  private int publishers = 1;
+
+  @Option(
+      names = "--warmup-blocks",
+      paramLabel = "N",
+      description =
+          "first blocks whose latencies and copies do not count (default: ${DEFAULT-VALUE})")
+  private int warmupBlocks;
+
+  /**
+   * Checks that the blocks are not too many for a simulation.
+   *
+   * @throws IllegalArgumentException with one line that names the option
+   */
+  void checkLimits() {
+    if (blocks > MAX_BLOCKS) {
+      throw new IllegalArgumentException("--blocks " + blocks + " is more than " + MAX_BLOCKS);
+    }
+    if ((long) blocks * blockSize.bytes() > MAX_BLOCK_BYTES) {
+      throw new IllegalArgumentException(
+          "--blocks %s --block-size %s: more than %s MiB in all"
+              .formatted(blocks, blockSize.bytes(), MAX_BLOCK_BYTES >> 20));
+    }
+  }
+
+  /**
+   * The blocks for a network of this size with these links.
+   *
+   * @throws IllegalArgumentException with one line that names the option
+   */
+  Blocks blocks(Size size, Links links) {
+    if (blocks < 0 || blockSize.bytes() < 0) {
+      throw new IllegalArgumentException(
+          "--blocks %s --block-size %s: neither can be negative"
+              .formatted(blocks, blockSize.bytes()));
+    }
+    UsageCheck.requireRange(
+        "--publishers", publishers, 1, size.nodes() / size.orgs() - size.late());
+    UsageCheck.requireRange("--warmup-blocks", warmupBlocks, 0, blocks);
+    UsageCheck.require(
+        load == null || links.areLimited(),
+        "--load is a share of the uplink; add one, such as --uplink 20");
+    return new Blocks(
+        blocks,
+        blockSize.bytes(),
+        publishers,
+        warmupBlocks,
+        percent("--small-blocks", smallBlocks, 0, 100),
+        load == null ? 0 : percent("--load", load, 1, MAX_LOAD_PERCENT));
+  }
+
+  private static int percent(String option, String text, int least, int most) {
+    Matcher matcher = PERCENT.matcher(text);
+    int percent = matcher.matches() ? Integer.parseInt(matcher.group(1)) : -1;
+    UsageCheck.require(
+        percent >= least && percent <= most,
+        "%s %s is not a whole percentage from %s%% to %s%%, such as 50%%"
+            .formatted(option, text, least, most));
+    return percent;
+  }
+}

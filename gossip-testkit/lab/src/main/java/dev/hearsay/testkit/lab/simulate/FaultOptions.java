@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import dev.hearsay.cli.support.Nearest;
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.testkit.fault.FaultInjector;
+import dev.hearsay.testkit.fault.FaultKind;
+import dev.hearsay.testkit.fault.FaultSchedule;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Option;
+
+/** The faults of a simulation. */
+final class FaultOptions {
+  @Option(
+      names = "--faults",
+      paramLabel = "NAME,...",
+      description =
+          "kinds of random faults, all or none; an unknown name lists them (default:"
+              + " ${DEFAULT-VALUE})")
+  private String names = "none";
+
+  @Option(
+      names = "--fault-count",
+      paramLabel = "N",
+      description = "number of faults (default: ${DEFAULT-VALUE})")
+  private int count = Faults.DEFAULT_COUNT;
+
+  @Option(
+      names = "--steady-faults",
+      description =
+          "lets all faults last from the first block after the warm-up to the last one, at full"
+              + " strength and at different nodes that publish nothing; otherwise they are"
+              + " random")
+  private boolean steady;
+
+  /**
+   * The faults to draw.
+   *
+   * @throws IllegalArgumentException with one line that names the option
+   */
+  Faults faults() {
+    UsageCheck.requireRange("--fault-count", count, 0, FaultSchedule.MAX_FAULTS);
+    List<FaultKind> kinds = kinds();
+    return kinds.isEmpty() || count == 0 ? Faults.NONE : new Faults(kinds, count, steady);
+  }
+
+  private List<FaultKind> kinds() {
+    return switch (names.toLowerCase(Locale.ROOT)) {
+      case "none" -> List.of();
+      case "all" -> List.copyOf(FaultInjector.kinds());
+      case String some -> Arrays.stream(some.split(",", -1)).map(FaultOptions::kind).toList();
+    };
+  }
+
+  private static FaultKind kind(String name) {
+    List<String> known = FaultInjector.kinds().stream().map(FaultKind::name).toList();
+    String asked = name.strip().toUpperCase(Locale.ROOT).replace('-', '_');
+    if (!known.contains(asked)) {
+      throw new IllegalArgumentException(
+          "--faults: unknown fault '%s', did you mean %s? Use all, none, or %s"
+              .formatted(name, Nearest.to(name, known), String.join(", ", known)));
+    }
+    return FaultKind.valueOf(asked);
+  }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import dev.hearsay.cli.support.DurationConverter;
+import dev.hearsay.testkit.scenario.Heartbeats;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** How often simulated nodes send heartbeats, and when a silent one is dead. */
+final class HeartbeatOptions {
+  private static final Duration SHORTEST = Duration.ofMillis(100);
+  private static final Duration LONGEST = Duration.ofMinutes(10);
+
+  @Option(
+      names = "--alive-time-interval",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "time between two heartbeats of a node (default: 5s, divided by --faster)")
+  private @Nullable Duration interval;
+
+  @Option(
+      names = "--alive-expiration-timeout",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description =
+          "a node without a new heartbeat for this long is considered dead (default: five times"
+              + " the time between heartbeats)")
+  private @Nullable Duration timeout;
+
+  /**
+   * The heartbeats of all nodes.
+   *
+   * @param faster divides the time between heartbeats if none is given
+   * @throws IllegalArgumentException with one line that names the option
+   */
+  Heartbeats heartbeats(int faster) {
+    Heartbeats usual =
+        interval == null
+            ? Heartbeats.faster(faster)
+            : Heartbeats.every(checked("--alive-time-interval", interval));
+    if (timeout == null) {
+      return usual;
+    }
+    checked("--alive-expiration-timeout", timeout);
+    if (timeout.compareTo(usual.aliveTimeInterval()) <= 0) {
+      throw new IllegalArgumentException(
+          "--alive-expiration-timeout %s is not longer than the time between heartbeats, %s"
+              .formatted(ReportFormat.time(timeout), ReportFormat.time(usual.aliveTimeInterval())));
+    }
+    return new Heartbeats(usual.aliveTimeInterval(), timeout);
+  }
+
+  private static Duration checked(String option, Duration time) {
+    if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
+      throw new IllegalArgumentException(
+          "%s is not from %sms to %sm".formatted(option, SHORTEST.toMillis(), LONGEST.toMinutes()));
+    }
+    return time;
+  }
+}

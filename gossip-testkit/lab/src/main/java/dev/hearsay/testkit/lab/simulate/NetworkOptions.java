@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.testkit.lab.network.StrategyOption;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Nodes;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The nodes of a simulation. */
+final class NetworkOptions {
+  private static final int MAX_NODES = 2_000;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "nodes in all organizations together (default: ${DEFAULT-VALUE})")
+  private int nodes = 100;
+
+  @Option(
+      names = "--orgs",
+      paramLabel = "N",
+      description = "organizations (default: ${DEFAULT-VALUE})")
+  private int orgs = 2;
+
+  @Option(
+      names = "--invisible",
+      paramLabel = "N",
+      description =
+          "nodes of each organization without external endpoint, which are hidden from other"
+              + " organizations (default: ${DEFAULT-VALUE})")
+  private int invisible;
+
+  @Option(
+      names = "--insiders",
+      paramLabel = "N",
+      description =
+          "nodes of the first organization that also join a second channel (default:"
+              + " ${DEFAULT-VALUE})")
+  private int insiders;
+
+  @Option(
+      names = "--late",
+      paramLabel = "N",
+      description =
+          "nodes of each organization that start after the last block and must catch up (default:"
+              + " ${DEFAULT-VALUE})")
+  private int late;
+
+  @Mixin private StrategyOption strategy;
+
+  @Option(
+      names = "--faster",
+      paramLabel = "N",
+      description =
+          "divides all intervals of the protocol that are not given by this, 1 to 10 (default:"
+              + " ${DEFAULT-VALUE})")
+  private int faster = 1;
+
+  @Option(names = "--tight", description = "uses limits so small that a small network reaches them")
+  private boolean tight;
+
+  @Mixin private HeartbeatOptions heartbeats = new HeartbeatOptions();
+
+  NetworkOptions(LabHost host) {
+    this.strategy = new StrategyOption(host);
+  }
+
+  /**
+   * Checks that the network is not too large for a simulation.
+   *
+   * @throws IllegalArgumentException with one line that names the option
+   */
+  void checkLimits() {
+    if (nodes > MAX_NODES) {
+      throw new IllegalArgumentException("--nodes " + nodes + " is more than " + MAX_NODES);
+    }
+  }
+
+  Size size() {
+    if (orgs < 1 || nodes < 2L * orgs) {
+      throw new IllegalArgumentException(
+          "--nodes %s --orgs %s: each organization needs two nodes or more".formatted(nodes, orgs));
+    }
+    UsageCheck.requireRange("--invisible", invisible, 0, nodes / orgs - 1);
+    UsageCheck.requireRange("--insiders", insiders, 0, nodes / orgs);
+    UsageCheck.requireRange("--late", late, 0, nodes / orgs - 1);
+    return new Size(nodes, orgs, invisible, insiders, late);
+  }
+
+  Nodes nodes() {
+    UsageCheck.requireRange("--faster", faster, 1, 10);
+    return new Nodes(strategy.provider(), faster, tight, heartbeats.heartbeats(faster));
+  }
+}

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import dev.hearsay.testkit.fault.Fault;
+import dev.hearsay.testkit.scenario.LatencySummary;
+import dev.hearsay.testkit.scenario.ScenarioReport;
+import dev.hearsay.testkit.scenario.ScenarioReport.Propagation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The report of one run as text. */
+final class ReportText {
+  private static final double THOUSAND = 1_000.0;
+  private static final int FULL_PERCENT = 100;
+  private static final int MOST_NAMES = 6;
+
+  private final ScenarioReport report;
+  private final List<String> lines = new ArrayList<>();
+
+  private ReportText(ScenarioReport report) {
+    this.report = report;
+  }
+
+  static List<String> lines(ScenarioReport report, double wallSeconds) {
+    ReportText text = new ReportText(report);
+    text.schedule();
+    text.members();
+    text.blocks();
+    report.uplink().ifPresent(text::uplink);
+    text.counts();
+    text.end(wallSeconds);
+    return text.lines;
+  }
+
+  private void schedule() {
+    if (!report.schedule().faults().isEmpty()) {
+      lines.add("faults, by time since the start");
+      report.schedule().faults().forEach(this::fault);
+    }
+  }
+
+  private void fault(Fault fault) {
+    Duration start = report.members().formed();
+    lines.add(
+        "  %-32s %-20s %s, strength %s%%"
+            .formatted(
+                ReportFormat.time(start.plus(fault.begin()))
+                    + " to "
+                    + ReportFormat.time(start.plus(fault.end())),
+                fault.kind(),
+                nodes(fault.nodes()),
+                ReportFormat.number(
+                    FULL_PERCENT * fault.strength() / (double) Fault.FULL_STRENGTH)));
+  }
+
+  private static String nodes(List<String> names) {
+    int more = names.size() - MOST_NAMES;
+    return String.join(" ", names.subList(0, Math.min(MOST_NAMES, names.size())))
+        + (more > 0 ? " and " + more + " more" : "");
+  }
+
+  private void members() {
+    ScenarioReport.Members members = report.members();
+    lines.add("results");
+    entry(
+        "members",
+        members.hasFormed()
+            ? "all nodes knew each other after " + ReportFormat.time(members.formed())
+            : "did not know each other within " + ReportFormat.time(members.formed()));
+    entry(
+        "recovery",
+        (report.violations().isEmpty() ? "complete " : "waited ")
+            + ReportFormat.time(members.healed())
+            + " after the end of faults and blocks");
+    entry("deaths", ReportFormat.count(members.falseDeaths()) + " false");
+  }
+
+  private void blocks() {
+    ScenarioReport.Blocks blocks = report.blocks();
+    long expected = blocks.propagations().stream().mapToLong(Propagation::others).sum();
+    entry(
+        "blocks",
+        "%s of %s deliveries%s"
+            .formatted(
+                ReportFormat.count(blocks.latencies().size()),
+                ReportFormat.count(expected),
+                within(blocks.latency(), blocks.latencies().size())));
+    long complete = blocks.propagations().stream().filter(Propagation::isComplete).count();
+    entry(
+        "last node",
+        "%s of %s reached every node of an organization%s"
+            .formatted(
+                ReportFormat.count(complete),
+                ReportFormat.count(blocks.propagations().size(), "block"),
+                within(blocks.lastNode(), complete)));
+    entry(
+        "copies",
+        ReportFormat.number(blocks.copiesPerBlock()) + " of each block in an organization");
+  }
+
+  private void uplink(ScenarioReport.UplinkUse use) {
+    entry("uplink", "T = " + ReportFormat.time(use.copyTime()) + " to send one copy of a block");
+    if (use.lastNode().max().isPositive()) {
+      entry(
+          "",
+          "last node after %s T (median), %s T (max)"
+              .formatted(
+                  ReportFormat.ratio(use.inT(use.lastNode().p50())),
+                  ReportFormat.ratio(use.inT(use.lastNode().max()))));
+    }
+    entry(
+        "",
+        "%s copies sent per node, %s by the busiest node, counted in bytes"
+            .formatted(
+                ReportFormat.ratio(use.copiesPerNode()),
+                ReportFormat.ratio(use.copiesOfBusiestNode())));
+    if (report.settings().blocks().isStream()) {
+      entry(
+          "",
+          "the stream carried %s%% of the uplink; %s%% was offered"
+              .formatted(
+                  ReportFormat.number(FULL_PERCENT * use.carried()),
+                  report.settings().blocks().loadPercent()));
+    }
+  }
+
+  private static String within(LatencySummary times, long count) {
+    return count == 0
+        ? ""
+        : "; p50 %s, p90 %s, p99 %s, max %s"
+            .formatted(
+                ReportFormat.time(times.p50()),
+                ReportFormat.time(times.p90()),
+                ReportFormat.time(times.p99()),
+                ReportFormat.time(times.max()));
+  }
+
+  private void counts() {
+    ScenarioReport.Counts counts = report.counts();
+    entry("sent", ReportFormat.bytes(counts.bytesSent()));
+    if (report.settings().links().areLossy()) {
+      entry("lost", ReportFormat.count(counts.messagesLost(), "message"));
+    }
+    lines.addAll(
+        ReportFormat.counts(
+            "faults", RunJson.faults(report.settings().faults().kinds(), counts.faultsInjected())));
+    lines.addAll(ReportFormat.counts("rejections", RunJson.byName(counts.rejections())));
+  }
+
+  private void entry(String label, String text) {
+    lines.add(ReportFormat.line(label, text));
+  }
+
+  private void end(double wallSeconds) {
+    report.violations().forEach(violation -> lines.addAll(violation.toString().lines().toList()));
+    lines.add(
+        report.violations().isEmpty()
+            ? "all invariants held"
+            : ReportFormat.count(report.violations().size(), "violation"));
+    lines.add(end(report.run(), wallSeconds));
+    lines.add("repeat with: " + report.settings().command());
+  }
+
+  /** The line that says how long a run took, and which one it was. */
+  static String end(ScenarioReport.Run run, double wallSeconds) {
+    double simulated = run.simulated().toMillis() / THOUSAND;
+    return "%s in %s s, %s times as fast as real time; %s, trace %s"
+        .formatted(
+            ReportFormat.time(run.simulated()),
+            ReportFormat.number(wallSeconds),
+            ReportFormat.number(simulated / Math.max(wallSeconds, 1e-3)),
+            ReportFormat.count(run.events(), "event"),
+            run.traceHash());
+  }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import com.sun.net.httpserver.HttpHandler;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.http.admin.MapServer;
+import dev.hearsay.http.admin.TimelineRoutes;
+import dev.hearsay.http.map.Observation;
+import dev.hearsay.testkit.fault.Fault;
+import dev.hearsay.testkit.map.HeartbeatPaths;
+import dev.hearsay.testkit.map.SimulationObserver;
+import dev.hearsay.testkit.scenario.ScenarioReport;
+import dev.hearsay.testkit.simulation.SimulatedNode;
+import dev.hearsay.testkit.simulation.Simulation;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+
+/** Records what the live map shows of a simulation. */
+final class RunTimeline {
+  /** Each takes about 200 bytes in the browser. */
+  static final int MAX_EVENTS = 500_000;
+
+  private final Simulation simulation;
+  private final List<Observation> observations = new ArrayList<>();
+  private boolean isFull;
+
+  RunTimeline(Simulation simulation) {
+    this.simulation = simulation;
+  }
+
+  /** Begins to record, before the nodes start. Of heartbeats, those of the first node count. */
+  void listen() {
+    SimulationObserver observer = new SimulationObserver(simulation, this::add);
+    simulation.listen(observer);
+    simulation.listen(new HeartbeatPaths(simulation.nodes().getFirst(), observer));
+  }
+
+  private void add(Observation observation) {
+    if (observations.size() < MAX_EVENTS) {
+      observations.add(observation);
+    } else {
+      isFull = true;
+    }
+  }
+
+  /** The observations in the order of time. */
+  List<Observation> observations() {
+    return observations;
+  }
+
+  /** The observations in the order of time, with the faults of the run. */
+  List<Observation> withFaults(ScenarioReport report) {
+    List<Observation> all = new ArrayList<>(observations);
+    Duration begin = report.members().formed();
+    for (Fault fault : report.schedule().faults()) {
+      all.add(
+          new Observation(
+              0,
+              begin.plus(fault.begin()).toMillis(),
+              PkiId.NONE,
+              new Observation.Fault(
+                  fault.kind().toString(),
+                  begin.plus(fault.end()).toMillis(),
+                  fault.nodes().stream().map(this::idOf).toList())));
+    }
+    all.sort(Comparator.comparingLong(Observation::millis));
+    List<Observation> numbered = new ArrayList<>();
+    for (Observation each : all) {
+      numbered.add(
+          new Observation(numbered.size() + 1L, each.millis(), each.node(), each.subject()));
+    }
+    return numbered;
+  }
+
+  /** Serves a map of the run until the thread is interrupted, and prints its address. */
+  void serve(int port, long seed, Duration length, List<Observation> shown, PrintWriter text)
+      throws InterruptedException {
+    Map<String, HttpHandler> routes = TimelineRoutes.of("simulation, seed " + seed, length, shown);
+    try (MapServer map = MapServer.start(port, routes)) {
+      if (isFull) {
+        text.printf(Locale.ROOT, "the map shows the first %,d events%n", MAX_EVENTS);
+      }
+      text.println("live map at " + map.url() + " until this command is stopped");
+      text.flush();
+      new CountDownLatch(1).await();
+    }
+  }
+
+  private PkiId idOf(String name) {
+    return simulation.find(name).map(SimulatedNode::pkiId).orElse(PkiId.NONE);
+  }
+}

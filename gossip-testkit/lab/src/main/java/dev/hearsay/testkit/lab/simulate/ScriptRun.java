@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import dev.hearsay.testkit.scenario.InteractiveNetwork;
+import dev.hearsay.testkit.scenario.ScenarioReport.Run;
+import dev.hearsay.testkit.scenario.Script;
+import dev.hearsay.wire.ProtobufCodec;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Repeats what somebody has done in the page {@code hearsay.html}. */
+final class ScriptRun {
+  private static final double NANOS = 1e9;
+
+  private final SimulateOptions options;
+  private final Script script;
+  private final PrintWriter text;
+  private final PrintWriter out;
+
+  /**
+   * A run.
+   *
+   * @param text gets the report
+   * @param out gets the results for programs that go to standard output
+   */
+  ScriptRun(SimulateOptions options, Script script, PrintWriter text, PrintWriter out) {
+    this.options = options;
+    this.script = script;
+    this.text = text;
+    this.out = out;
+  }
+
+  /**
+   * With a live map it returns when the thread is interrupted.
+   *
+   * @throws IllegalArgumentException with one line, if a step of the script is impossible
+   */
+  void run() throws InterruptedException {
+    Duration duration = options.duration();
+    InteractiveNetwork network = new InteractiveNetwork(script, new ProtobufCodec());
+    RunTimeline timeline = new RunTimeline(network.simulation());
+    if (options.web != null) {
+      timeline.listen();
+    }
+    long begin = System.nanoTime();
+    network.start();
+    network.run(duration);
+    double wallSeconds = (System.nanoTime() - begin) / NANOS;
+    Run run = new Run(duration, network.simulation().events(), network.simulation().traceHash());
+    print(lines(network, run, wallSeconds));
+    if (options.map) {
+      print(MembershipMatrix.lines(network.membershipSnapshot()));
+    }
+    options.json().writeJson(json(network, run, wallSeconds), out);
+    if (options.web != null) {
+      timeline.serve(options.web, script.seed(), duration, timeline.observations(), text);
+    }
+  }
+
+  private static List<String> lines(InteractiveNetwork network, Run run, double wallSeconds) {
+    List<String> lines = new ArrayList<>();
+    lines.add("steps, by time since the start");
+    network
+        .script()
+        .steps()
+        .forEach(step ->
+            lines.add(
+                ReportFormat.line(
+                    ReportFormat.time(step.at()), step.action() + " " + step.value())));
+    lines.add("ledger heights");
+    network.heights().forEach((node, height) -> lines.add(ReportFormat.line(node, "" + height)));
+    lines.add(ReportText.end(run, wallSeconds));
+    return lines;
+  }
+
+  private static Map<String, @Nullable Object> json(
+      InteractiveNetwork network, Run run, double wallSeconds) {
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("script", network.script().toString());
+    json.put("simulatedSeconds", run.simulated().toMillis() / 1_000.0);
+    json.put("wallSeconds", RunJson.hundredths(wallSeconds));
+    json.put("events", run.events());
+    json.put("traceHash", run.traceHash());
+    json.put("heights", network.heights());
+    return json;
+  }
+
+  private void print(List<String> lines) {
+    lines.forEach(text::println);
+    text.flush();
+  }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The seeds to simulate. */
+sealed interface SeedSelection {
+  /** The longest range. */
+  long MOST = 1_000_000;
+
+  /** One seed, with a full report. */
+  record One(long seed) implements SeedSelection {}
+
+  /**
+   * Many seeds, with a summary.
+   *
+   * @param first the first seed
+   * @param last the last seed, inclusive
+   */
+  record Range(long first, long last) implements SeedSelection {
+    private static final Pattern FORM = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
+
+    /** Checks the order and the length. */
+    public Range {
+      if (last < first || last - first >= MOST) {
+        throw new IllegalArgumentException(
+            "--seeds %s..%s is not a range of 1 to %s seeds".formatted(first, last, MOST));
+      }
+    }
+
+    /** Parses {@code 1..200}. */
+    static Range parse(String text) {
+      Matcher form = FORM.matcher(text);
+      if (!form.matches()) {
+        throw new IllegalArgumentException("--seeds " + text + " is not a range such as 1..200");
+      }
+      return new Range(Long.parseLong(form.group(1)), Long.parseLong(form.group(2)));
+    }
+
+    /** The number of seeds. */
+    long count() {
+      return last - first + 1;
+    }
+  }
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import dev.hearsay.testkit.fault.FaultInjector;
+import dev.hearsay.testkit.fault.FaultKind;
+import dev.hearsay.testkit.scenario.RandomScenarios;
+import dev.hearsay.testkit.scenario.Scenario;
+import dev.hearsay.testkit.scenario.ScenarioSettings;
+import dev.hearsay.testkit.scenario.ScenarioTooShortException;
+import dev.hearsay.wire.ProtobufCodec;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Simulates many seeds, each on one thread, as many at a time as there are processors, and prints a
+ * summary.
+ */
+final class SeedSweep {
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
+  private static final double NANOS = 1e9;
+
+  private final SimulateOptions options;
+  private final ScenarioSettings settings;
+  private final boolean varied;
+  private final SeedSelection.Range range;
+  private final PrintWriter text;
+  private final PrintWriter out;
+  private final SweepResult result = new SweepResult();
+  private final long begin = System.nanoTime();
+  private long lastProgressNanos = begin;
+
+  /**
+   * Runs of a range of seeds.
+   *
+   * @param text gets the summary
+   * @param out gets the results for programs that go to standard output
+   */
+  SeedSweep(SimulateOptions options, SeedSelection.Range range, PrintWriter text, PrintWriter out) {
+    this.options = options;
+    this.settings = options.scenario();
+    this.varied = options.areVaried();
+    this.range = range;
+    this.text = text;
+    this.out = out;
+  }
+
+  /** Returns whether all seeds succeeded. */
+  boolean run() throws InterruptedException {
+    String seeds = "seeds %s to %s".formatted(range.first(), range.last());
+    print(
+        varied
+            ? List.of(
+                seeds
+                    + ", each a small network of its own with faults of any kind"
+                    + (options.largeBlocks ? " and large blocks" : ""))
+            : SettingsText.lines(settings, seeds));
+    int processors = Runtime.getRuntime().availableProcessors();
+    ExecutorService pool =
+        Executors.newFixedThreadPool(processors, Thread.ofPlatform().daemon().factory());
+    try {
+      runAll(new ExecutorCompletionService<>(pool), 2L * processors);
+    } finally {
+      pool.shutdownNow();
+    }
+    double wallSeconds = seconds();
+    Collection<FaultKind> asked = varied ? FaultInjector.kinds() : settings.faults().kinds();
+    print(result.summary(asked, wallSeconds));
+    options.json().writeJson(result.toJson(asked, wallSeconds), out);
+    return result.failures() == 0;
+  }
+
+  private void runAll(CompletionService<RunOutcome> runs, long maxSubmitted)
+      throws InterruptedException {
+    long next = range.first();
+    while (result.seeds() < range.count()) {
+      while (next <= range.last() && next - range.first() < result.seeds() + maxSubmitted) {
+        ScenarioSettings scenario = scenario(next++);
+        runs.submit(() -> outcome(scenario));
+      }
+      take(runs);
+    }
+  }
+
+  private ScenarioSettings scenario(long seed) {
+    if (!varied) {
+      return settings.withSeed(seed);
+    }
+    return options.largeBlocks ? RandomScenarios.withLargeBlocks(seed) : RandomScenarios.of(seed);
+  }
+
+  private static RunOutcome outcome(ScenarioSettings scenario) {
+    try {
+      return new RunOutcome.Finished(new Scenario(scenario, new ProtobufCodec()).run());
+    } catch (ScenarioTooShortException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      return new RunOutcome.Crashed(scenario.seed(), scenario.command(), e);
+    }
+  }
+
+  private void take(CompletionService<RunOutcome> runs) throws InterruptedException {
+    try {
+      print(result.add(runs.take().get()));
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof ScenarioTooShortException mistake) {
+        throw mistake;
+      }
+      throw new IllegalStateException("a run ended without an outcome", e);
+    }
+    if (System.nanoTime() - lastProgressNanos > PROGRESS_INTERVAL.toNanos()) {
+      lastProgressNanos = System.nanoTime();
+      print(List.of(progress()));
+    }
+  }
+
+  private String progress() {
+    double perSecond = result.seeds() / seconds();
+    long left = (long) ((range.count() - result.seeds()) / perSecond);
+    return "%s of %s seeds, %s failed; about %s left"
+        .formatted(
+            ReportFormat.count(result.seeds()),
+            ReportFormat.count(range.count()),
+            ReportFormat.count(result.failures()),
+            ReportFormat.time(Duration.ofSeconds(left)));
+  }
+
+  private double seconds() {
+    return (System.nanoTime() - begin) / NANOS;
+  }
+
+  private void print(List<String> lines) {
+    lines.forEach(text::println);
+    text.flush();
+  }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.testkit.scenario.ScenarioTooShortException;
+import dev.hearsay.testkit.scenario.Script;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code hearsay simulate}: simulates a network with faults in virtual time. */
+@Command(
+    name = "simulate",
+    description =
+        "Simulates a network of production nodes in virtual time, with random faults. Exits with 0"
+            + " if no invariant was violated.",
+    mixinStandardHelpOptions = true)
+public final class SimulateCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private SimulateOptions options;
+
+  /** Creates the command. */
+  public SimulateCommand(LabHost host) {
+    this.options = new SimulateOptions(host);
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    UsageCheck.run(spec.commandLine(), options::check);
+    options.json().check();
+    options.plot().check();
+    try {
+      return run() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
+    } catch (ScenarioTooShortException e) {
+      throw new SetupException("--duration is too short: " + e.getMessage());
+    }
+  }
+
+  private boolean run() throws InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter text = OutputTarget.report(spec.commandLine(), options.json(), options.plot());
+    if (options.script().isPresent()) {
+      return runScript(options.script().get(), text, out);
+    }
+    return switch (options.seeds()) {
+      case SeedSelection.One ignored -> new SingleRun(options, text, out).run();
+      case SeedSelection.Range range -> new SeedSweep(options, range, text, out).run();
+    };
+  }
+
+  private boolean runScript(Script script, PrintWriter text, PrintWriter out)
+      throws InterruptedException {
+    try {
+      new ScriptRun(options, script, text, out).run();
+      return true;
+    } catch (IllegalArgumentException e) {
+      throw new SetupException("--script: " + e.getMessage());
+    }
+  }
+}

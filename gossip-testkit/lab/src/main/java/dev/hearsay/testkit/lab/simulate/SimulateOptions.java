@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate;
+
+import dev.hearsay.cli.support.DurationConverter;
+import dev.hearsay.cli.support.JsonOption;
+import dev.hearsay.cli.support.OutputTarget;
+import dev.hearsay.cli.support.UsageCheck;
+import dev.hearsay.http.admin.MapServer;
+import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.testkit.scenario.ScenarioSettings;
+import dev.hearsay.testkit.scenario.Script;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/**
+ * The options of {@code hearsay simulate}. A field has the value that was typed; what depends on
+ * several options has a method.
+ */
+final class SimulateOptions {
+  private static final Duration SHORTEST = Duration.ofSeconds(1);
+  private static final Duration LONGEST = Duration.ofDays(10);
+
+  /** The default for a measurement on limited uplinks, which long idle times would distort. */
+  private static final Duration MEASUREMENT = Duration.ofMinutes(1);
+
+  /** The endings of formats that a plot is not written in. */
+  private static final Pattern OTHER_FORMAT =
+      Pattern.compile("(?i).*\\.(png|jpe?g|gif|webp|bmp|tiff?|pdf|e?ps)");
+
+  @Mixin private NetworkOptions network;
+  @Mixin private BlockOptions blocks = new BlockOptions();
+  @Mixin private FaultOptions faults = new FaultOptions();
+  @Mixin private LinkOptions links = new LinkOptions();
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      defaultValue = "10m",
+      description =
+          "simulated time; with --uplink, the run lasts longer if its blocks need more time"
+              + " (default: ${DEFAULT-VALUE}, or 1m with --uplink and no faults)")
+  private Duration duration = Duration.ofMinutes(10);
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "random seed; the same seed reproduces the same run (default: 1)")
+  private @Nullable Long seed;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "A..B",
+      description =
+          "simulates many seeds on all processors and lists those that failed; without other"
+              + " options, each seed determines a small network of its own with faults of any kind")
+  private @Nullable String seeds;
+
+  @Option(
+      names = "--large-blocks",
+      description =
+          "with --seeds alone: gives every seed large blocks and limited uplinks, instead of a"
+              + " third of the seeds")
+  boolean largeBlocks;
+
+  @Option(
+      names = "--script",
+      paramLabel = "SCRIPT",
+      description =
+          "repeats what was done in the page hearsay.html: what stands behind # in its address."
+              + " Only --duration, --map, --web and --json go with it")
+  private @Nullable String script;
+
+  @Option(
+      names = "--plot",
+      paramLabel = "FILE.svg",
+      description =
+          "plots the dissemination of blocks and the membership over time, as SVG; - for standard"
+              + " output")
+  private @Nullable String plot;
+
+  @Option(names = "--map", description = "shows which nodes know each other at the end")
+  boolean map;
+
+  @Option(
+      names = "--web",
+      paramLabel = "PORT",
+      arity = "0..1",
+      fallbackValue = "0",
+      description =
+          "after the run, shows in the browser how it went, at an address that is printed; the port"
+              + " is any free one unless it is given")
+  @Nullable Integer web;
+
+  @Mixin private JsonOption json = new JsonOption();
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec = CommandSpec.create();
+
+  SimulateOptions(LabHost host) {
+    this.network = new NetworkOptions(host);
+  }
+
+  /**
+   * Checks the values.
+   *
+   * @throws IllegalArgumentException with one line that names the option
+   * @throws dev.hearsay.application.base.SetupException likewise, for a strategy that is not there
+   */
+  void check() {
+    if (script().isPresent()) {
+      UsageCheck.require(
+          has(List.of("--script", "--duration", "--map", "--web", "--json")),
+          "--script determines the network: use only --duration, --map, --web and --json with it");
+      MapServer.requirePort(web);
+    } else {
+      checkScenario();
+    }
+  }
+
+  private void checkScenario() {
+    scenario();
+    boolean single = seeds() instanceof SeedSelection.One;
+    network.checkLimits();
+    blocks.checkLimits();
+    UsageCheck.require(
+        !largeBlocks || areVaried(),
+        "--large-blocks goes with --seeds and --json only; for a network of your own, use --uplink"
+            + " and --block-size");
+    UsageCheck.require(single || plot == null, "--plot shows a single run; use --seed");
+    UsageCheck.require(single || !map, "--map shows a single run; use --seed");
+    UsageCheck.require(single || web == null, "--web shows a single run; use --seed");
+    MapServer.requirePort(web);
+    if (plot() instanceof OutputTarget.File(var ignored, Path file)) {
+      UsageCheck.require(
+          !OTHER_FORMAT.matcher(file.toString()).matches(),
+          "--plot %s: plots are written as SVG only; end the name with .svg".formatted(file));
+    }
+    UsageCheck.require(
+        !plot().isSameAs(json()), "--plot and --json name the same place; each replaces the other");
+  }
+
+  /** The network and its faults; its seed is used for a single run only. */
+  ScenarioSettings scenario() {
+    boolean isMeasurement = links.links().areLimited() && faults.faults().count() == 0;
+    return new ScenarioSettings(
+        seedOrOne(),
+        network.size(),
+        isMeasurement && !isGiven("--duration") ? MEASUREMENT : duration(),
+        faults.faults(),
+        links.links(),
+        blocks.blocks(network.size(), links.links()),
+        network.nodes());
+  }
+
+  /**
+   * What is done with the network, if that is given.
+   *
+   * @throws IllegalArgumentException with one line that names the option
+   */
+  Optional<Script> script() {
+    try {
+      return Optional.ofNullable(script).map(Script::parse);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("--script: " + e.getMessage(), e);
+    }
+  }
+
+  /** The simulated time. */
+  Duration duration() {
+    if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
+      throw new IllegalArgumentException(
+          "--duration is not from %ss to %sh".formatted(SHORTEST.toSeconds(), LONGEST.toHours()));
+    }
+    return duration;
+  }
+
+  /** The seeds to run. */
+  SeedSelection seeds() {
+    if (seed != null && seeds != null) {
+      throw new IllegalArgumentException("--seed and --seeds exclude each other");
+    }
+    return seeds == null ? new SeedSelection.One(seedOrOne()) : SeedSelection.Range.parse(seeds);
+  }
+
+  private long seedOrOne() {
+    return seed == null ? 1 : seed;
+  }
+
+  /**
+   * Whether each of many seeds determines a network of its own, as in {@link
+   * dev.hearsay.testkit.scenario.RandomScenarios}, since nothing else is said about the network.
+   */
+  boolean areVaried() {
+    return seeds != null && has(List.of("--seeds", "--large-blocks", "--json"));
+  }
+
+  private boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
+  /** Whether no other options are given than these. */
+  private boolean has(List<String> only) {
+    return spec.commandLine().getParseResult().matchedOptions().stream()
+        .allMatch(option -> only.contains(option.longestName()));
+  }
+
+  /** Where the plot of a single run is written. */
+  OutputTarget plot() {
+    return OutputTarget.fileOrStandardOutput("--plot", plot);
+  }
+
+  /** Where the result is written. */
+  OutputTarget json() {
+    return json.target();
+  }
+}

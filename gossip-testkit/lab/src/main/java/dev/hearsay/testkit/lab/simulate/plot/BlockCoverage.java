@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate.plot;
+
+import dev.hearsay.testkit.scenario.ScenarioReport.Propagation;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The share of nodes that blocks have reached by a time. Uses a sample if there are very many
+ * blocks.
+ */
+final class BlockCoverage {
+  private static final int MOST = 2_000;
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  private final List<double[]> arrivals;
+  private final List<Integer> others;
+
+  BlockCoverage(List<Propagation> propagations) {
+    int step = 1 + propagations.size() / MOST;
+    List<Propagation> chosen =
+        propagations.stream().filter(propagation -> propagation.others() > 0).toList();
+    List<Propagation> some =
+        chosen.stream()
+            .filter(propagation -> propagation.number() % step == 0 || step == 1)
+            .toList();
+    this.arrivals = some.stream().map(BlockCoverage::millis).toList();
+    this.others = some.stream().map(Propagation::others).toList();
+  }
+
+  private static double[] millis(Propagation propagation) {
+    return propagation.arrivals().stream()
+        .mapToDouble(time -> time.toNanos() / NANOS_PER_MILLI)
+        .toArray();
+  }
+
+  int count() {
+    return arrivals.size();
+  }
+
+  /** The times in milliseconds at which a block reached the nodes, in order. */
+  double[] arrivals(int block) {
+    return arrivals.get(block).clone();
+  }
+
+  /** The share of nodes after this number of arrivals. */
+  double share(int block, int arrived) {
+    return (double) arrived / others.get(block);
+  }
+
+  /** The shares that all blocks have reached by a time, in ascending order. */
+  double[] at(double millis) {
+    double[] shares = new double[count()];
+    for (int block = 0; block < shares.length; block++) {
+      shares[block] = share(block, countUntil(arrivals.get(block), millis));
+    }
+    Arrays.sort(shares);
+    return shares;
+  }
+
+  private static int countUntil(double[] sorted, double millis) {
+    int found = Arrays.binarySearch(sorted, millis);
+    int count = found >= 0 ? found + 1 : -found - 1;
+    while (count < sorted.length && sorted[count] <= millis) {
+      count++;
+    }
+    return count;
+  }
+
+  /** The shortest time in which a block reached a node; 1 if there is none. */
+  double shortest() {
+    return arrivals.stream().flatMapToDouble(Arrays::stream).min().orElse(1);
+  }
+
+  /** The longest time in which a block reached a node; 1 if there is none. */
+  double longest() {
+    return arrivals.stream().flatMapToDouble(Arrays::stream).max().orElse(1);
+  }
+}

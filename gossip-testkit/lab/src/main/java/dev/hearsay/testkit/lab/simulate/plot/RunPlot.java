@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.simulate.plot;
+
+import dev.hearsay.testkit.lab.simulate.plot.Svg.Anchor;
+import dev.hearsay.testkit.lab.simulate.plot.Svg.Point;
+import dev.hearsay.testkit.scenario.ScenarioReport;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Plots one run. */
+public final class RunPlot {
+  private static final double WIDTH = Panel.LEFT + Panel.WIDTH + 30;
+  private static final double HEAD = 50;
+  private static final double LINE = 18;
+  private static final int MAX_LINE_LENGTH = 125;
+  private static final double GAP = 20;
+
+  private RunPlot() {}
+
+  /**
+   * Returns an SVG document. Equal runs give equal documents.
+   *
+   * @param pushed has listened to the run
+   */
+  public static String of(ScenarioReport report, PushedDeliveries pushed) {
+    Svg svg = new Svg();
+    String title =
+        "%s nodes of %s organization%s, seed %s"
+            .formatted(
+                report.settings().size().nodes(),
+                report.settings().size().orgs(),
+                report.settings().size().orgs() == 1 ? "" : "s",
+                report.settings().seed());
+    svg.text("title", new Point(Panel.LEFT, 30), Anchor.START, title);
+    double top = HEAD;
+    for (String line : lines(report.settings().command())) {
+      svg.text("faint", new Point(Panel.LEFT, top), Anchor.START, line);
+      top += LINE;
+    }
+    new DisseminationPanel(svg, top, report.blocks().propagations(), pushed).draw();
+    MembershipPanel membership =
+        new MembershipPanel(svg, top + DisseminationPanel.HEIGHT + GAP, report);
+    membership.draw();
+    return svg.document(title, WIDTH, top + DisseminationPanel.HEIGHT + GAP + membership.height());
+  }
+
+  /** Breaks a long command between words and between names of faults. */
+  private static List<String> lines(String command) {
+    List<String> lines = new ArrayList<>();
+    StringBuilder line = new StringBuilder();
+    for (String word : command.split("(?<=[ ,])", -1)) {
+      if (line.length() + word.length() > MAX_LINE_LENGTH) {
+        lines.add(line.toString());
+        line.setLength(0);
+      }
+      line.append(word);
+    }
+    lines.add(line.toString());
+    return lines;
+  }
+}

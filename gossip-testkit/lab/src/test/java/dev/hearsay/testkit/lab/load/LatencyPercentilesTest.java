@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.lab.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class LatencyPercentilesTest {
+
+  @Test
+  void everyPercentileIsAMeasuredTime() {
+    long[] hundred = LongStream.rangeClosed(1, 100).map(i -> (101 - i) * 1_000_000).toArray();
+    LatencyPercentiles times = LatencyPercentiles.of(hundred);
+    assertThat(times.count()).isEqualTo(100);
+    assertThat(times.millis(50)).isEqualTo(50);
+    assertThat(times.millis(99)).isEqualTo(99);
+    assertThat(times.millis(99.5)).isEqualTo(100);
+    assertThat(times.millis(100)).isEqualTo(100);
+  }
+
+  @Test
+  void millisecondsHaveThreeDecimalPlaces() {
+    assertThat(LatencyPercentiles.of(new long[] {1_234_567}).millis(50)).isEqualTo(1.235);
+  }
+
+  @Test
+  void withoutMeasurementsThereAreNoPercentiles() {
+    LatencyPercentiles none = LatencyPercentiles.of(new long[0]);
+    assertThat(none.toJson()).containsEntry("p50", null).containsEntry("max", null);
+    assertThatIllegalStateException().isThrownBy(() -> none.millis(50));
+  }
+}
