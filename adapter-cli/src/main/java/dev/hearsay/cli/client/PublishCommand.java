@@ -3,11 +3,11 @@
 package dev.hearsay.cli.client;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.Pacer;
 import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.cli.generate.SignatureAlgorithms;
 import dev.hearsay.cli.support.BlockSizeOption;
 import dev.hearsay.cli.support.ExitCodes;
-import dev.hearsay.cli.support.Pacer;
 import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;

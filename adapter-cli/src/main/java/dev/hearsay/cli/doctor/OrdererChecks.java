@@ -2,12 +2,12 @@
 
 package dev.hearsay.cli.doctor;
 
+import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
 import dev.hearsay.cli.node.NodePreview;
-import dev.hearsay.cli.support.Pacer;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;

@@ -2,9 +2,9 @@
 
 package dev.hearsay.cli.inspect;
 
+import dev.hearsay.application.base.Pacer;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.client.AdminException;
-import dev.hearsay.cli.support.Pacer;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.report.EventFeed;

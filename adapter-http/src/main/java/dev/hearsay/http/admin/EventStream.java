@@ -5,7 +5,7 @@ package dev.hearsay.http.admin;
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import dev.hearsay.cli.support.Pacer;
+import dev.hearsay.application.base.Pacer;
 import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.map.ObservationJson;
 import dev.hearsay.http.operations.JsonResponse;

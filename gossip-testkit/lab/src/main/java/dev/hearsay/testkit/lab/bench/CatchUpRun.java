@@ -2,9 +2,9 @@
 
 package dev.hearsay.testkit.lab.bench;
 
+import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.node.NodeSettings;
-import dev.hearsay.cli.support.Pacer;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetwork;

@@ -2,8 +2,8 @@
 
 package dev.hearsay.testkit.lab.demo;
 
+import dev.hearsay.application.base.Pacer;
 import dev.hearsay.cli.client.Workload;
-import dev.hearsay.cli.support.Pacer;
 import dev.hearsay.cli.support.Quantity;
 import dev.hearsay.testkit.lab.demo.DemoResult.Cost;
 import dev.hearsay.testkit.lab.demo.DemoResult.Formation;

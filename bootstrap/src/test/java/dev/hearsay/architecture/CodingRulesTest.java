@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import dev.hearsay.conventions.SourceTree;
+import dev.hearsay.wire.BoundedParser;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Rules for code within the modules. {@link RulesCanFailTest} shows that each one can fail. */
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
+final class CodingRulesTest {
+  private static final DescribedPredicate<JavaClass> GENERATED =
+      HexagonTest.in(
+          "wire.common..", "wire.gossip..", "wire.msp..", "wire.orderer..", "wire.peer..");
+
+  private CodingRulesTest() {}
+
+  @ArchTest
+  static final ArchRule ONLY_THE_BOUNDED_PARSER_PARSES_PROTOBUF =
+      noClasses()
+          .that(not(GENERATED))
+          .and()
+          .doNotHaveFullyQualifiedName(BoundedParser.class.getName())
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "parses protobuf",
+                  access ->
+                      access.getName().matches("parser|parse\\w*From|mergeDelimitedFrom")
+                          && GENERATED
+                              .or(resideInAPackage("com.google.protobuf"))
+                              .test(access.getTargetOwner())))
+          .because("a generated parser allocates up to a hundred times the size of its input");
+
+  @ArchTest
+  static final ArchRule NODE_LOOP_HAS_NO_SYNCHRONIZED_METHOD =
+      noMethods()
+          .that()
+          .areDeclaredInClassesThat(HexagonTest.in("domain..", "application.node.."))
+          .should()
+          .haveModifier(JavaModifier.SYNCHRONIZED)
+          .because("only one thread calls it");
+
+  @ArchTest
+  static final ArchRule STATIC_FIELDS_ARE_FINAL =
+      fields()
+          .that()
+          .areStatic()
+          .and()
+          .areDeclaredInClassesThat(not(GENERATED))
+          .should()
+          .beFinal()
+          .because("many nodes run in one process");
+
+  @ArchTest
+  static final ArchRule NO_FIELD_IS_OPTIONAL =
+      noFields()
+          .should()
+          .haveRawType(Optional.class)
+          .because("an absent value is a type of its own or a nullable private field");
+
+  @ArchTest
+  static final ArchRule NOTHING_SLEEPS =
+      noClasses()
+          // Exception: the relay between containers delays bytes to imitate a slow link.
+          .that()
+          .doNotHaveFullyQualifiedName("dev.hearsay.testkit.containers.relay.Pipe")
+          .should()
+          .accessTargetWhere(
+              describe(
+                  "sleeps",
+                  access ->
+                      access.getName().equals("sleep")
+                          && belongToAnyOf(Thread.class, TimeUnit.class)
+                              .test(access.getTargetOwner())))
+          .because("code that waits must wait for a condition");
+
+  @ArchTest
+  static void nodeLoopHasNoSynchronizedBlock(JavaClasses classes) {
+    SynchronizedBlocks domain = SynchronizedBlocks.in(classes, "dev.hearsay.domain");
+    SynchronizedBlocks node = SynchronizedBlocks.in(classes, "dev.hearsay.application.node");
+
+    assertThat(domain.findings()).isEmpty();
+    assertThat(domain.scanned()).isGreaterThan(200);
+    assertThat(node.findings()).isEmpty();
+    assertThat(node.scanned()).isGreaterThan(15);
+  }
+
+  /** An adapter that bootstrap does not depend on would escape all rules. */
+  @ArchTest
+  static void everyAdapterIsChecked(JavaClasses classes) {
+    List<String> sources =
+        SourceTree.ofTheRepository().production().stream()
+            .map(SourceTree::unixPath)
+            .filter(file -> file.startsWith("adapter-") && !file.endsWith("package-info.java"))
+            .map(file ->
+                file.substring(file.indexOf("dev/hearsay/"), file.lastIndexOf('.'))
+                    .replace('/', '.'))
+            .toList();
+
+    assertThat(sources).hasSizeGreaterThan(200).allMatch(classes::contain);
+  }
+}

@@ -1,0 +1,254 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.stream.Stream;
+
+/**
+ * The architecture, as rules. {@code docs/architecture.md} explains it, and {@link
+ * RulesCanFailTest} shows that each rule can fail.
+ *
+ * <pre>
+ *   driving adapters         the hexagon          driven adapters
+ *                       +-------------------+
+ *   cli  ----+          |    application    |          +---- grpc, crypto, pkcs11, wire
+ *            +--------> |   +-----------+   | <--------+---- ledger, mvstore
+ *   http ----+          |   |  domain   |   |          +---- metrics
+ *                       +---+-----------+---+
+ *   testkit uses all of the above. bootstrap wires all of it with Guice.
+ * </pre>
+ */
+@AnalyzeClasses(packages = "dev.hearsay", importOptions = ImportedClasses.WithoutTests.class)
+final class HexagonTest {
+  private static final String DOMAIN = "*.hearsay.domain..";
+  private static final String APPLICATION = "*.hearsay.application..";
+  private static final String TEST_KIT = "*.hearsay.testkit..";
+  private static final String BOOTSTRAP = "*.hearsay.bootstrap..";
+
+  /** Every other top-level package is an adapter, so a new adapter needs no new rule. */
+  private static final DescribedPredicate<JavaClass> ADAPTERS =
+      in("*..")
+          .and(resideOutsideOfPackages(DOMAIN, APPLICATION, TEST_KIT, BOOTSTRAP))
+          .as("adapters");
+
+  private static final DescribedPredicate<JavaClass> DRIVING = in("cli..", "http..");
+
+  private HexagonTest() {}
+
+  // ---- from the outside in
+
+  @ArchTest
+  static final ArchRule DEPENDENCIES_POINT_INWARD =
+      layeredArchitecture()
+          .consideringOnlyDependenciesInLayers()
+          .layer("bootstrap")
+          .definedBy(BOOTSTRAP)
+          .layer("test kit")
+          .definedBy(TEST_KIT)
+          .layer("adapters")
+          .definedBy(ADAPTERS)
+          .layer("application")
+          .definedBy(APPLICATION)
+          .layer("domain")
+          .definedBy(DOMAIN)
+          .whereLayer("bootstrap")
+          .mayNotBeAccessedByAnyLayer()
+          .whereLayer("test kit")
+          .mayOnlyBeAccessedByLayers("bootstrap")
+          .whereLayer("adapters")
+          .mayOnlyBeAccessedByLayers("test kit", "bootstrap")
+          .whereLayer("application")
+          .mayOnlyBeAccessedByLayers("adapters", "test kit", "bootstrap")
+          // Exception: container tests embed a node, as any application does. The package is in
+          // adapter-embed, and keeps its name because it is public API.
+          .ignoreDependency(in("testkit.containers.."), in("bootstrap.embed.."));
+
+  @ArchTest
+  static final ArchRule ONLY_BOOTSTRAP_USES_GUICE =
+      noClasses()
+          .that(not(resideInAPackage(BOOTSTRAP)).or(in("bootstrap.embed..")))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("com.google.inject..", "jakarta.inject..", "javax.inject..")
+          .because("an application that embeds a node chooses its own dependency injection");
+
+  @ArchTest
+  static final ArchRule ADAPTERS_DO_NOT_KNOW_EACH_OTHER =
+      slices()
+          .matching("*.hearsay.(*)..")
+          .should()
+          .notDependOnEachOther()
+          .ignoreDependency(not(ADAPTERS), alwaysTrue())
+          .ignoreDependency(alwaysTrue(), not(ADAPTERS))
+          // Exception: all adapters that speak Fabric's formats share its protobuf definitions.
+          .ignoreDependency(alwaysTrue(), in("wire.."))
+          // Exception: the CLI is the client of the admin API, and serves the live map.
+          .ignoreDependency(in("cli.."), in("http.."))
+          // Exception: the CLI generates, reads and diagnoses Fabric's certificates, block files
+          // and gRPC connections, which are these adapters' own technologies.
+          .ignoreDependency(in("cli.."), in("crypto..", "grpc..", "ledger.."))
+          // Exception: the HTTP endpoints serve the Prometheus registry on the metrics adapter's
+          // server, and read the same PEM files for TLS as the gRPC adapter.
+          .ignoreDependency(in("http.."), in("metrics..", "grpc.."))
+          // Exception: a block file's hashes are checked before there is a node with a crypto port.
+          .ignoreDependency(named("ledger.ChannelFile"), named("crypto.block.BlockHeadline"))
+          .because("each adapter can be replaced without changing another one");
+
+  @ArchTest
+  static final ArchRule DRIVEN_ADAPTERS_NEED_ONLY_THE_DOMAIN =
+      noClasses()
+          .that(ADAPTERS.and(not(DRIVING)))
+          // Exception: it implements LedgerStore, a port of the application, with BlockLog.
+          .and(not(in("ledger..")))
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage(APPLICATION)
+          .because("their ports are in the domain");
+
+  @ArchTest
+  static final ArchRule APPLICATION_USES_NO_LIBRARY_BUT_SLF4J =
+      classes()
+          .that()
+          .resideInAPackage(APPLICATION)
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage(APPLICATION, DOMAIN, "java..", "org.jspecify..", "org.slf4j..")
+          .because("every technology stays behind a port");
+
+  @ArchTest
+  static final ArchRule APPLICATION_DOES_NO_IO =
+      noClasses()
+          .that()
+          .resideInAPackage(APPLICATION)
+          // Exception: BlockLog is public API of this artifact, so it and its helpers cannot move
+          // to adapter-ledger.
+          .and(
+              not(
+                  named(
+                      "application.ledger.(BlockLog|BlockLogRecord|BlockLogScan|BlockIndex|SharedFile|DurableFiles)")))
+          // Exception: likewise for Recorder and Replay, whose files this class reads and writes.
+          .and(not(named("application.recording.RecordingFile")))
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage("java.net..", "java.nio.channels..")
+                  .or(belongToAnyOf(Files.class))
+                  .or(
+                      describe(
+                          "open files",
+                          type ->
+                              type.getName()
+                                  .matches("java\\.io\\.(RandomAccess)?File(?!NotFound).*"))))
+          .because("files and sockets belong to adapters");
+
+  @ArchTest
+  static final ArchRule DOMAIN_IS_PURE =
+      classes()
+          .that()
+          .resideInAPackage(DOMAIN)
+          .should()
+          .onlyDependOnClassesThat(
+              resideInAnyPackage(
+                      DOMAIN,
+                      "java.lang",
+                      "java.lang.annotation",
+                      "java.lang.invoke",
+                      "java.lang.runtime",
+                      "java.math",
+                      "java.nio",
+                      "java.nio.charset",
+                      "java.time",
+                      "java.util",
+                      "java.util.function",
+                      "java.util.stream",
+                      "org.jspecify.annotations")
+                  // Exception: a hash is a pure function, although the JDK looks up its provider.
+                  .or(belongToAnyOf(MessageDigest.class, NoSuchAlgorithmException.class))
+                  // Exception: a path is a value, which names a file without reading it.
+                  .or(belongToAnyOf(Path.class)))
+          .because("protocol decisions need no library, no I/O and no threads");
+
+  @ArchTest
+  static final ArchRule DOMAIN_KNOWS_NO_STORAGE_LAYOUT =
+      noClasses()
+          .that()
+          .resideInAPackage(DOMAIN)
+          // Exception: both transient stores share this layout, and the domain is the only module
+          // that both may depend on.
+          .and(not(named("domain.privatedata.(Table|TransientTables|TransientData)")))
+          .should()
+          .dependOnClassesThat(named("domain.privatedata.Table"));
+
+  @ArchTest
+  static final ArchRule NODE_LOOP_IS_DETERMINISTIC =
+      noClasses()
+          .that(in("domain..", "application.node.."))
+          .should()
+          .accessTargetWhere(new NondeterministicCalls())
+          .because("the simulator and replay need the same result for the same inputs");
+
+  // ---- everywhere
+
+  @ArchTest
+  static final ArchRule PACKAGES_HAVE_NO_CYCLES =
+      slices()
+          .matching("*.hearsay.(**)")
+          .should()
+          .beFreeOfCycles()
+          .because("the packages in a cycle can only be understood together");
+
+  // ---- the test kit
+
+  @ArchTest
+  static final ArchRule PRODUCTION_NODES_NEED_NO_TEST_KIT =
+      noClasses()
+          .that()
+          .resideInAPackage(BOOTSTRAP)
+          // Exception: Main lists the lab's commands, and bootstrap.lab wires their nodes.
+          .and(not(named("bootstrap.Main")).and(not(in("bootstrap.lab.."))))
+          .should()
+          .dependOnClassesThat(
+              // Exception: the in-memory and example adapters have Guice modules, like all
+              // adapters.
+              resideInAPackage(TEST_KIT).and(not(in("testkit.memory..", "testkit.examples.."))));
+
+  @ArchTest
+  static final ArchRule EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK =
+      classes()
+          .that(in("testkit.examples.."))
+          .should()
+          .onlyDependOnClassesThat(
+              in("domain..", "testkit.examples..")
+                  .or(resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify..")))
+          .because("they show that an adapter needs only its port and a technology");
+
+  /** The classes in these packages, which are relative to the root package. */
+  static DescribedPredicate<JavaClass> in(String... packages) {
+    return resideInAnyPackage(
+        Stream.of(packages).map(name -> "*.hearsay." + name).toArray(String[]::new));
+  }
+
+  /** The classes whose relative name matches a regular expression, with their nested classes. */
+  private static DescribedPredicate<JavaClass> named(String name) {
+    return describe(name, type -> type.getName().matches("\\w+\\.hearsay\\." + name + "(\\$.*)?"));
+  }
+}

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.architecture;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
+
+/** The classes that tests check, read once. */
+public final class ImportedClasses {
+  /** All production classes, including those of the test kit. */
+  public static final JavaClasses PROGRAM =
+      new ClassFileImporter().withImportOption(new WithoutTests()).importPackages("dev.hearsay");
+
+  /** The classes that break the rules. */
+  static final JavaClasses FIXTURES = new ClassFileImporter().importPackages("fixture.hearsay");
+
+  private ImportedClasses() {}
+
+  /** Leaves out test classes, including those in the test jars of other modules. */
+  public static final class WithoutTests implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return Predefined.DO_NOT_INCLUDE_TESTS.includes(location) && !location.contains("-tests.jar");
+    }
+  }
+}

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.conventions.SourceTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PortContractsTest {
+  /** The simulator takes its random numbers and its codec from the program. */
+  private static final Set<String> WITH_ONE_ADAPTER = Set.of("MessageCodec", "Randomness");
+
+  private final PortContracts program =
+      new PortContracts("dev.hearsay", ImportedClasses.PROGRAM, SourceTree.ofTheRepository());
+
+  @Test
+  void thereArePortsToCheck() {
+    assertThat(program.ports()).hasSizeGreaterThan(8).contains("Comm", "GossipMetrics");
+  }
+
+  @Test
+  void anInterfaceThatAPortExtendsIsARoleUnlessItHasItsOwnContract() {
+    assertThat(program.ports())
+        .contains("MessageCryptoService", "Ledger", "BlockReader")
+        .doesNotContain("SigningService", "BlockVerifier");
+  }
+
+  @Test
+  void everyPortHasAContract() {
+    assertThat(program.withoutContract()).isEmpty();
+  }
+
+  @Test
+  void everyContractIsExtendedInTwoModules() {
+    assertThat(program.withFewerThanTwoAdapters())
+        .containsExactlyInAnyOrderElementsOf(WITH_ONE_ADAPTER);
+  }
+
+  @Test
+  void reportsPortWithoutContract(@TempDir Path root) throws IOException {
+    assertThat(fixture(root).ports()).containsExactly("TestedPort", "UntestedPort");
+    assertThat(fixture(root).withoutContract()).containsExactly("UntestedPort");
+  }
+
+  @Test
+  void reportsPortWithOneAdapter(@TempDir Path root) throws IOException {
+    adapter(root, "adapter-a");
+    assertThat(fixture(root).withFewerThanTwoAdapters()).contains("TestedPort");
+
+    adapter(root, "adapter-b");
+    assertThat(fixture(root).withFewerThanTwoAdapters()).containsExactly("UntestedPort");
+  }
+
+  private static void adapter(Path root, String module) throws IOException {
+    Path file = root.resolve(module).resolve("src/test/java/PassesTest.java");
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, "class PassesTest extends TestedPortContract {}");
+  }
+
+  private static PortContracts fixture(Path root) {
+    return new PortContracts("fixture.hearsay", ImportedClasses.FIXTURES, SourceTree.below(root));
+  }
+}

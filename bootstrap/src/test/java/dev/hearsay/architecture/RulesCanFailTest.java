@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.lang.ArchRule;
+import fixture.hearsay.domain.id.Nondeterministic;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Each rule is broken by a class of the fixtures, and reports it. */
+@Tag("slow")
+class RulesCanFailTest {
+  private static final JavaClasses CLASSES = ImportedClasses.FIXTURES;
+
+  @Test
+  void reportsDomainThatDependsOnLibrary() {
+    assertFound(
+        HexagonTest.DOMAIN_IS_PURE,
+        "org.slf4j.Logger",
+        "java.io.File",
+        "fixture.hearsay.bootstrap.Program",
+        "java.util.concurrent.CompletableFuture");
+  }
+
+  @Test
+  void reportsApplicationThatDependsOnWireOrAdapter() {
+    assertFound(
+        HexagonTest.APPLICATION_USES_NO_LIBRARY_BUT_SLF4J,
+        "com.google.protobuf.ByteString",
+        "fixture.hearsay.grpc.GrpcAdapter");
+  }
+
+  @Test
+  void reportsWireThatDependsOnTransport() {
+    assertFound(HexagonTest.ADAPTERS_DO_NOT_KNOW_EACH_OTHER, "fixture.hearsay.grpc.GrpcAdapter");
+  }
+
+  @Test
+  void reportsAdaptersThatDependOnEachOtherOrOnTheApplication() {
+    assertThat(violations(HexagonTest.ADAPTERS_DO_NOT_KNOW_EACH_OTHER))
+        .anyMatch(line -> line.contains("GrpcAdapter") && line.contains("CryptoAdapter"))
+        .anyMatch(line -> line.contains("MvStoreAdapter") && line.contains("MetricsAdapter"))
+        .anyMatch(line -> line.contains("Pkcs11Adapter") && line.contains("MetricsAdapter"))
+        .anyMatch(line -> line.contains("NewAdapter") && line.contains("MetricsAdapter"));
+    assertFound(HexagonTest.DRIVEN_ADAPTERS_NEED_ONLY_THE_DOMAIN, "MetricsAdapter.leaky");
+  }
+
+  @Test
+  void reportsDomainThatDependsOnGrpc() {
+    assertFound(HexagonTest.DOMAIN_IS_PURE, "io.grpc.Status");
+  }
+
+  @Test
+  void reportsApplicationThatOpensFilesOrSockets() {
+    assertFound(
+        HexagonTest.APPLICATION_DOES_NO_IO,
+        "java.nio.file.Files",
+        "java.io.FileInputStream",
+        "java.net.Socket");
+  }
+
+  @Test
+  void reportsDomainThatKnowsTheStorageLayout() {
+    assertFound(HexagonTest.DOMAIN_KNOWS_NO_STORAGE_LAYOUT, "DependsOnTransportAndStorage");
+  }
+
+  @Test
+  void reportsGuiceOutsideBootstrap() {
+    assertFound(HexagonTest.ONLY_BOOTSTRAP_USES_GUICE, "com.google.inject.Guice");
+  }
+
+  @Test
+  void reportsProtobufParsedWithoutABudget() {
+    assertFound(
+        CodingRulesTest.ONLY_THE_BOUNDED_PARSER_PARSES_PROTOBUF, "Block.parseFrom", "Block.parser");
+  }
+
+  @Test
+  void reportsDependencyOnBootstrap() {
+    assertFound(
+        HexagonTest.DEPENDENCIES_POINT_INWARD,
+        "fixture.hearsay.domain.id.DependsOnLibraryAndFiles");
+  }
+
+  @Test
+  void reportsContainersThatDependOnTheProgram() {
+    assertFound(HexagonTest.DEPENDENCIES_POINT_INWARD, "DependsOnTheProgram");
+  }
+
+  @Test
+  void reportsExampleThatDependsOnLibraryOrAdapter() {
+    assertFound(
+        HexagonTest.EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK,
+        "org.slf4j.Logger",
+        "fixture.hearsay.grpc.GrpcAdapter");
+  }
+
+  @Test
+  void reportsAdapterThatDependsOnTheTestKit() {
+    assertFound(HexagonTest.DEPENDENCIES_POINT_INWARD, "SomeContract");
+  }
+
+  @Test
+  void reportsSimulationInBootstrapButNeitherMemoryTransportNorExample() {
+    assertThat(violations(HexagonTest.PRODUCTION_NODES_NEED_NO_TEST_KIT))
+        .anyMatch(line -> line.contains("bootstrap.Program") && line.contains("SomeScenario"))
+        .noneMatch(line -> line.matches(".*(SimulateCommand|MemoryAdapter|ExampleAdapter).*"));
+  }
+
+  @Test
+  void reportsDependencyThatIsNotAllowedBetweenDomainPackages() {
+    assertThatThrownBy(() -> new DomainPackagesTest().packagesDependOnlyOnAllowedOnes(CLASSES))
+        .hasMessageContainingAll("message.DependsOnLaterPackage", "port.TypeOfLaterPackage")
+        .hasMessageNotContaining("Class <fixture.hearsay.domain.port");
+  }
+
+  @Test
+  void reportsDomainPackageThatIsNotListed() {
+    assertThatThrownBy(() -> new DomainPackagesTest().everyPackageIsListed(CLASSES))
+        .hasMessageContaining("domain.unplanned.TypeOfUnplannedPackage");
+  }
+
+  @Test
+  void reportsCyclesWithinAndBetweenModules() {
+    assertFound(
+        HexagonTest.PACKAGES_HAVE_NO_CYCLES,
+        "Slice domain.message",
+        "Slice domain.port",
+        "Slice metrics",
+        "Slice websocket");
+  }
+
+  @Test
+  void reportsEveryNondeterministicMethod() {
+    List<String> found = violations(HexagonTest.NODE_LOOP_IS_DETERMINISTIC);
+
+    for (Method method : Nondeterministic.class.getDeclaredMethods()) {
+      if (!method.isSynthetic()) {
+        assertThat(found)
+            .as(method.getName())
+            .anyMatch(line -> line.contains("Nondeterministic." + method.getName() + "("));
+      }
+    }
+    assertThat(
+            Arrays.stream(Nondeterministic.class.getDeclaredMethods())
+                .filter(m -> !m.isSynthetic()))
+        .hasSizeGreaterThan(15);
+  }
+
+  @Test
+  void reportsNodeThatReadsTheClock() {
+    assertFound(HexagonTest.NODE_LOOP_IS_DETERMINISTIC, "application.node.ReadsTheClock");
+  }
+
+  @Test
+  void reportsSynchronizedMethodAndBlock() {
+    assertFound(
+        CodingRulesTest.NODE_LOOP_HAS_NO_SYNCHRONIZED_METHOD,
+        "UsesMonitors.byModifier",
+        "ReadsTheClock.byModifier");
+    assertThat(SynchronizedBlocks.in(CLASSES, "fixture.hearsay.domain").findings())
+        .containsExactly("fixture.hearsay.domain.id.UsesMonitors.byBlock");
+  }
+
+  @Test
+  void reportsStaticFieldThatIsNotFinal() {
+    assertFound(
+        CodingRulesTest.STATIC_FIELDS_ARE_FINAL, "MetricsAdapter.nodes", "Handwritten.count");
+  }
+
+  @Test
+  void reportsOptionalField() {
+    assertFound(CodingRulesTest.NO_FIELD_IS_OPTIONAL, "MetricsAdapter.leaky");
+  }
+
+  @Test
+  void reportsSleeping() {
+    assertFound(CodingRulesTest.NOTHING_SLEEPS, "MetricsAdapter.waitAWhile", "TimeUnit.sleep");
+  }
+
+  private static List<String> violations(ArchRule rule) {
+    return rule.evaluate(CLASSES).getFailureReport().getDetails();
+  }
+
+  private static void assertFound(ArchRule rule, String... names) {
+    List<String> found = violations(rule);
+    for (String name : names) {
+      assertThat(found).as(name).anyMatch(line -> line.contains(name));
+    }
+  }
+}

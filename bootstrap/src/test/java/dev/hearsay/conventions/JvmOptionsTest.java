@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.conventions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The decision about options of the JVM says of each that it is safe, and why. */
+class JvmOptionsTest {
+  private static final String DECISION = "docs/adr/0048-options-of-the-jvm.md";
+
+  private static final List<String> FILES =
+      List.of(
+          "dist/archive/src/hearsay",
+          "Dockerfile",
+          "bootstrap/src/image/ImageFiles.java",
+          "gossip-testkit/containers/src/main/java/dev/hearsay/testkit/containers/HearsayContainer.java",
+          "docs/howto/embed.md");
+
+  /** Without values. The sign of a switch belongs to its name, since one of both may be unsafe. */
+  private static final Pattern OPTION =
+      Pattern.compile(
+          "(?<![\\w-])(?:-XX:[+-]?\\w+|-X(?:log|m[sx])|--[a-z-]+-access|-D(?:io|com)\\.[\\w.]+\\w)");
+
+  private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| (`[^|]+`) \\|");
+
+  @Test
+  void everyOptionThatJavaGetsIsExplained() {
+    Set<String> given = new TreeSet<>();
+    FILES.forEach(file -> given.addAll(options(read(file))));
+
+    Set<String> explained = new TreeSet<>();
+    FIRST_CELL
+        .matcher(read(DECISION))
+        .results()
+        .forEach(cell -> explained.addAll(options(cell.group(1))));
+
+    assertThat(given).hasSizeGreaterThan(20).isEqualTo(explained);
+  }
+
+  private static List<String> options(String text) {
+    return OPTION.matcher(text).results().map(MatchResult::group).toList();
+  }
+
+  private static String read(String file) {
+    try {
+      return Files.readString(SourceTree.repositoryRoot().resolve(file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

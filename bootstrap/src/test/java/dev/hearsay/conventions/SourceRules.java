@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.conventions;
+
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Rules about sources that class files say nothing about: licence, package descriptions, forbidden
+ * words, names.
+ */
+final class SourceRules {
+  private static final String LICENCE = "// SPDX-License-Identifier: Apache-2.0";
+  private static final String PACKAGE_INFO = "package-info.java";
+  private static final String ABOUT_RULES = "conventions/";
+
+  private static final List<String> FORBIDDEN =
+      List.of("TODO", "FIXME", "@Disabled", "Thread.sleep(", "org.mockito", "@SuppressFBWarnings");
+
+  private final SourceTree tree;
+
+  SourceRules(SourceTree tree) {
+    this.tree = tree;
+  }
+
+  /** The sources whose first line does not name the licence. */
+  List<Path> withoutLicence() {
+    return tree.files().stream()
+        .filter(file -> !tree.text(file).lines().findFirst().equals(Optional.of(LICENCE)))
+        .toList();
+  }
+
+  /** The {@code package-info} files that are missing, lack a description or {@code @NullMarked}. */
+  Set<Path> packagesWithoutDescription() {
+    Set<Path> found = new LinkedHashSet<>();
+    for (Path file : tree.production()) {
+      Path description = file.resolveSibling(PACKAGE_INFO);
+      String text = tree.text(description);
+      if (!text.contains("@NullMarked") || !text.contains("/**")) {
+        found.add(description);
+      }
+    }
+    return found;
+  }
+
+  /** The sources with forbidden words, each with the word. */
+  List<String> withForbiddenWords() {
+    return tree.files().stream()
+        .filter(file -> !SourceTree.unixPath(file).contains(ABOUT_RULES))
+        .filter(file -> !SourceTree.unixPath(file).contains("fixture/hearsay/"))
+        .flatMap(file ->
+            FORBIDDEN.stream().filter(tree.text(file)::contains).map(word -> file + ": " + word))
+        .toList();
+  }
+
+  /** The names of several public types, which programs with wildcard imports cannot use. */
+  Set<String> duplicateNames() {
+    Set<String> names = new HashSet<>();
+    return tree.production().stream()
+        .filter(file -> tree.text(file).lines().anyMatch(line -> line.startsWith("public ")))
+        .map(file -> file.getFileName().toString().replace(".java", ""))
+        .filter(name -> !names.add(name))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+}

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.application.log.EventLog;
+import dev.hearsay.bootstrap.node.LogCapture;
+import dev.hearsay.conventions.SourceTree;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.GossipEvent.SeedKind;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.testkit.contracts.GossipEvents;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** {@code docs/howto/operate.md} explains every alert, every line of the log and every metric. */
+class OperatorsManualTest {
+  private static final String PAGE = "docs/howto/operate.md";
+  private static final Path ROOT = SourceTree.repositoryRoot();
+  private static final String LOGGER = "hearsay.test.manual";
+
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^\\| (INFO|WARN|ERROR) \\| (.+?) \\|(?: |$)");
+  private static final Pattern CODE = Pattern.compile("`([^`\\n]+)`");
+  private static final Pattern STRING = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
+  private static final Pattern STATEMENT =
+      Pattern.compile(
+          "\\bLOG\\s*\\.(info|warn|error)\\(\\s*(%1$s(?:\\s*\\+\\s*%1$s)*)".formatted(STRING));
+  private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)(?s:.*?)runbook: (\\S+)");
+
+  private static final String PROMISED_SERIES =
+      "bootstrap/src/test/resources/dev/hearsay/bootstrap/compatibility/metrics.txt";
+  private static final Pattern SERIES = Pattern.compile("(?m)^(gossip_\\w+):?(.*)$");
+  private static final Pattern LABEL = Pattern.compile("(?!le\\b)\\b(\\w+)");
+  private static final Pattern METRIC =
+      Pattern.compile("(?m)^\\| (`gossip_[^|]+`) \\| ((?:`[^|]+` )?)\\|");
+
+  private final String page = read(PAGE);
+
+  // ---- the log
+
+  @Test
+  void everyLineThatANodeLogsIsExplained() {
+    List<Pattern> explained = explainedLines();
+
+    assertThat(loggedLines())
+        .hasSizeGreaterThan(60)
+        .allMatch(line -> explained.stream().anyMatch(row -> row.matcher(line).matches()));
+  }
+
+  @Test
+  void everyExplainedLineExists() {
+    List<String> logged = loggedLines();
+
+    assertThat(explainedLines())
+        .allMatch(row -> logged.stream().anyMatch(line -> row.matcher(line).matches()));
+  }
+
+  @Test
+  void everyReasonForAWarningIsExplained() {
+    Set<String> explained = found(CODE, page);
+
+    assertThat(Rejection.values())
+        .filteredOn(reason ->
+            linesOf(new GossipEvent.Rejected(reason, "peer", "")).stream()
+                .anyMatch(line -> line.startsWith("WARN")))
+        .hasSizeGreaterThan(30)
+        .allMatch(reason -> explained.contains(reason.words()));
+  }
+
+  /** The lines in the tables, each with its level before it. */
+  private List<Pattern> explainedLines() {
+    List<Pattern> lines = new ArrayList<>();
+    ROW.matcher(page)
+        .results()
+        .forEach(row ->
+            CODE.matcher(row.group(2))
+                .results()
+                .map(code -> row.group(1) + " " + code.group(1))
+                .map(line -> Pattern.compile("\\Q" + line.replace("…", "\\E.+\\Q") + "\\E"))
+                .forEach(lines::add));
+    return lines;
+  }
+
+  private static List<String> loggedLines() {
+    List<String> lines = new ArrayList<>(statements());
+    GossipEvents.everyKind().forEach(event -> lines.addAll(linesOf(event)));
+    ChannelId channel = ChannelId.of("mychannel");
+    Endpoint endpoint = Endpoint.parse("peer0.org1:7051");
+    lines.addAll(linesOf(new GossipEvent.BlocksWaiting(channel, 1_000)));
+    lines.addAll(linesOf(new GossipEvent.LeaderChanged(channel, false)));
+    for (SeedKind kind : SeedKind.values()) {
+      lines.addAll(linesOf(new GossipEvent.SeedUnavailable(endpoint, kind, "refused")));
+    }
+    return lines;
+  }
+
+  /** What a node in a channel logs about an event. */
+  private static List<String> linesOf(GossipEvent event) {
+    try (LogCapture lines = new LogCapture(LOGGER)) {
+      EventLog log = new EventLog(LoggerFactory.getLogger(LOGGER), System::nanoTime);
+      log.on(new GossipEvent.ChannelConfigured(ChannelId.of("mychannel"), 0));
+      log.on(event);
+      if (event instanceof GossipEvent.SeedUnavailable seed) {
+        log.seedReached(seed.endpoint(), seed.kind(), GossipEvents.peer(1));
+      }
+      return lines.lines();
+    }
+  }
+
+  /** What the sources of a node log otherwise, with an {@code x} for each value. */
+  private static List<String> statements() {
+    SourceTree tree = SourceTree.ofTheRepository();
+    return tree.production().stream()
+        .filter(file -> !SourceTree.unixPath(file).matches("gossip-testkit/.*|.*/lab/.*"))
+        .flatMap(file -> STATEMENT.matcher(tree.text(file)).results())
+        .map(statement ->
+            statement.group(1).toUpperCase(Locale.ROOT) + " " + text(statement.group(2)))
+        .toList();
+  }
+
+  private static String text(String literals) {
+    StringBuilder text = new StringBuilder();
+    STRING.matcher(literals).results().forEach(literal -> text.append(literal.group(1)));
+    return text.toString().replace("{}", "x");
+  }
+
+  // ---- alerts
+
+  @Test
+  void everyAlertHasItsSection() {
+    List<MatchResult> alerts =
+        ALERT.matcher(read("docs/operate/prometheus-rules.yml")).results().toList();
+
+    assertThat(alerts)
+        .hasSizeGreaterThan(10)
+        .allSatisfy(alert ->
+            assertThat(alert.group(2))
+                .isEqualTo(PAGE + "#" + alert.group(1).toLowerCase(Locale.ROOT)));
+    assertThat(found(Pattern.compile("(?m)^### (Hearsay\\w+)$"), page))
+        .containsExactlyInAnyOrderElementsOf(
+            alerts.stream().map(alert -> alert.group(1)).distinct().toList());
+  }
+
+  // ---- metrics
+
+  @Test
+  void everyMetricIsExplainedWithItsLabels() {
+    List<Pattern> explained = explainedSeries();
+
+    assertThat(series())
+        .hasSizeGreaterThan(60)
+        .allMatch(line -> explained.stream().anyMatch(row -> row.matcher(line).matches()));
+  }
+
+  @Test
+  void everyExplainedMetricExists() {
+    List<String> series = series();
+
+    assertThat(explainedSeries())
+        .allMatch(row -> series.stream().anyMatch(line -> row.matcher(line).matches()));
+  }
+
+  /** The metrics in the tables, each with its labels in alphabetical order. */
+  private List<Pattern> explainedSeries() {
+    List<Pattern> explained = new ArrayList<>();
+    METRIC
+        .matcher(page)
+        .results()
+        .forEach(row -> {
+          String labels = String.join(", ", found(CODE, row.group(2)));
+          found(CODE, row.group(1)).stream()
+              .map(name -> name.replace("…", "\\w+") + "(_bucket|_sum|_count)?: " + labels)
+              .map(Pattern::compile)
+              .forEach(explained::add);
+        });
+    return explained;
+  }
+
+  /** All that a node serves, with its labels. The promises lack the series of certificates. */
+  private static List<String> series() {
+    String all = read(PROMISED_SERIES) + "gossip_certificate_remaining_seconds: type\n";
+    return SERIES
+        .matcher(all)
+        .results()
+        .map(line -> line.group(1) + ": " + String.join(", ", found(LABEL, line.group(2))))
+        .toList();
+  }
+
+  private static Set<String> found(Pattern pattern, String text) {
+    Set<String> found = new TreeSet<>();
+    pattern.matcher(text).results().map(match -> match.group(1)).forEach(found::add);
+    return found;
+  }
+
+  private static String read(String file) {
+    try {
+      return Files.readString(ROOT.resolve(file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

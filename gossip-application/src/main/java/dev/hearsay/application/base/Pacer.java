@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.base;
+
+import dev.hearsay.cli.client.Workload;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/** Waiting between the blocks of a {@link Workload}. */
+public final class Pacer {
+  private Pacer() {}
+
+  /**
+   * Waits for at most {@code nanos} nanoseconds; returns at once if that is not positive.
+   *
+   * @throws InterruptedException if the thread was interrupted
+   */
+  public static void await(long nanos) throws InterruptedException {
+    if (nanos > 0) {
+      LockSupport.parkNanos(nanos);
+    }
+    if (Thread.interrupted()) {
+      throw new InterruptedException("interrupted while waiting to publish");
+    }
+  }
+
+  /**
+   * Waits for {@code time}.
+   *
+   * @throws InterruptedException if the thread was interrupted
+   */
+  public static void pause(Duration time) throws InterruptedException {
+    long end = System.nanoTime() + time.toNanos();
+    for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
+      await(left);
+    }
+  }
+}
