@@ -56,9 +56,14 @@ public final class NodeModule extends AbstractModule {
       SecurityAdvisor advisor,
       ChannelConfigurations channels,
       TlsTrust tls,
-      Set<GossipMetrics> listeners) {
-    return new NodePorts(
-        comm, codec, crypto, advisor, channels, tls, GossipMetrics.all(List.copyOf(listeners)));
+      GossipMetrics metrics) {
+    return new NodePorts(comm, codec, crypto, advisor, channels, tls, metrics);
+  }
+
+  @Provides
+  @Singleton
+  GossipMetrics metrics(Set<GossipMetrics> listeners) {
+    return GossipMetrics.all(List.copyOf(listeners));
   }
 
   @Provides

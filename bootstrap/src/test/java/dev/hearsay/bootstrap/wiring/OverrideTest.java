@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.google.inject.Binder;
+import com.google.inject.Module;
+import com.google.inject.util.Modules;
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.delivery.DeliveryClientSettings.OrdererOverride;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.privatedata.InMemoryTransientStore;
+import dev.hearsay.application.privatedata.PrivateDataFormat;
+import dev.hearsay.application.service.LoopPorts.OffloadFactory;
+import dev.hearsay.application.service.LoopPorts.SchedulerFactory;
+import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.startup.FullNode;
+import dev.hearsay.application.startup.NodeStartup;
+import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.architecture.ImportedClasses;
+import dev.hearsay.architecture.PortContracts;
+import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.conventions.SourceTree;
+import dev.hearsay.crypto.BcCrypto;
+import dev.hearsay.crypto.CryptoSettings;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.signature.ProviderPreference;
+import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.election.ElectionSettings;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.ChannelConfigurations;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.Offload;
+import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.domain.port.Scheduler;
+import dev.hearsay.domain.port.SecurityAdvisor;
+import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.domain.port.TransientStore;
+import dev.hearsay.grpc.GrpcOrdererSettings;
+import dev.hearsay.grpc.GrpcSettings;
+import dev.hearsay.grpc.GrpcTransports;
+import dev.hearsay.grpc.Listen;
+import dev.hearsay.grpc.TransportSecurity;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.metrics.PrometheusGossipMetrics;
+import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryOrderers;
+import dev.hearsay.testkit.simulation.SimulatedLedger;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** Replacing any port of a complete node is one {@code Modules.override}. */
+@Timeout(300)
+class OverrideTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+
+  /** Each port, with the type that Guice binds for it. */
+  private static final List<Binding> PORTS =
+      List.of(
+          Binding.of(Comm.class),
+          Binding.of(TlsTrust.class),
+          Binding.of(MessageCodec.class),
+          Binding.of(MessageCryptoService.class),
+          Binding.of(SecurityAdvisor.class),
+          Binding.of(ChannelConfigurations.class),
+          Binding.of(GossipMetrics.class),
+          Binding.of(OrdererClient.class),
+          Binding.of(BlockFormat.class),
+          Binding.of(TransientStore.class),
+          Binding.of(PrivateDataFormat.class),
+          Binding.of(Randomness.class),
+          new Binding(Ledger.class, LedgerStore.class),
+          new Binding(BlockReader.class, LedgerStore.class),
+          new Binding(Offload.class, OffloadFactory.class),
+          new Binding(Scheduler.class, SchedulerFactory.class));
+
+  /** A port, and its binding: the port itself, or a factory for it. */
+  record Binding(Class<?> port, Class<?> key) {
+    static Binding of(Class<?> port) {
+      return new Binding(port, port);
+    }
+
+    @Override
+    public String toString() {
+      return port.getSimpleName();
+    }
+  }
+
+  @TempDir private static Path keys;
+  private static NodeFolder network;
+  private static ChannelFile genesis;
+
+  @TempDir private Path ledgers;
+  private final Closer closer = new Closer();
+  private final NodeRuntime runtime = closer.register(new NodeRuntime());
+  private final GrpcTransports transports = closer.register(new GrpcTransports());
+  private final BcCrypto crypto =
+      BcCrypto.open(
+          CryptoSettings.of(network.peer(0).mspFolder(), "Org1MSP"),
+          SignatureProvider.select(ProviderPreference.AUTO),
+          Instant.now());
+  private final MemoryOrderers orderers = new MemoryOrderers(Delivery.immediate());
+
+  private final Endpoint orderer =
+      orderers.configuration(orderers.add("localhost")).orderers().getFirst().endpoint();
+
+  /** The interfaces whose methods the node has called on the replacement. */
+  private final Set<Class<?>> called = ConcurrentHashMap.newKeySet();
+
+  @BeforeAll
+  static void generateKeys() {
+    network = new NodeFolder(keys);
+    genesis = network.channels(CHANNEL.toString()).getFirst();
+  }
+
+  @AfterEach
+  void close() {
+    closer.close();
+  }
+
+  @Test
+  void everyPortOfTheDomainIsListed() {
+    assertThat(PORTS.stream().map(Binding::toString))
+        .containsAll(
+            new PortContracts("dev.hearsay", ImportedClasses.PROGRAM, SourceTree.ofTheRepository())
+                .ports());
+  }
+
+  @ParameterizedTest
+  @FieldSource("PORTS")
+  void nodeUsesTheReplacement(Binding binding) {
+    boolean isOrderer = binding.port() == OrdererClient.class;
+    Object adapter =
+        isOrderer
+            ? orderers.newClient()
+            : Assembly.injector(node(Leadership.NONE)).getInstance(binding.key());
+    Module replacement = binder -> bindObserved(binder, binding.key(), adapter);
+
+    FullNode node =
+        start(
+            Modules.override(node(isOrderer ? Leadership.STATIC : Leadership.NONE))
+                .with(replacement));
+
+    assertThat(node.publisher().publish(CHANNEL, firstBlock())).isEmpty();
+    await()
+        .atMost(TIMEOUT)
+        .until(() ->
+            called.stream()
+                .anyMatch(type ->
+                    type.isAssignableFrom(binding.port())
+                        && type.getName().startsWith("dev.hearsay")));
+  }
+
+  @Test
+  void blockFromAReplacedOrdererClientEndsUpInAReplacedLedger() {
+    SimulatedLedger ledger = new SimulatedLedger();
+    Bytes block = firstBlock();
+    orderers.append(CHANNEL, genesis.block());
+    orderers.append(CHANNEL, block);
+
+    start(
+        Modules.override(node(Leadership.STATIC))
+            .with(binder -> {
+              binder.bind(OrdererClient.class).toInstance(orderers.newClient());
+              binder.bind(LedgerStore.class).toInstance(_ -> ledger);
+            }));
+
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ledger.read(1)).contains(block));
+    assertThat(ledgers).isEmptyDirectory();
+  }
+
+  @Test
+  void adapterThatIsCreatedAtStartupFailsWithItsOwnException() {
+    SetupException unusable = new SetupException("no orderer client today");
+    Module broken =
+        binder ->
+            binder
+                .bind(OrdererClient.class)
+                .toProvider(() -> {
+                  throw unusable;
+                });
+
+    assertThatThrownBy(() -> start(Modules.override(node(Leadership.STATIC)).with(broken)))
+        .isSameAs(unusable);
+  }
+
+  /** A node with the adapters of {@code hearsay node}. */
+  private Module node(Leadership leadership) {
+    TransportSecurity security = new TransportSecurity.Plaintext();
+    DeliveryClientSettings delivery =
+        new DeliveryClientSettings(
+            leadership,
+            ElectionSettings.defaults(),
+            DeliverySettings.defaults(),
+            List.of(new OrdererOverride(Endpoint.of("orderer0.orderer", 7050), orderer, List.of())),
+            true);
+    return new HearsayModule(
+        new NodePlan(NodeSettings.defaults(), Endpoint.of("localhost", 7051), Endpoint.NONE),
+        new StartupPlan(List.of(), closer.register(new ChannelManager(List.of(genesis))), delivery),
+        runtime,
+        List.of(
+            new BcCryptoModule(() -> crypto),
+            new GrpcTransportModule(
+                GrpcSettings.defaults(new Listen.OwnServer("127.0.0.1", 0), security), transports),
+            new GrpcOrdererModule(GrpcOrdererSettings.defaults(security), transports),
+            LedgerModule.inDirectory(ledgers),
+            new PrivateDataModule(() -> new InMemoryTransientStore(1 << 20), 1000),
+            new MetricsModule(new PrometheusGossipMetrics())));
+  }
+
+  private FullNode start(Module node) {
+    return closer.register(Assembly.injector(node).getInstance(NodeStartup.class).start());
+  }
+
+  private static Bytes firstBlock() {
+    return BlockMaker.open("OrdererMSP", network.orderer().resolveSibling(""), genesis.file())
+        .next(10)
+        .serialized();
+  }
+
+  private <T> void bindObserved(Binder binder, Class<T> key, Object adapter) {
+    binder.bind(key).toInstance(observed(key, adapter));
+  }
+
+  /** Forwards to an adapter and records the calls, also on the ports that a factory creates. */
+  private <T> T observed(Class<T> type, Object adapter) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (_, method, arguments) -> {
+              called.add(method.getDeclaringClass());
+              try {
+                Object result = method.invoke(adapter, arguments);
+                Class<?> returned = method.getReturnType();
+                return PORTS.stream().anyMatch(binding -> binding.port() == returned)
+                    ? observed(returned, result)
+                    : result;
+              } catch (InvocationTargetException thrown) {
+                throw thrown.getCause();
+              }
+            }));
+  }
+}
