@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 final class DocumentationReferences {
   private static final Path PROTOCOL = Path.of("docs", "protocol");
-  private static final String ABOUT_RULES = "bootstrap/architecture/";
+  private static final String ABOUT_RULES = "hearsay/docs/DocumentationReferencesTest";
   private static final MarkdownPage NO_PAGE = new MarkdownPage("");
 
   private static final Pattern PAGE_ROW =

@@ -2,11 +2,10 @@
 
 package dev.hearsay.application.base;
 
-import dev.hearsay.cli.client.Workload;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waiting between the blocks of a {@link Workload}. */
+/** Interruptible waiting, for loops that run at a fixed rate or poll. */
 public final class Pacer {
   private Pacer() {}
 
