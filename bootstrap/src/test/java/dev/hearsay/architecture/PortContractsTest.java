@@ -8,6 +8,7 @@ import dev.hearsay.conventions.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,18 @@ class PortContractsTest {
     assertThat(program.ports())
         .contains("MessageCryptoService", "Ledger", "BlockReader")
         .doesNotContain("SigningService", "BlockVerifier");
+  }
+
+  @Test
+  void architecturePageHasARowForEveryPort() throws IOException {
+    List<String> rows = Files.readAllLines(Path.of("..", "docs", "architecture.md"));
+
+    assertThat(program.ports())
+        .allSatisfy(port ->
+            assertThat(rows)
+                .anyMatch(row ->
+                    row.startsWith("| `" + port + "` | Driven")
+                        && row.contains(port + "Contract")));
   }
 
   @Test
