@@ -65,9 +65,4 @@ public record NodeOptions(
   public static NodeOptions joining(List<ChannelFile> channels) {
     return new NodeOptions(channels, null, null, List.of());
   }
-
-  /** Options to join a channel and append its blocks to {@code blockLog}. */
-  public static NodeOptions joining(ChannelFile channel, Path blockLog) {
-    return new NodeOptions(List.of(channel), blockLog, null, List.of());
-  }
 }

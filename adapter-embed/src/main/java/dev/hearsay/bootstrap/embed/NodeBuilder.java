@@ -407,7 +407,8 @@ public final class NodeBuilder {
       return start(endpoint);
     } catch (SetupException e) {
       closer.close();
-      throw new ConfigurationException(String.valueOf(e.getMessage()), e);
+      throw new ConfigurationException(
+          String.valueOf(e.getMessage()), Objects.requireNonNullElse(e.getCause(), e));
     } catch (RuntimeException e) {
       closer.close();
       throw e;

@@ -12,6 +12,7 @@ import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.provider.CryptoAdapter;
 
 /** A gossip node with its adapters, ready to be started once. It commits no blocks. */
 public final class AssembledNode {
@@ -47,6 +48,11 @@ public final class AssembledNode {
   /** The crypto service of the node. */
   public MessageCryptoService crypto() {
     return ports.crypto();
+  }
+
+  /** All crypto ports of the node. */
+  public CryptoAdapter cryptoAdapter() {
+    return new CryptoAdapter(ports.crypto(), ports.advisor(), ports.channels());
   }
 
   /**

@@ -12,13 +12,13 @@ import com.google.inject.ProvisionException;
 import com.google.inject.Stage;
 import com.google.inject.spi.Message;
 import com.google.inject.util.Modules;
+import dev.hearsay.application.startup.NodeStartup;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Creates a node and its adapters from Guice modules. All objects are created at once; there are no
- * implicit bindings and no proxies for circular dependencies.
+ * Creates a node and its adapters from Guice modules. There are no implicit bindings and no proxies
+ * for circular dependencies.
  */
 public final class Assembly {
   private Assembly() {}
@@ -31,39 +31,47 @@ public final class Assembly {
    * @throws CreationException if a binding is missing or duplicate, which is a bug
    */
   public static AssembledNode assemble(List<? extends Module> modules) {
-    return injector(Modules.combine(modules)).getInstance(AssembledNode.class);
+    try {
+      return Guice.createInjector(Stage.PRODUCTION, Modules.combine(modules), new Strict())
+          .getInstance(AssembledNode.class);
+    } catch (CreationException e) {
+      throw firstCause(e, e.getErrorMessages());
+    }
   }
 
   /**
-   * Creates all objects of a module without starting any. For a {@link HearsayModule}, ask the
-   * injector for {@link dev.hearsay.application.startup.NodeStartup}.
+   * Creates the node of a {@link HearsayModule} without starting it. Ask the injector for {@link
+   * NodeStartup}. An adapter is not created if all its ports are overridden.
    *
    * @throws RuntimeException the exception of the first adapter that could not be created
    * @throws CreationException if a binding is missing or duplicate, which is a bug
    */
   public static Injector injector(Module node) {
-    try {
-      return Guice.createInjector(Stage.PRODUCTION, node, new Strict());
-    } catch (CreationException e) {
-      throw firstCause(e.getErrorMessages()).orElse(e);
-    }
+    // this stage creates singletons on demand, and stops at the first one that fails
+    Injector injector = Guice.createInjector(Stage.DEVELOPMENT, node, new Strict());
+    var ignored = provide(injector.getProvider(NodeStartup.class));
+    return injector;
   }
 
-  /** Creates an adapter that is not a singleton, and throws its own exception if that fails. */
-  static <T> T provide(Provider<T> adapter) {
+  /** Creates an object, and throws the adapter's own exception instead of Guice's if that fails. */
+  static <T> T provide(Provider<T> object) {
     try {
-      return adapter.get();
+      return object.get();
     } catch (ProvisionException e) {
-      throw firstCause(e.getErrorMessages()).orElse(e);
+      throw firstCause(e, e.getErrorMessages());
     }
   }
 
-  private static Optional<RuntimeException> firstCause(Collection<Message> errors) {
-    return errors.stream()
-        .map(Message::getCause)
-        .filter(RuntimeException.class::isInstance)
-        .map(RuntimeException.class::cast)
-        .findFirst();
+  private static RuntimeException firstCause(RuntimeException ofGuice, Collection<Message> errors) {
+    for (Message message : errors) {
+      if (message.getCause() instanceof RuntimeException cause) {
+        return cause;
+      }
+      if (message.getCause() instanceof Error cause) {
+        throw cause;
+      }
+    }
+    return ofGuice;
   }
 
   private static final class Strict extends AbstractModule {

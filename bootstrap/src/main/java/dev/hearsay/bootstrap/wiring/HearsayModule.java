@@ -18,6 +18,7 @@ import dev.hearsay.application.startup.StartupPlan;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import java.util.ArrayList;
@@ -63,11 +64,24 @@ public final class HearsayModule extends AbstractModule {
   @Override
   protected void configure() {
     install(new NodeModule(plan, runtime));
+    install(new LoopModule(runtime));
     install(new CodecModule());
+    install(new BlockFormatModule());
     adapters.forEach(this::install);
     Multibinder.newSetBinder(binder(), CommitListener.class);
     OptionalBinder.newOptionalBinder(binder(), OrdererClient.class);
     OptionalBinder.newOptionalBinder(binder(), PrivateDataModule.Handlers.class);
+  }
+
+  @Provides
+  @Singleton
+  GossipMetrics metrics(Set<GossipMetrics> listeners) {
+    return GossipMetrics.all(List.copyOf(listeners));
+  }
+
+  @Provides
+  NodeModule.EventSink eventSink(GossipMetrics metrics) {
+    return new NodeModule.EventSink(metrics);
   }
 
   @Provides

@@ -6,6 +6,7 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import com.google.inject.multibindings.Multibinder;
+import com.google.inject.multibindings.OptionalBinder;
 import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.service.LoopPorts;
 import dev.hearsay.application.service.NodeRuntime;
@@ -19,6 +20,7 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -30,6 +32,9 @@ import java.util.Set;
 public final class NodeModule extends AbstractModule {
   private final NodePlan plan;
   private final NodeRuntime runtime;
+
+  /** Receives the events of the node in place of the set of listeners. */
+  record EventSink(GossipMetrics metrics) {}
 
   /**
    * A node.
@@ -43,8 +48,11 @@ public final class NodeModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    install(new LoopModule(runtime));
     Multibinder.newSetBinder(binder(), GossipMetrics.class);
+    // HearsayModule binds these two. This module must not, since applications that use it alone may
+    // have their own bindings of the ports behind them.
+    OptionalBinder.newOptionalBinder(binder(), LoopPorts.class);
+    OptionalBinder.newOptionalBinder(binder(), EventSink.class);
   }
 
   @Provides
@@ -56,14 +64,11 @@ public final class NodeModule extends AbstractModule {
       SecurityAdvisor advisor,
       ChannelConfigurations channels,
       TlsTrust tls,
-      GossipMetrics metrics) {
+      Set<GossipMetrics> listeners,
+      Optional<EventSink> sink) {
+    GossipMetrics metrics =
+        sink.map(EventSink::metrics).orElseGet(() -> GossipMetrics.all(List.copyOf(listeners)));
     return new NodePorts(comm, codec, crypto, advisor, channels, tls, metrics);
-  }
-
-  @Provides
-  @Singleton
-  GossipMetrics metrics(Set<GossipMetrics> listeners) {
-    return GossipMetrics.all(List.copyOf(listeners));
   }
 
   @Provides
@@ -73,9 +78,11 @@ public final class NodeModule extends AbstractModule {
         plan.externalEndpoint(), plan.internalEndpoint(), Bytes.EMPTY, crypto.self());
   }
 
+  /** The ports come first, so that bad TLS files are reported without waiting for an HSM. */
   @Provides
   @Singleton
-  AssembledNode node(SelfDescription self, NodePorts ports, LoopPorts loop) {
-    return new AssembledNode(plan.settings(), self, ports, runtime, loop);
+  AssembledNode node(NodePorts ports, SelfDescription self, Optional<LoopPorts> loop) {
+    return new AssembledNode(
+        plan.settings(), self, ports, runtime, loop.orElseGet(() -> LoopPorts.defaults(runtime)));
   }
 }

@@ -75,7 +75,8 @@ class ChannelManagerTest {
     String first = folder.value("peer.gossip.endpoint");
     Path two = folder.configureSecondPeer().with("peer.gossip.bootstrap", first).write("two.yaml");
     BlockMaker maker = maker();
-    NodeOptions logging = NodeOptions.joining(folder.channels("mychannel").getFirst(), log);
+    NodeOptions logging =
+        new NodeOptions(List.of(folder.channels("mychannel").getFirst()), log, null, List.of());
     try (NodeProcess publisher = start(NodeOptions.joining(folder.channels("mychannel")), one)) {
       try (NodeProcess follower = start(logging, two)) {
         publish(publisher, maker.next(100));

@@ -101,7 +101,8 @@ class NodeAdaptersTest {
     try (NodeProcess node =
         NodeProcess.start(
             new PeerSettingsReader().read(folder.write("core.yaml")),
-            NodeOptions.joining(folder.channels("mychannel").getFirst(), log))) {
+            new NodeOptions(
+                List.of(folder.channels("mychannel").getFirst()), log, null, List.of()))) {
       assertThat(height(node)).isEqualTo(2);
     }
   }

@@ -136,7 +136,8 @@ class ReconfigurationTest {
     Path theirs = file(others.channel("mychannel", folder.firstOrgInChannel(first))).file();
     folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
     Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
-    NodeOptions logging = NodeOptions.joining(genesis, temporary.resolve("blocks.log"));
+    NodeOptions logging =
+        new NodeOptions(List.of(genesis), temporary.resolve("blocks.log"), null, List.of());
 
     try (NodeProcess follower = start(other, logging)) {
       admin.publish(CHANNEL, orderer.next(10).serialized());
@@ -282,7 +283,9 @@ class ReconfigurationTest {
 
     try (LogCapture log = new LogCapture("hearsay.node");
         NodeProcess late =
-            start(other, NodeOptions.joining(file("mychannel=" + joined), blockLog))) {
+            start(
+                other,
+                new NodeOptions(List.of(file("mychannel=" + joined)), blockLog, null, List.of()))) {
       awaitHeight(late, 3);
 
       assertThat(log.contains("is ignored", 1)).isFalse();
@@ -307,7 +310,8 @@ class ReconfigurationTest {
       throws IOException, InterruptedException {
     folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
     Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
-    NodeOptions logging = NodeOptions.joining(genesis, temporary.resolve("blocks.log"));
+    NodeOptions logging =
+        new NodeOptions(List.of(genesis), temporary.resolve("blocks.log"), null, List.of());
     ConfigEnvelope next =
         NewConfigurations.after(newest, NewConfigurations::addPolicy, administrators);
     admin.publish(CHANNEL, orderer.configuring(unsignedTransaction(next)).serialized());
@@ -342,7 +346,9 @@ class ReconfigurationTest {
 
     for (int run = 0; run < 2; run++) {
       try (NodeProcess late =
-          start(other, NodeOptions.joining(file("mychannel=" + joined), blockLog))) {
+          start(
+              other,
+              new NodeOptions(List.of(file("mychannel=" + joined)), blockLog, null, List.of()))) {
         awaitHeight(late, 4);
         assertThat(config(late).sequence()).isEqualTo(1);
       }
@@ -394,7 +400,8 @@ class ReconfigurationTest {
   void refusedConfigurationIsRefusedAgainAfterARestart() throws IOException, InterruptedException {
     folder.configureSecondPeer().without("peer.gossip.externalEndpoint");
     Path other = folder.with("peer.gossip.bootstrap", first.text()).write("second.yaml");
-    NodeOptions logging = NodeOptions.joining(genesis, temporary.resolve("blocks.log"));
+    NodeOptions logging =
+        new NodeOptions(List.of(genesis), temporary.resolve("blocks.log"), null, List.of());
     admin.publish(CHANNEL, orderer.next(10).serialized());
     publishRefused();
 

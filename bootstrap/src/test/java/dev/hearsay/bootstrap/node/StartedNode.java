@@ -37,7 +37,8 @@ public final class StartedNode {
       Path configuration, String channel, Path blockLog, GossipMetrics listener) {
     return NodeProcess.start(
         new PeerSettingsReader().read(configuration),
-        NodeOptions.joining(ChannelFile.named("--channel", channel), blockLog),
+        new NodeOptions(
+            List.of(ChannelFile.named("--channel", channel)), blockLog, null, List.of()),
         List.of(new ListenerModule(List.of(listener))));
   }
 }

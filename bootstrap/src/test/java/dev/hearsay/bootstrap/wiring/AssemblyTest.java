@@ -14,7 +14,9 @@ import com.google.inject.CreationException;
 import com.google.inject.Module;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import dev.hearsay.application.loop.SecureRandomness;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.domain.discovery.Seed;
@@ -25,7 +27,9 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.testkit.crypto.KeylessAuthority;
@@ -110,6 +114,23 @@ class AssemblyTest {
         .filter(line -> line.getFormattedMessage().startsWith("no external endpoint"))
         .map(ILoggingEvent::getLoggerName)
         .toList();
+  }
+
+  @Test
+  void applicationMayBindPortsThatOnlyACompleteNodeGetsFromGuice() {
+    List<GossipEvent> ofApplication = new CopyOnWriteArrayList<>();
+    Module application =
+        binder -> {
+          binder.bind(GossipMetrics.class).toInstance(ofApplication::add);
+          binder.bind(Randomness.class).toInstance(new SecureRandomness());
+          binder.bind(PrivateDataFormat.class).toInstance(new FabricPrivateDataFormat());
+        };
+
+    Assembly.assemble(List.of(node, new CodecModule(), links, new Keyless(), application))
+        .start()
+        .close();
+
+    assertThat(ofApplication).isEmpty();
   }
 
   @Test

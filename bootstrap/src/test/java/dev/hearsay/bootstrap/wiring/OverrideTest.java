@@ -3,6 +3,7 @@ package dev.hearsay.bootstrap.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import com.google.inject.Binder;
@@ -212,6 +213,39 @@ class OverrideTest {
                 });
 
     assertThatThrownBy(() -> start(Modules.override(node(Leadership.STATIC)).with(broken)))
+        .isSameAs(unusable);
+  }
+
+  @Test
+  void errorInAnAdapterIsNotWrapped() {
+    OutOfMemoryError full = new OutOfMemoryError("planted");
+    Module broken =
+        binder ->
+            binder
+                .bind(Comm.class)
+                .toProvider(() -> {
+                  throw full;
+                });
+
+    assertThatThrownBy(
+            () -> Assembly.injector(Modules.override(node(Leadership.NONE)).with(broken)))
+        .isSameAs(full);
+  }
+
+  @Test
+  void unusableTransportIsReportedBeforeTheKeysAreOpened() {
+    SetupException unusable = new SetupException("no certificate");
+    Module transport =
+        binder ->
+            binder
+                .bind(Comm.class)
+                .toProvider(() -> {
+                  throw unusable;
+                });
+    Module keysInAnHsm = new BcCryptoModule(() -> fail("the keys were opened"));
+
+    assertThatThrownBy(() ->
+            Assembly.injector(Modules.override(node(Leadership.NONE)).with(transport, keysInAnHsm)))
         .isSameAs(unusable);
   }
 

@@ -53,13 +53,8 @@ public record NodeStartup(
    */
   public FullNode start(NodeMaker maker) {
     FullNode node = serve(maker);
-    try {
-      node.joinChannels();
-      return node;
-    } catch (RuntimeException | Error failure) {
-      node.close();
-      throw failure;
-    }
+    closeOnFailure(node, node::joinChannels);
+    return node;
   }
 
   /**
@@ -67,8 +62,19 @@ public record NodeStartup(
    * its anchor peers. {@link FullNode#joinChannels} carries out the other steps.
    */
   public FullNode serve(NodeMaker maker) {
-    GossipService service = gossip.apply(maker);
-    plan.bootstrap().forEach(peer -> service.connect(new Seed.Bootstrap(peer)));
-    return new FullNode(service, this);
+    FullNode node = new FullNode(gossip.apply(maker), this);
+    closeOnFailure(
+        node,
+        () -> plan.bootstrap().forEach(peer -> node.service().connect(new Seed.Bootstrap(peer))));
+    return node;
+  }
+
+  private static void closeOnFailure(FullNode node, Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException | Error failure) {
+      node.close();
+      throw failure;
+    }
   }
 }

@@ -77,12 +77,12 @@ public final class ConfigElements {
     return new ConfigElements(reachable);
   }
 
-  /** Fabric 1.0 created channels whose elements have no modification policy. */
   private ConfigElement require(String name) {
     ConfigElement element = elements.get(name);
     if (element == null) {
       throw new InvalidConfigException(name + " is listed by its group, but does not exist");
     }
+    // Fabric 1.0 created channels whose elements have no modification policy
     return element.modPolicy().isEmpty() && elements.containsKey(ORDERER_CAPABILITIES)
         ? element.withModPolicy(ADMINS)
         : element;
