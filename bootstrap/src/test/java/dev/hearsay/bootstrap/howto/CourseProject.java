@@ -38,11 +38,16 @@ record CourseProject(Path jar) {
 
   /** Compiles the project with all solutions. */
   static CourseProject solved(Path folder) throws IOException {
+    return solved(folder, UnaryOperator.identity());
+  }
+
+  /** Compiles the project with all solutions, after {@code edit} has changed the text of each. */
+  static CourseProject solved(Path folder, UnaryOperator<String> edit) throws IOException {
     PluginJar project = sources(folder);
     try (Stream<Path> files = Files.list(SOLUTIONS)) {
       for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
         String name = file.getFileName().toString().replace(".java", "");
-        project.with("course." + name, Files.readString(file));
+        project.with("course." + name, edit.apply(Files.readString(file)));
       }
     }
     return new CourseProject(project.build(folder.resolve("course.jar")));
@@ -76,7 +81,11 @@ record CourseProject(Path jar) {
   List<Throwable> failures(List<String> tests, int seconds)
       throws IOException, ClassNotFoundException {
     SummaryGeneratingListener summary = new SummaryGeneratingListener();
+    Thread thread = Thread.currentThread();
+    ClassLoader previous = thread.getContextClassLoader();
     try (URLClassLoader classes = new URLClassLoader(new URL[] {jar.toUri().toURL()})) {
+      // ArchUnit finds class files through the context class loader.
+      thread.setContextClassLoader(classes);
       List<DiscoverySelector> selectors = new ArrayList<>();
       for (String test : tests) {
         String[] names = test.split("#", 2);
@@ -90,6 +99,8 @@ record CourseProject(Path jar) {
                   .configurationParameter("check.seconds", String.valueOf(seconds))
                   .build(),
               summary);
+    } finally {
+      thread.setContextClassLoader(previous);
     }
     if (summary.getSummary().getTestsStartedCount() == 0) {
       throw new IllegalStateException(tests + " are no tests");

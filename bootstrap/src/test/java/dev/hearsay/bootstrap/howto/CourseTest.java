@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.howto;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 
 import dev.hearsay.bootstrap.howto.HowToPage.Excerpt;
 import dev.hearsay.bootstrap.plugin.PluginJar;
@@ -76,6 +77,49 @@ class CourseTest {
       failures.addAll(unsolved.failures(checks.subList(i, i + 1), MOST_SECONDS));
     }
     assertThat(failures).isNotEmpty().allMatch(AssertionError.class::isInstance);
+  }
+
+  @Test
+  void nodeDoesNotUseASolvedAdapterWithoutTheOverride() throws Exception {
+    CourseProject unwired =
+        CourseProject.solved(
+            folder.resolve("unwired"),
+            source -> source.replace("Modules.override(node).with(this)", "node"));
+
+    assertThat(unwired.failures(List.of("FileLedgerModuleTest"), MOST_SECONDS))
+        .singleElement(THROWABLE)
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("the node does not use your ledger");
+  }
+
+  /** Makes the edit that the page shows, and expects the message that the page quotes. */
+  @Test
+  void onlyArchUnitObjectsToTheBrokenBoundary() throws Exception {
+    HowToPage exercise = page("8-adapter.md");
+    List<String> edited = exercise.fences("java").getFirst();
+    CourseProject broken =
+        CourseProject.solved(
+            folder.resolve("broken"),
+            source -> source.replace(edited.getLast(), String.join("\n", edited)));
+
+    assertThat(broken.failures(List.of("FileLedgerTest", "FileLedgerModuleTest"), MOST_SECONDS))
+        .isEmpty();
+    assertThat(broken.failures(List.of("BoundaryTest"), MOST_SECONDS))
+        .singleElement(THROWABLE)
+        .isInstanceOf(AssertionError.class)
+        .message()
+        .isEqualToNormalizingWhitespace(String.join("\n", exercise.fences("text").getFirst()));
+  }
+
+  @Test
+  void projectUsesTheSameArchUnitVersionAsHearsay() throws IOException {
+    String version =
+        Files.readString(Path.of("../pom.xml"))
+            .replaceFirst("(?s).*<archunit.version>(.*)</archunit.version>.*", "$1");
+
+    assertThat(Files.readString(Path.of("../dist/course/pom.xml")))
+        .containsIgnoringWhitespaces(
+            "<artifactId>archunit</artifactId><version>" + version + "</version>");
   }
 
   @Test

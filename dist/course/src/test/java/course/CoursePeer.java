@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package course;
+
+import com.google.inject.Module;
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.application.service.NodeRuntime;
+import dev.hearsay.application.startup.StartupPlan;
+import dev.hearsay.bootstrap.wiring.BcCryptoModule;
+import dev.hearsay.bootstrap.wiring.HearsayModule;
+import dev.hearsay.bootstrap.wiring.LedgerModule;
+import dev.hearsay.bootstrap.wiring.MemoryTransportModule;
+import dev.hearsay.bootstrap.wiring.NodePlan;
+import dev.hearsay.crypto.BcCrypto;
+import dev.hearsay.crypto.CryptoSettings;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.generate.CryptoGenerator;
+import dev.hearsay.crypto.generate.GeneratedNetwork;
+import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
+import dev.hearsay.crypto.generate.GeneratorSettings;
+import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.generate.OrganizationPlan;
+import dev.hearsay.crypto.msp.ChannelOrganizations;
+import dev.hearsay.crypto.signature.ProviderPreference;
+import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.ChannelLevel;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.testkit.memory.Delivery;
+import dev.hearsay.testkit.memory.MemoryNetwork;
+import dev.hearsay.wire.config.ConfigBlocks;
+import dev.hearsay.wire.config.GenesisBlocks;
+import dev.hearsay.wire.config.NewChannel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+
+/** Everything that one real node needs: keys, a channel, signed blocks and the Guice wiring. */
+final class CoursePeer implements AutoCloseable {
+  static final ChannelId CHANNEL = ChannelId.of("mychannel");
+
+  private static final String PEER_ORG = "Org1MSP";
+  private static final String ORDERER_ORG = "OrdererMSP";
+  private static final Endpoint ADDRESS = Endpoint.of("peer0", 7051);
+
+  private final Member peer;
+  private final BlockMaker blocks;
+  private final ChannelManager channels;
+  private final NodeRuntime runtime;
+
+  private record Genesis(ChannelConfig config, Bytes block, String source) implements JoinBlock {}
+
+  /** Generates the keys and the genesis block in a directory. */
+  CoursePeer(Path directory) throws IOException {
+    GeneratedNetwork network =
+        new CryptoGenerator(Clock.systemUTC())
+            .generate(
+                new GeneratorSettings(
+                    directory,
+                    List.of(OrganizationPlan.of(PEER_ORG, 1)),
+                    List.of(OrganizationPlan.of(ORDERER_ORG, 1)),
+                    KeyAlgorithm.P256,
+                    List.of()));
+    peer = network.peerOrganizations().getFirst().nodes().getFirst();
+    Member orderer = network.ordererOrganizations().getFirst().nodes().getFirst();
+
+    Bytes genesis = genesisBlock(peer, orderer);
+    Path file = Files.write(directory.resolve("genesis.block"), genesis.toArray());
+    blocks = BlockMaker.open(ORDERER_ORG, orderer.mspFolder().getParent(), file);
+    ChannelConfig config = ConfigBlocks.read(genesis).orElseThrow();
+    channels = new ChannelManager(List.of(new Genesis(config, genesis, file.toString())));
+    runtime = new NodeRuntime();
+  }
+
+  /** The composition root, with one module per adapter. Its ledger discards every block. */
+  Module module() {
+    return new HearsayModule(
+        new NodePlan(NodeSettings.defaults(), ADDRESS, Endpoint.NONE),
+        new StartupPlan(List.of(), channels, DeliveryClientSettings.defaults(Leadership.NONE)),
+        runtime,
+        List.of(
+            new BcCryptoModule(this::crypto),
+            new MemoryTransportModule(
+                new MemoryNetwork(Delivery.immediate()), peer.name(), List.of(ADDRESS)),
+            LedgerModule.none()));
+  }
+
+  /** The next block of the channel, signed by its orderer. The first one has the number 1. */
+  Bytes nextBlock() {
+    return blocks.next("a transaction").serialized();
+  }
+
+  @Override
+  public void close() {
+    try (runtime) {
+      channels.close();
+    }
+  }
+
+  private BcCrypto crypto() {
+    return BcCrypto.open(
+        CryptoSettings.of(peer.mspFolder(), PEER_ORG),
+        SignatureProvider.select(ProviderPreference.AUTO),
+        Instant.now());
+  }
+
+  private static Bytes genesisBlock(Member peer, Member orderer) throws IOException {
+    Bytes certificate = Bytes.wrap(Files.readAllBytes(orderer.tlsFolder().resolve("server.crt")));
+    NewChannel.Ordering ordering =
+        new NewChannel.Ordering(
+            ChannelOrganizations.read(orderer.mspFolder(), ORDERER_ORG, List.of()),
+            List.of(new NewChannel.Orderer(Endpoint.of("orderer0", 7050), certificate)));
+    NewChannel channel =
+        new NewChannel(
+            CHANNEL,
+            ChannelLevel.V1_4_3,
+            List.of(ChannelOrganizations.read(peer.mspFolder(), PEER_ORG, List.of())),
+            List.of(ordering));
+    return GenesisBlocks.write(channel, Instant.now(), Bytes.utf8("nonce"));
+  }
+}

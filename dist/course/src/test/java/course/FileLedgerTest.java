@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package course;
+
+import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.testkit.contracts.LedgerContract;
+import java.nio.file.Path;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The check of exercise 8, part 1. It inherits all tests from the port's contract. */
+@ExtendWith(EndlessLoops.class)
+class FileLedgerTest extends LedgerContract {
+  @TempDir private Path directory;
+
+  @Override
+  protected Ledger open() {
+    return new FileLedger(directory);
+  }
+}
