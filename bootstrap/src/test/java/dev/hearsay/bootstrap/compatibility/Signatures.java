@@ -73,9 +73,7 @@ final class Signatures {
 
   private void add(Class<?> type) {
     put(type, "", kind(type));
-    Stream.concat(
-            Stream.ofNullable(type.getAnnotatedSuperclass()),
-            Arrays.stream(type.getAnnotatedInterfaces()))
+    Stream.concat(superclasses(type), Arrays.stream(type.getAnnotatedInterfaces()))
         .map(AnnotatedType::toString)
         .filter(parent -> !parent.matches("java\\.lang\\.(Object|Record|Enum<.*)"))
         .forEach(parent -> put(type, " is a " + parent, ""));
@@ -107,6 +105,15 @@ final class Signatures {
     Arrays.stream(type.getDeclaredClasses())
         .filter(nested -> Modifier.isPublic(nested.getModifiers()))
         .forEach(this::add);
+  }
+
+  /** The superclass, and what that extends if it is a class of Hearsay without type parameters. */
+  private static Stream<AnnotatedType> superclasses(Class<?> type) {
+    Stream<AnnotatedType> direct = Stream.ofNullable(type.getAnnotatedSuperclass());
+    return type.getGenericSuperclass() instanceof Class<?> parent
+            && parent.getName().startsWith(HEARSAY)
+        ? Stream.concat(direct, superclasses(parent))
+        : direct;
   }
 
   /** What a type still is if it extends {@code Unlisted<Self>}, and that a class of a library. */

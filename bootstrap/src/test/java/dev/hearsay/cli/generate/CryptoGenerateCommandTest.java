@@ -5,6 +5,7 @@ package dev.hearsay.cli.generate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
+import dev.hearsay.cli.support.CommandFactory;
 import dev.hearsay.cli.support.OneLineErrors;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -112,7 +113,7 @@ class CryptoGenerateCommandTest {
 
   private int run(String... args) {
     OneLineErrors errors = new OneLineErrors(failure -> false);
-    return new CommandLine(new CryptoGenerateCommand(new PluginAlgorithms()))
+    return new CommandLine(CryptoGenerateCommand.class, new CommandFactory(new PluginAlgorithms()))
         .setParameterExceptionHandler(errors)
         .setExecutionExceptionHandler(errors)
         .setOut(new PrintWriter(out, true))

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.hearsay.application.base.ListenAddress;
+import dev.hearsay.bootstrap.log.LogbackLevels;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
@@ -76,7 +77,7 @@ class OperationsTlsTest {
                 new HttpAddress.On(new ListenAddress("127.0.0.1", 0), "operations.listenAddress"),
                 true,
                 tls),
-            new ProcessInfo(new ProgramVersion("", ""), null),
+            new ProcessInfo(new ProgramVersion("", ""), new LogbackLevels()),
             new PrometheusGossipMetrics(),
             Optional::empty,
             Optional::empty)

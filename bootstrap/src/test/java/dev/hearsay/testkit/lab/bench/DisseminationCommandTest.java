@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.lab.Lab;
+import dev.hearsay.cli.support.CommandFactory;
 import dev.hearsay.domain.block.BlockSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -91,8 +92,8 @@ class DisseminationCommandTest {
 
   @Test
   void keptBlocksLimitsTheBlockStore() {
-    DisseminationOptions options =
-        CommandLine.populateCommand(new DisseminationOptions(new Lab()), "--kept-blocks", "10");
+    DisseminationOptions options = new DisseminationOptions(new Lab());
+    new CommandLine(options, new CommandFactory(new Lab())).parseArgs("--kept-blocks", "10");
 
     BlockSettings.Store store = options.plan().settings().channels().blocks().store();
     assertThat(store.maxBlockCount()).isEqualTo(10);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.CommandFactory;
 import dev.hearsay.cli.support.OneLineErrors;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.UsageCheck;
@@ -28,7 +29,7 @@ class DemoOptionsTest {
   /** The options that are typed like this, if they are valid. */
   static DemoOptions parse(String... words) {
     Probe probe = new Probe();
-    assertThat(new CommandLine(probe).execute(words)).isZero();
+    assertThat(new CommandLine(probe, new CommandFactory(new Lab())).execute(words)).isZero();
     return probe.options;
   }
 
@@ -43,7 +44,7 @@ class DemoOptionsTest {
     assertThat(options.fast).isFalse();
     assertThat(options.network.transport()).isEqualTo(LabHost.GRPC);
     assertThat(options.network.crypto()).isEqualTo(LabHost.BC);
-    assertThat(options.network.strategy()).isEqualTo(PushSettings.defaults().strategy());
+    assertThat(options.network.strategy().name()).isEqualTo(PushSettings.defaults().strategy());
     assertThat(options.metrics()).isEmpty();
     assertThat(options.measureIdle).isZero();
     assertThat(options.noUi).isFalse();
@@ -102,7 +103,7 @@ class DemoOptionsTest {
     assertThat(options.fast).isTrue();
     assertThat(options.network.transport()).isEqualTo("tls-socket");
     assertThat(options.network.crypto()).isEqualTo("jdk-ed25519");
-    assertThat(options.network.strategy()).isEqualTo("fabric-push");
+    assertThat(options.network.strategy().name()).isEqualTo("fabric-push");
     assertThat(options.measureIdle).isEqualTo(Duration.ofSeconds(30));
     assertThat(options.noUi).isTrue();
     assertThat(options.web).isEqualTo(8080);
@@ -111,7 +112,7 @@ class DemoOptionsTest {
 
   @Test
   void helpShowsChoicesAsTheyAreTyped() {
-    String help = new CommandLine(new Probe()).getUsageMessage();
+    String help = new CommandLine(new Probe(), new CommandFactory(new Lab())).getUsageMessage();
 
     assertThat(help.replaceAll("\\s+", " "))
         .contains("one of grpc, memory, tls-socket (default: grpc)")
@@ -150,7 +151,7 @@ class DemoOptionsTest {
   }
 
   private int run(String... args) {
-    return new CommandLine(new Probe())
+    return new CommandLine(new Probe(), new CommandFactory(new Lab()))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(new OneLineErrors(failure -> false))
         .setErr(new PrintWriter(err, true))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.bootstrap.lab.Lab;
+import dev.hearsay.cli.support.CommandFactory;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.domain.routing.PushSettings;
@@ -44,7 +45,7 @@ class SimulateOptionsTest {
   /** The options that are typed like this, if they are valid. */
   static SimulateOptions parse(String... words) {
     Probe probe = new Probe();
-    CommandLine command = new CommandLine(probe);
+    CommandLine command = new CommandLine(probe, new CommandFactory(new Lab()));
     command.parseArgs(words);
     UsageCheck.run(command, probe.options::check);
     return probe.options;

@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.lab.bench;
 
 import dev.hearsay.cli.client.Workload;
+import dev.hearsay.cli.support.CommandFactory;
 import dev.hearsay.cli.support.DurationConverter;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OneLineErrors;
@@ -155,15 +156,17 @@ public final class CompareCommand implements Callable<Integer> {
   /** Our benchmark with one strategy; the other options are passed on as they are. */
   private Program dissemination(String strategy) {
     List<String> words = new ArrayList<>();
-    for (OptionSpec option : CommandSpec.forAnnotatedObject(options).options()) {
+    for (OptionSpec option :
+        CommandSpec.forAnnotatedObject(options, new CommandFactory(host)).options()) {
       String name = option.longestName();
       if (!List.of(STRATEGY, JSON).contains(name)) {
         given(name).ifPresent(value -> words.add(name + "=" + value));
       }
     }
     words.add(STRATEGY + "=" + strategy);
-    check(
-        CommandLine.populateCommand(new DisseminationOptions(host), words.toArray(String[]::new)));
+    DisseminationOptions run = new DisseminationOptions(host);
+    new CommandLine(run, new CommandFactory(host)).parseArgs(words.toArray(String[]::new));
+    check(run);
     words.addAll(0, List.of("bench", "dissemination"));
     words.add(JSON + "=-");
     return new Program(strategy, STRATEGY + " " + strategy, host.command(words));
