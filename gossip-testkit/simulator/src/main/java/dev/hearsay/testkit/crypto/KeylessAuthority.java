@@ -21,20 +21,29 @@ import java.util.concurrent.ConcurrentHashMap;
  * a SHA-256 hash over a secret of its author and the message.
  *
  * <p>Thread-safe. Nothing is random: authorities of the same name issue the same identities, which
- * make the same signatures. Memory grows with every identity.
+ * make the same signatures. Memory grows with every identity, and by a header with every block.
  */
 public final class KeylessAuthority {
 
-  private static final int SIGNATURE_LENGTH = 32;
+  static final int SIGNATURE_LENGTH = 32;
+
   private static final int HASH_LENGTH = 32;
   private static final Bytes NO_HASH = Bytes.wrap(new byte[HASH_LENGTH]);
   private static final Bytes PREVIOUS = Bytes.utf8("previous ");
-  private static final PeerIdentity ORDERERS = new PeerIdentity(Bytes.utf8("orderers"));
+
+  /** The signer of the blocks that are valid under every configuration. */
+  static final PeerIdentity ORDERERS = new PeerIdentity(Bytes.utf8("orderers"));
 
   private final Bytes secret;
   private final Map<PeerIdentity, Bytes> secrets = new ConcurrentHashMap<>();
   private final Map<PeerIdentity, KeylessIdentity> issued = new ConcurrentHashMap<>();
   private final Set<PeerIdentity> revoked = Collections.newSetFromMap(new ConcurrentHashMap<>());
+  private final Set<PeerIdentity> administrators =
+      Collections.newSetFromMap(new ConcurrentHashMap<>());
+
+  /** Who signed each header. A signature covers the data, so it cannot prove a header alone. */
+  private final Map<Bytes, PeerIdentity> headers = new ConcurrentHashMap<>();
+
   private final Map<OrgId, Integer> cas = new ConcurrentHashMap<>();
 
   /** An authority whose secrets follow from {@code name}. */
@@ -57,6 +66,17 @@ public final class KeylessAuthority {
     KeylessIdentity identity = KeylessIdentity.of(org, name, caOf(org), notAfter);
     issued.put(identity.validated().identity(), identity);
     return identity.validated();
+  }
+
+  /** Issues the identity of an organization's administrator. All other identities are peers. */
+  public ValidatedIdentity newAdministrator(OrgId org) {
+    ValidatedIdentity administrator = newIdentity(org, "administrator", Instant.MAX);
+    administrators.add(administrator.identity());
+    return administrator;
+  }
+
+  boolean isAdministrator(PeerIdentity identity) {
+    return administrators.contains(identity);
   }
 
   /** Revokes an identity: from now on every node rejects it. */
@@ -103,8 +123,14 @@ public final class KeylessAuthority {
 
   /** A block as the orderers of {@code channel} sign it. */
   public Bytes newBlock(ChannelId channel, long number, Bytes data) {
+    return signBlock(ORDERERS, channel, number, data);
+  }
+
+  private Bytes signBlock(PeerIdentity signer, ChannelId channel, long number, Bytes data) {
     Bytes body = concat(blockHeader(channel, number), data);
-    return concat(signature(ORDERERS, body), body);
+    Bytes block = concat(signature(signer, body), body);
+    headers.put(headerOf(block).compact(), signer);
+    return block;
   }
 
   /**
@@ -115,6 +141,31 @@ public final class KeylessAuthority {
    */
   public Bytes newBlock(ChannelId channel, long number, Bytes previous, Bytes data) {
     return newBlock(channel, number, concat(concat(PREVIOUS, hashOf(previous)), data));
+  }
+
+  /**
+   * A block that {@link KeylessBlockFormat} reads. It is valid only under a configuration that lets
+   * its orderer organization sign blocks.
+   *
+   * @param previous the previous block; empty if there is none
+   * @param lastConfiguration the number of the last configuration block, which may be this one
+   * @param data a {@link KeylessTransaction}, or any other bytes
+   */
+  public Bytes newOrderedBlock(
+      ChannelId channel,
+      long number,
+      Bytes previous,
+      OrgId orderer,
+      long lastConfiguration,
+      Bytes data) {
+    Bytes link = concat(PREVIOUS, hashOf(previous));
+    Bytes origin = KeylessBlock.originLine(orderer, lastConfiguration);
+    return signBlock(orderersOf(orderer), channel, number, concat(concat(link, origin), data));
+  }
+
+  /** The signer of an organization's blocks. */
+  static PeerIdentity orderersOf(OrgId org) {
+    return new PeerIdentity(Bytes.utf8("orderers of " + org.mspId()));
   }
 
   /** The hashes of a block; unknown if it was made without the previous one. */
@@ -148,16 +199,24 @@ public final class KeylessAuthority {
     return block.length() < HASH_LENGTH ? NO_HASH : block.slice(0, HASH_LENGTH);
   }
 
-  /** Whether {@code block} is the signed block of that channel and number. */
-  boolean isBlock(ChannelId channel, long number, Bytes block) {
-    Bytes header = blockHeader(channel, number);
-    int bodyLength = block.length() - SIGNATURE_LENGTH;
-    if (bodyLength < header.length()) {
+  /** Whether {@code signer} signed {@code block} as the block of that channel and number. */
+  boolean isBlock(PeerIdentity signer, ChannelId channel, long number, Bytes block) {
+    if (!startsAs(channel, number, block)) {
       return false;
     }
-    Bytes body = block.slice(SIGNATURE_LENGTH, bodyLength);
-    return body.slice(0, header.length()).equals(header)
-        && block.slice(0, SIGNATURE_LENGTH).equals(signature(ORDERERS, body));
+    Bytes body = block.slice(SIGNATURE_LENGTH, block.length() - SIGNATURE_LENGTH);
+    return block.slice(0, SIGNATURE_LENGTH).equals(signature(signer, body));
+  }
+
+  /** Like {@link #isBlock}, for the header of a block that this instance has signed. */
+  boolean isHeader(PeerIdentity signer, ChannelId channel, long number, Bytes header) {
+    return startsAs(channel, number, header) && signer.equals(headers.get(header));
+  }
+
+  private static boolean startsAs(ChannelId channel, long number, Bytes block) {
+    Bytes header = blockHeader(channel, number);
+    return block.length() >= SIGNATURE_LENGTH + header.length()
+        && block.slice(SIGNATURE_LENGTH, header.length()).equals(header);
   }
 
   private static Bytes blockHeader(ChannelId channel, long number) {

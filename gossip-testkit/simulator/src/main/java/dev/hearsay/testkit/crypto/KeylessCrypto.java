@@ -3,6 +3,7 @@ package dev.hearsay.testkit.crypto;
 
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelRules;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -11,6 +12,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.policy.Peers;
+import dev.hearsay.domain.policy.Signers;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
@@ -24,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +45,10 @@ public final class KeylessCrypto
   private final KeylessMsp ownMsp;
   private final Set<OrgId> trusted;
   private final Map<ChannelId, Channel> channels = new ConcurrentSkipListMap<>();
+  private final Map<ChannelId, Past> past = new ConcurrentSkipListMap<>();
+
+  /** An earlier configuration, which verifies the blocks up to number {@code last}. */
+  private record Past(Channel config, long last) {}
 
   /**
    * What a channel configuration says about identities.
@@ -63,9 +70,17 @@ public final class KeylessCrypto
       return Optional.ofNullable(msps.get(org));
     }
 
-    boolean mayRead(KeylessIdentity identity) {
-      return mspOf(identity.org()).filter(msp -> msp.hasIssued(identity)).isPresent()
-          && rules.mayRead(Peers.one(identity.org(), identity.validated().identity()));
+    boolean hasMember(KeylessIdentity identity) {
+      return mspOf(identity.org()).filter(msp -> msp.hasIssued(identity)).isPresent();
+    }
+
+    /** Whether any signer that may order blocks passes a test. */
+    boolean hasOrderer(Predicate<PeerIdentity> hasSigned) {
+      return hasSigned.test(KeylessAuthority.ORDERERS)
+          || msps.keySet().stream()
+              .filter(org -> rules.mayOrder(Peers.one(org, KeylessAuthority.orderersOf(org))))
+              .map(KeylessAuthority::orderersOf)
+              .anyMatch(hasSigned);
     }
   }
 
@@ -164,16 +179,83 @@ public final class KeylessCrypto
     Channel config = channels.get(channel);
     return config != null
         && validate(author) instanceof IdentityVerdict.Valid(ValidatedIdentity valid)
-        && authority.read(author).filter(config::mayRead).isPresent()
+        && authority.read(author).filter(config::hasMember).isPresent()
+        && config.rules().mayRead(signer(channel, valid))
         && verify(valid, signature, message);
   }
 
   @Override
+  public Signers signer(ChannelId channel, ValidatedIdentity member) {
+    return new KeylessSigners(authority, List.of(member));
+  }
+
+  @Override
+  public Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
+    Past earlier = past.get(channel);
+    Channel config = earlier == null ? channels.get(channel) : earlier.config();
+    List<ValidatedIdentity> members =
+        config == null
+            ? List.of()
+            : signatures.stream()
+                .flatMap(signed -> memberThatSigned(config, signed).stream())
+                .distinct()
+                .toList();
+    return Optional.of(new KeylessSigners(authority, members));
+  }
+
+  private Optional<ValidatedIdentity> memberThatSigned(Channel config, SignedData signed) {
+    PeerIdentity signer = signed.signer();
+    return authority
+        .read(signer)
+        .filter(read -> authority.hasIssued(signer) && !authority.hasRevoked(signer))
+        .filter(config::hasMember)
+        .map(KeylessIdentity::validated)
+        .filter(member -> verify(member, signed.signature(), signed.data()));
+  }
+
+  @Override
   public BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block) {
-    if (!channels.containsKey(channel)) {
+    return verifyOrderer(
+        channel, claimedNumber, signer -> authority.isBlock(signer, channel, claimedNumber, block));
+  }
+
+  @Override
+  public BlockVerdict verifyHeader(ChannelId channel, long claimedNumber, Bytes header) {
+    return verifyOrderer(
+        channel,
+        claimedNumber,
+        signer -> authority.isHeader(signer, channel, claimedNumber, header));
+  }
+
+  /** A configuration block refers to itself, so it may depend on any block before it. */
+  @Override
+  public long verifiableFrom(ChannelId channel, long claimedNumber, Bytes block) {
+    return KeylessBlock.parse(block)
+        .map(read -> BlockNumbers.lower(claimedNumber, read.lastConfiguration() + 1))
+        .orElse(0L);
+  }
+
+  @Override
+  public void verifyPast(ChannelConfig earlier, long last) {
+    past.put(earlier.channel(), new Past(Channel.of(earlier), last));
+  }
+
+  @Override
+  public void verifyPresent(ChannelId channel) {
+    past.remove(channel);
+  }
+
+  private BlockVerdict verifyOrderer(
+      ChannelId channel, long number, Predicate<PeerIdentity> hasSigned) {
+    Past earlier = past.get(channel);
+    Channel config =
+        earlier == null || BlockNumbers.isBelow(earlier.last(), number)
+            ? channels.get(channel)
+            : earlier.config();
+    if (config == null) {
       return new BlockVerdict.Refused("channel " + channel + " is unknown");
     }
-    return authority.isBlock(channel, claimedNumber, block)
+    return config.hasOrderer(hasSigned)
         ? new BlockVerdict.Valid()
         : new BlockVerdict.Refused("the signature is not that of the orderers");
   }

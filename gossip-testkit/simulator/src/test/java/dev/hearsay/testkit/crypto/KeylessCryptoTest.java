@@ -8,11 +8,15 @@ import static dev.hearsay.testkit.crypto.KeylessFixture.ORG3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
+import dev.hearsay.domain.port.MessageCryptoService.SignedData;
+import dev.hearsay.domain.port.SecurityCheck;
 import dev.hearsay.testkit.contracts.MessageCryptoServiceContract;
 import java.time.Instant;
 import java.util.List;
@@ -23,9 +27,28 @@ final class KeylessCryptoTest extends MessageCryptoServiceContract {
 
   private static final Instant EARLIER = Instant.parse("2020-01-01T00:00:00Z");
 
+  private final KeylessFixture shared = new KeylessFixture(CHANNEL);
+
   @Override
   protected World world() {
-    return worldOf(new KeylessFixture(CHANNEL));
+    return worldOf(shared);
+  }
+
+  @Override
+  protected Optional<Bytes> blockWithoutData() {
+    return Optional.of(KeylessAuthority.headerOf(world().block()));
+  }
+
+  @Override
+  protected Optional<SignedData> signatureOfAdministrator() {
+    PeerIdentity admin = shared.authority.newAdministrator(ORG1).identity();
+    Bytes update = Bytes.utf8("update");
+    return Optional.of(new SignedData(admin, update, shared.authority.signature(admin, update)));
+  }
+
+  @Override
+  protected Optional<ChannelConfig> configurationWithOtherMembers() {
+    return Optional.of(shared.earlierConfig());
   }
 
   @Override
@@ -45,7 +68,36 @@ final class KeylessCryptoTest extends MessageCryptoServiceContract {
         all.authority.newIdentity(ORG1, "expired", EARLIER).identity(),
         EARLIER,
         KeylessIdentity.of(ORG1, "forged", 1, LATER).validated().identity(),
-        all.authority.newBlock(CHANNEL, BLOCK_NUMBER, Bytes.EMPTY, Bytes.utf8("transactions")));
+        all.authority.newOrderedBlock(
+            CHANNEL,
+            BLOCK_NUMBER,
+            Bytes.EMPTY,
+            KeylessFixture.ORDERERS,
+            3,
+            Bytes.utf8("transactions")));
+  }
+
+  @Test
+  void noSecurityCheckIsMissing() {
+    assertThat(SecurityCheck.missingFrom(world().own())).isEmpty();
+  }
+
+  @Test
+  void orderedBlockIsVerifiableAfterItsLastConfiguration() {
+    assertThat(world().own().verifiableFrom(CHANNEL, BLOCK_NUMBER, world().block())).isEqualTo(4);
+  }
+
+  @Test
+  void blockWithoutAnOrdererOrganizationIsValidUnderEveryConfiguration() {
+    KeylessCrypto crypto = shared.node(ORG1, "peer0");
+    Bytes block = shared.authority.newBlock(CHANNEL, BLOCK_NUMBER, Bytes.utf8("transactions"));
+    crypto.accept(shared.earlierConfig());
+
+    assertThat(crypto.verifyBlock(CHANNEL, BLOCK_NUMBER, block))
+        .isEqualTo(new BlockVerdict.Valid());
+    assertThat(crypto.verifyBlock(CHANNEL, BLOCK_NUMBER + 1, block))
+        .isInstanceOf(BlockVerdict.Refused.class);
+    assertThat(crypto.verifiableFrom(CHANNEL, BLOCK_NUMBER, block)).isZero();
   }
 
   @Test

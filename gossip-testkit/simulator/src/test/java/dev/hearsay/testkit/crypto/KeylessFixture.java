@@ -14,6 +14,7 @@ final class KeylessFixture {
   static final OrgId ORG1 = new OrgId("Org1MSP");
   static final OrgId ORG2 = new OrgId("Org2MSP");
   static final OrgId ORG3 = new OrgId("Org3MSP");
+  static final OrgId ORDERERS = new OrgId("OrdererMSP");
   static final Instant LATER = Instant.parse("2036-01-01T00:00:00Z");
 
   final KeylessAuthority authority = new KeylessAuthority("contract");
@@ -29,7 +30,13 @@ final class KeylessFixture {
 
   /** The channel with the present CA of each organization. */
   ChannelConfig config() {
-    return new ChannelConfig(channel, 1, List.of(known(ORG1), known(ORG2)), List.of());
+    return new ChannelConfig(
+        channel, 1, List.of(known(ORG1), known(ORG2)), List.of(known(ORDERERS)));
+  }
+
+  /** The channel before the second organization and the present orderers joined it. */
+  ChannelConfig earlierConfig() {
+    return new ChannelConfig(channel, 0, List.of(known(ORG1)), List.of(known(ORG3)));
   }
 
   ValidatedIdentity identity(OrgId org, String name) {

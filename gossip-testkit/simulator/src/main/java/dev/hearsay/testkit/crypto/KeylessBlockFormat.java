@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.crypto;
+
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.InvalidConfigException;
+import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BlockFormat;
+import java.util.Optional;
+
+/** Reads the blocks of {@link KeylessAuthority#newOrderedBlock}. Each has one transaction. */
+public final class KeylessBlockFormat implements BlockFormat {
+
+  @Override
+  public Optional<BlockSummary> summarize(Bytes block) {
+    return KeylessBlock.parse(block)
+        .map(read ->
+            new BlockSummary(
+                read.channel(),
+                read.number(),
+                1,
+                read.number() == 0 ? 0 : 1,
+                read.lastConfiguration()));
+  }
+
+  @Override
+  public Optional<ChannelConfig> configuration(Bytes block) {
+    return configIn(block).map(KeylessConfig::toChannelConfig);
+  }
+
+  @Override
+  public Optional<OrderingService> orderingService(Bytes block) {
+    return configIn(block).map(KeylessConfig::orderingService);
+  }
+
+  @Override
+  public Optional<ConfigTransaction> configTransaction(Bytes block) {
+    return KeylessBlock.parse(block).flatMap(KeylessTransaction::in);
+  }
+
+  private static Optional<KeylessConfig> configIn(Bytes block) {
+    KeylessBlock read =
+        KeylessBlock.parse(block).orElseThrow(() -> new InvalidConfigException("not a block"));
+    return KeylessTransaction.in(read).map(KeylessTransaction::config);
+  }
+}
