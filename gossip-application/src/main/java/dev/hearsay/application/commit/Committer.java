@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ public final class Committer implements AutoCloseable {
   private final BlockFormat format;
   private final StoredBlocks blocks;
   private final Ledger ledger;
+  private final Consumer<String> warnings;
   private MessageCryptoService crypto;
   private List<CommitListener> listeners = List.of();
 
@@ -116,30 +118,44 @@ public final class Committer implements AutoCloseable {
    * @throws SetupException if the ledger, or a configuration in it, cannot be used
    */
   public static Committer open(JoinBlock start, CommitPorts ports) {
+    return open(start, ports, LOG::warn);
+  }
+
+  /**
+   * Like {@link #open(JoinBlock, CommitPorts)}, but warnings go to a consumer instead of the log.
+   */
+  public static Committer open(JoinBlock start, CommitPorts ports, Consumer<String> warnings) {
     Bytes block = start.block();
     try {
-      return open(start, block, ports, ports.ledgers().open(start));
+      return open(start, block, ports, ports.ledgers().open(start), warnings);
     } catch (SetupException unusable) {
-      return open(start, block, ports, ports.ledgers().replace(start, unusable));
+      return open(start, block, ports, ports.ledgers().replace(start, unusable), warnings);
     }
   }
 
-  private static Committer open(JoinBlock start, Bytes block, CommitPorts ports, Ledger ledger) {
+  private static Committer open(
+      JoinBlock start, Bytes block, CommitPorts ports, Ledger ledger, Consumer<String> warnings) {
     try {
-      return new Committer(start.config(), block, ports, ledger);
+      return new Committer(start.config(), block, ports, ledger, warnings);
     } catch (RuntimeException unusable) {
       ledger.close();
       throw unusable;
     }
   }
 
-  private Committer(ChannelConfig config, Bytes start, CommitPorts ports, Ledger ledger) {
+  private Committer(
+      ChannelConfig config,
+      Bytes start,
+      CommitPorts ports,
+      Ledger ledger,
+      Consumer<String> warnings) {
     this.crypto = ports.crypto();
     this.org = crypto.self().org();
     this.channel = config.channel();
     this.format = ports.format();
     this.blocks = new StoredBlocks(format);
     this.ledger = ledger;
+    this.warnings = warnings;
     long number = blocks.summary(start).number();
     this.newest = new ActiveConfiguration(format, number, start, config);
     this.active = newest;
@@ -234,17 +250,13 @@ public final class Committer implements AutoCloseable {
     switch (decision) {
       case ConfigDecision.Accepted ignored -> {}
       case ConfigDecision.Unproven(var config, String reason) ->
-          LOG.warn(
-              "block {} of channel '{}' has a configuration for which only the orderers vouch: {}",
-              Long.toUnsignedString(block.number),
-              channel,
-              reason);
+          warn(
+              "block %s of channel '%s' has a configuration for which only the orderers vouch: %s",
+              Long.toUnsignedString(block.number), channel, reason);
       case ConfigDecision.Ignored(String reason) ->
-          LOG.warn(
-              "block {} of channel '{}' has a configuration that is ignored: {}",
-              Long.toUnsignedString(block.number),
-              channel,
-              reason);
+          warn(
+              "block %s of channel '%s' has a configuration that is ignored: %s",
+              Long.toUnsignedString(block.number), channel, reason);
       case ConfigDecision.Refused(String reason) -> throw refusal(block, reason);
     }
     return decision.adopted();
@@ -265,12 +277,10 @@ public final class Committer implements AutoCloseable {
 
   private void warnOfRemoval(ValidatedBlock block) {
     if (block.change instanceof ChannelChange.Leave) {
-      LOG.warn(
-          "block {} of channel '{}' removes {} from the channel: the node has left it;"
+      warn(
+          "block %s of channel '%s' removes %s from the channel: the node has left it;"
               + " start it without this channel from now on",
-          Long.toUnsignedString(block.number),
-          channel,
-          org);
+          Long.toUnsignedString(block.number), channel, org);
     }
   }
 
@@ -279,14 +289,17 @@ public final class Committer implements AutoCloseable {
     long expected = block.lastConfiguration();
     if (BlockNumbers.isBelow(position.lastConfig(), expected) && expected != reportedMissing) {
       reportedMissing = expected;
-      LOG.warn(
-          "block {} of channel '{}' depends on the configuration in block {}, which this node has"
+      warn(
+          "block %s of channel '%s' depends on the configuration in block %s, which this node has"
               + " not received: start the node with that block; 'peer channel fetch config' gets"
               + " it",
-          Long.toUnsignedString(block.number()),
-          channel,
-          Long.toUnsignedString(expected));
+          Long.toUnsignedString(block.number()), channel, Long.toUnsignedString(expected));
     }
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // would need a library
+  private void warn(String message, Object... arguments) {
+    warnings.accept(message.formatted(arguments));
   }
 
   /** Keeps a block that does not fit on the disk until {@link #recover} succeeds. */

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
-import static dev.hearsay.domain.id.BlockNumbers.isBelow;
-
 import dev.hearsay.application.ledger.ReorderBuffer.Item;
 import dev.hearsay.application.service.BlockDelivery;
 import dev.hearsay.application.service.BlockNews;
@@ -51,16 +49,6 @@ public final class LedgerFollower implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LedgerFollower.class);
 
-  /** The most news that are applied together. */
-  private static final int MAX_GROUP = 256;
-
-  /**
-   * A block that was stored.
-   *
-   * @param done run when it is durable
-   */
-  private record Stored(Runnable done, long beginNanos) {}
-
   private final GossipService service;
   private final ChannelId channel;
   private final BlockSink sink;
@@ -69,7 +57,7 @@ public final class LedgerFollower implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
 
   /** The blocks that are stored, but may not be durable yet; guarded by the lock. */
-  private final List<Stored> stored = new ArrayList<>();
+  private final CommitGroup stored = new CommitGroup();
 
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -165,7 +153,10 @@ public final class LedgerFollower implements AutoCloseable {
       Optional<? extends ChainNews> next = blocks.poll(Duration.ZERO);
       while (next.isPresent()) {
         group.add(next.get());
-        next = group.size() < MAX_GROUP ? blocks.poll(Duration.ZERO) : Optional.empty();
+        next =
+            group.size() < CommitGroup.MAX_DELIVERIES
+                ? blocks.poll(Duration.ZERO)
+                : Optional.empty();
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
@@ -241,7 +232,8 @@ public final class LedgerFollower implements AutoCloseable {
   public void add(long number, Bytes block) {
     change(() -> {
       enter(number, block);
-      commit(isBelow(number, sink.height()));
+      stored.delivered(number, sink.height());
+      commit();
     });
   }
 
@@ -255,7 +247,7 @@ public final class LedgerFollower implements AutoCloseable {
 
   /** Makes all blocks durable that were added, and reports the height. Fails as {@link #add}. */
   public void force() {
-    change(() -> commit(false));
+    change(this::commit);
   }
 
   private void enter(long number, Bytes block) {
@@ -272,15 +264,11 @@ public final class LedgerFollower implements AutoCloseable {
     }
   }
 
-  /**
-   * Applies a group of news. The height is also reported if the node sent a block below it: then
-   * the channel was left and joined again, and the node does not know the height.
-   */
   private void apply(List<ChainNews> group) {
     apply(() -> {
-      long height = sink.height();
+      group.forEach(news -> stored.delivered(numberOf(news), sink.height()));
       group.forEach(this::enter);
-      commit(group.stream().anyMatch(news -> isBelow(numberOf(news), height)));
+      commit();
     });
   }
 
@@ -312,7 +300,7 @@ public final class LedgerFollower implements AutoCloseable {
       try {
         changes.run();
       } catch (RefusedBlockException refused) {
-        commit(false);
+        commit();
         throw refused;
       }
       failed = false;
@@ -321,19 +309,9 @@ public final class LedgerFollower implements AutoCloseable {
     }
   }
 
-  /**
-   * Makes the blocks durable that were stored, and reports the height then.
-   *
-   * @param reportsAnyway whether the height is reported although no block was stored
-   */
-  private void commit(boolean reportsAnyway) {
-    boolean hasGrown = !stored.isEmpty();
-    if (hasGrown) {
-      sink.force();
-      stored.forEach(this::committed);
-      stored.clear();
-    }
-    if (hasGrown || reportsAnyway) {
+  /** Makes the stored blocks durable, and then reports the height. */
+  private void commit() {
+    if (stored.finish(sink::force)) {
       service.ledgerGrew(sink.height(), sink.lastHash(), channel);
     }
     service.metrics().on(new GossipEvent.BlocksWaiting(channel, buffer.size()));
@@ -356,13 +334,13 @@ public final class LedgerFollower implements AutoCloseable {
     }
     long begin = System.nanoTime();
     sink.appendLater(next.number(), next.block());
-    stored.add(new Stored(next.done(), begin));
+    stored.appended(() -> committed(next.done(), begin));
   }
 
-  private void committed(Stored block) {
-    Duration elapsed = Duration.ofNanos(System.nanoTime() - block.beginNanos());
+  private void committed(Runnable done, long beginNanos) {
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - beginNanos);
     service.metrics().on(new GossipEvent.BlockCommitted(channel, elapsed));
-    block.done().run();
+    done.run();
   }
 
   private void closeSink() {
