@@ -63,6 +63,9 @@ public final class Committer implements AutoCloseable {
   /** Appends the block that the ledger could not store; null if there is none. */
   private @Nullable Runnable unstored;
 
+  /** The ledger height at which {@link #unstored} was first attempted. */
+  private long unstoredAt;
+
   /** The last configuration block that was reported as missing; 0 if none was. */
   private long reportedMissing;
 
@@ -265,7 +268,11 @@ public final class Committer implements AutoCloseable {
   /** A configuration that is older than the join block only verifies the blocks that follow it. */
   private ChannelChange changeFor(ValidatedBlock block, ChannelConfig config) {
     if (!isBehind()) {
-      return isMember(config) ? new ChannelChange.Reconfigure(config) : new ChannelChange.Leave();
+      if (isMember(config)) {
+        return new ChannelChange.Reconfigure(config);
+      }
+      // Blocks that arrived early are still committed after the node has left.
+      return isMember(newest.config()) ? new ChannelChange.Leave() : new ChannelChange.None();
     }
     try {
       crypto.verifyPast(config, newest.number());
@@ -305,6 +312,7 @@ public final class Committer implements AutoCloseable {
   /** Keeps a block that does not fit on the disk until {@link #recover} succeeds. */
   private void append(Runnable append) {
     unstored = append;
+    unstoredAt = ledger.height();
     write(append);
     unstored = null;
   }
@@ -348,9 +356,11 @@ public final class Committer implements AutoCloseable {
    * @throws LedgerWriteException if blocks still cannot be stored
    */
   public void recover() {
-    if (unstored != null) {
-      append(unstored);
+    // If the failed write lost earlier blocks, appending this one would leave a gap.
+    if (unstored != null && ledger.height() == unstoredAt) {
+      write(unstored);
     }
+    unstored = null;
     force();
     continueFromLedger();
   }
