@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
+import dev.hearsay.testkit.commit.SimulatedCommitter;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Injects the faults of a schedule into a simulation, and counts their real effects. */
 public final class FaultInjector {
@@ -18,6 +20,7 @@ public final class FaultInjector {
 
   private final Simulation simulation;
   private final FaultContext context;
+  private final Map<FaultKind, FaultAction> actions = new EnumMap<>(ACTIONS);
   private final List<Fault> active = new ArrayList<>();
 
   /**
@@ -28,6 +31,15 @@ public final class FaultInjector {
   public FaultInjector(Simulation simulation, NodeStarter starter) {
     this.simulation = simulation;
     this.context = new FaultContext(simulation, starter);
+  }
+
+  /**
+   * Enables the faults of the commit path.
+   *
+   * @param committers finds the committer of a node
+   */
+  public void enableCommitFaults(Function<SimulatedNode, SimulatedCommitter> committers) {
+    actions.putAll(CommitFaults.all(committers));
   }
 
   private static Map<FaultKind, FaultAction> actions() {
@@ -41,9 +53,20 @@ public final class FaultInjector {
     return Collections.unmodifiableMap(all);
   }
 
-  /** The kinds of faults that can be injected. */
+  /** The kinds of faults that can be injected without the commit path. */
   public static Set<FaultKind> kinds() {
     return Collections.unmodifiableSet(EnumSet.copyOf(ACTIONS.keySet()));
+  }
+
+  /**
+   * The kinds of faults for nodes that run the commit path. They exclude the two that configure a
+   * channel outside of its chain.
+   */
+  public static Set<FaultKind> kindsWithCommits() {
+    Set<FaultKind> kinds = EnumSet.copyOf(ACTIONS.keySet());
+    kinds.addAll(CommitFaults.KINDS);
+    kinds.removeAll(List.of(FaultKind.CA_CHANGE, FaultKind.CARELESS_EMBEDDER));
+    return Collections.unmodifiableSet(kinds);
   }
 
   /** Plans all faults of a schedule, which starts now. */
@@ -52,7 +75,7 @@ public final class FaultInjector {
   }
 
   private void plan(Fault fault) {
-    FaultAction action = ACTIONS.get(fault.kind());
+    FaultAction action = actions.get(fault.kind());
     if (action == null) {
       throw new IllegalArgumentException(fault.kind() + " is not implemented");
     }

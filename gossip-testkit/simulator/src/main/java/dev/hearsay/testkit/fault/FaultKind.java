@@ -110,7 +110,20 @@ public enum FaultKind {
    * The embedder reads nothing of its subscriptions, gives impossible commands, and leaves its
    * channels until the end.
    */
-  CARELESS_EMBEDDER(Reach.ONE);
+  CARELESS_EMBEDDER(Reach.ONE),
+
+  // ---- the commit path; only in scenarios with commits ----
+
+  /** The process is killed at a random step of a commit, and started again at the end. */
+  CRASH_IN_COMMIT(Reach.ONE),
+
+  /** The process is killed, and started later with the newest configuration block to join with. */
+  NEWER_JOIN_BLOCK(Reach.ONE),
+
+  /**
+   * After a few more blocks, writes to the ledger fail. They may lose blocks that were not forced.
+   */
+  FULL_DISK(Reach.ONE);
 
   /** How many nodes a fault affects. */
   public enum Reach {

@@ -19,6 +19,11 @@ public interface ExpectedState {
   /** Whether the node or adversary called {@code name} belongs to a channel. */
   boolean isMember(ChannelId channel, String name);
 
+  /** Whether a member was removed from a channel, so that it need not keep up with it. */
+  default boolean wasRemoved(ChannelId channel, SimulatedNode member) {
+    return false;
+  }
+
   /** The block of that number as the orderers created it; empty if there is none. */
   Optional<Bytes> published(ChannelId channel, long number);
 

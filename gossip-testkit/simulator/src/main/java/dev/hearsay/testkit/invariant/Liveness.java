@@ -92,10 +92,14 @@ public final class Liveness {
     return Stream.concat(
         missingMembers(node, running).stream(),
         expected.channels().stream()
-            .filter(channel -> expected.isMember(channel, node.name()))
+            .filter(channel -> takesPart(channel, node))
             .flatMap(channel ->
                 Stream.concat(
                     missingBlocks(channel, node).stream(), wrongHeights(channel, node, running))));
+  }
+
+  private boolean takesPart(ChannelId channel, SimulatedNode node) {
+    return expected.isMember(channel, node.name()) && !expected.wasRemoved(channel, node);
   }
 
   /** Names are compared only where something differs, since each node sees each other one. */
@@ -146,9 +150,7 @@ public final class Liveness {
       ChannelId channel, SimulatedNode node, ChannelPeer peer, Map<PkiId, SimulatedNode> running) {
     SimulatedNode other = running.get(peer.member().pkiId());
     long known = peer.properties().ledgerHeight();
-    return other != null
-            && expected.isMember(channel, other.name())
-            && expected.height(channel, other) != known
+    return other != null && takesPart(channel, other) && expected.height(channel, other) != known
         ? Optional.of(
             new Gap("heights agree", node.name(), "knows height " + known + " of " + other.name()))
         : Optional.empty();

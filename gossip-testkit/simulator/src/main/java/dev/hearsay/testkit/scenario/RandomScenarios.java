@@ -7,6 +7,7 @@ import dev.hearsay.domain.routing.FabricPush;
 import dev.hearsay.domain.routing.Flood;
 import dev.hearsay.domain.routing.PrefixTreePush;
 import dev.hearsay.domain.routing.PushSettings;
+import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
@@ -37,6 +38,16 @@ public final class RandomScenarios {
   private static final int BLOCKS = 30;
   private static final Duration DURATION_OF_SINGLES = Duration.ofMinutes(4);
   private static final Duration DURATION_OF_STREAM = Duration.ofMinutes(1);
+
+  private static final Duration DURATION_OF_COMMITS = Duration.ofMinutes(5);
+  private static final List<FaultKind> COMMIT_FAULTS =
+      List.of(
+          FaultKind.CRASH,
+          FaultKind.RESTART,
+          FaultKind.PAUSE,
+          FaultKind.CRASH_IN_COMMIT,
+          FaultKind.NEWER_JOIN_BLOCK,
+          FaultKind.FULL_DISK);
 
   private RandomScenarios() {}
 
@@ -88,6 +99,23 @@ public final class RandomScenarios {
             .withBlocks(new Blocks(BLOCKS, bytes, publishers, 0, 10 * randomness.nextInt(7), 0))
             .withNodes(new Nodes(mostlyDefaultStrategy(randomness), nodes.faster(), nodes.tight()));
     return randomness.nextInt(2) == 0 ? singles : asStream(singles, randomness);
+  }
+
+  /**
+   * The network of {@link #withSmallBlocks} with commits, for five minutes. Half of the seeds have
+   * only faults of processes and disks, so that these often coincide. Some have a late node.
+   */
+  public static ScenarioSettings withCommits(long seed) {
+    Randomness randomness = new SeededRandomness(seed).fork("commits");
+    ScenarioSettings small = withSmallBlocks(seed);
+    Size size = small.size();
+    int late = size.largestOrg() > 3 && randomness.nextInt(4) == 0 ? 1 : 0;
+    List<FaultKind> kinds =
+        randomness.nextInt(2) == 0 ? COMMIT_FAULTS : List.copyOf(FaultInjector.kindsWithCommits());
+    return small
+        .withDuration(DURATION_OF_COMMITS)
+        .withSize(new Size(size.nodes(), size.orgs(), size.invisible(), size.insiders(), late))
+        .withCommits(new Faults(kinds, FAULTS + randomness.nextInt(10)));
   }
 
   /** Smaller sizes are more likely, because they need less time to simulate. */

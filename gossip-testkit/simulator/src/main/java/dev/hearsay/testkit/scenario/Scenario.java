@@ -6,7 +6,9 @@ import dev.hearsay.domain.discovery.DiscoverySettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.testkit.commit.CommitEvent;
 import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import dev.hearsay.testkit.fault.FaultInjector;
@@ -31,6 +33,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a network with channels, blocks and faults, from the start of its nodes to a report.
@@ -50,7 +54,8 @@ public final class Scenario {
   private final ScenarioSettings settings;
   private final Simulation simulation;
   private final ScenarioNodes nodes;
-  private final Map<ChannelId, ScenarioChannel> channels = new LinkedHashMap<>();
+  private final Map<ChannelId, ChannelUnderTest> channels = new LinkedHashMap<>();
+  private final @Nullable CommittingChannel committing;
   private final List<SimulatedNode> late;
   private final BlockPlan plan;
   private final UplinkMeter meter;
@@ -84,11 +89,19 @@ public final class Scenario {
     this.late = nodes.last(settings.size().late());
     this.plan = new BlockPlan(settings, simulation.randomness("block sizes"));
     this.meter = new UplinkMeter(simulation, settings, plan);
-    addChannel(MAIN_CHANNEL, simulation.nodes());
+    this.injector = new FaultInjector(simulation, this::start);
+    if (settings.commits()) {
+      this.committing =
+          new CommittingChannel(simulation, MAIN_CHANNEL, settings.blocks(), this::violated);
+      channels.put(MAIN_CHANNEL, committing);
+      injector.enableCommitFaults(committing::committerOf);
+    } else {
+      this.committing = null;
+      addChannel(MAIN_CHANNEL, simulation.nodes());
+    }
     if (settings.size().insiders() > 0) {
       addChannel(INSIDER_CHANNEL, nodes.insiders(settings.size().insiders()));
     }
-    this.injector = new FaultInjector(simulation, this::start);
     this.activeFaults = new ActiveFaults(simulation, schedule, Duration.ZERO, Duration.ZERO);
 
     ExpectedState expected = new Expected();
@@ -107,6 +120,10 @@ public final class Scenario {
       uplinkInvariants(expected, recoverable).forEach(simulation::listen);
     }
     configureNetwork();
+  }
+
+  private void violated(Invariant invariant, String detail, String... involved) {
+    invariants.report(invariant, detail, involved);
   }
 
   private RecoverableBlocks recoverableBlocks(ExpectedState expected) {
@@ -170,6 +187,11 @@ public final class Scenario {
     return MembershipSnapshot.of(simulation);
   }
 
+  /** How often each event of the commit path has happened; empty without commits. */
+  public Map<CommitEvent, Long> commitCounts() {
+    return committing == null ? Map.of() : committing.counts();
+  }
+
   /** How long the network may take to recover after the last fault. */
   public Duration recovery() {
     return Liveness.bound(settings.node());
@@ -187,7 +209,7 @@ public final class Scenario {
     boolean hasFormed = awaitMembership();
     if (hasFormed && settings.links().areLimited()) {
       // A block that is published earlier is pulled, which would distort the measurement.
-      pollUntil(() -> channels.values().stream().allMatch(ScenarioChannel::isFormed), recovery());
+      pollUntil(() -> channels.keySet().stream().allMatch(this::isFormed), recovery());
     }
     Duration formed = simulation.elapsed();
     Duration active = plan.length(activeTime());
@@ -203,6 +225,26 @@ public final class Scenario {
     simulation.run(nonNegative(settings.duration().minus(simulation.elapsed())));
     invariants.checkAtRest();
     return report(hasFormed, formed, healed);
+  }
+
+  /** Whether each running member knows that all others of its organization are in a channel. */
+  private boolean isFormed(ChannelId name) {
+    List<SimulatedNode> running =
+        simulation.nodes().stream()
+            .filter(node -> node.isRunning() && channel(name).isMember(node.name()))
+            .toList();
+    return running.stream().allMatch(node -> knowsItsOrganization(node, name, running));
+  }
+
+  private static boolean knowsItsOrganization(
+      SimulatedNode node, ChannelId name, List<SimulatedNode> running) {
+    Set<PkiId> known = new HashSet<>();
+    node.view()
+        .channel(name)
+        .ifPresent(view -> view.peers().forEach(peer -> known.add(peer.member().pkiId())));
+    return running.stream()
+        .filter(other -> other.org().equals(node.org()) && !other.equals(node))
+        .allMatch(other -> known.contains(other.pkiId()));
   }
 
   private List<SimulatedNode> punctualNodes() {
@@ -291,13 +333,16 @@ public final class Scenario {
   /** Waits for recovery. What is not reached in time is a violation. */
   private Duration awaitRecovery(Duration limit) {
     Duration begin = simulation.elapsed();
-    if (!pollUntil(liveness::isReached, limit)) {
-      liveness
-          .gaps()
+    if (!pollUntil(() -> ledgerGaps().isEmpty() && liveness.isReached(), limit)) {
+      Stream.concat(ledgerGaps().stream(), liveness.gaps().stream())
           .forEach(
               gap -> invariants.violated(gap.rule(), gap.node() + " " + gap.detail(), gap.node()));
     }
     return simulation.elapsed().minus(begin);
+  }
+
+  private List<Liveness.Gap> ledgerGaps() {
+    return committing == null ? List.of() : committing.gaps();
   }
 
   /** Lets time pass until an expensive condition holds, and returns whether it did in time. */
@@ -356,8 +401,8 @@ public final class Scenario {
 
   // ---- what invariants expect
 
-  private ScenarioChannel channel(ChannelId name) {
-    ScenarioChannel channel = channels.get(name);
+  private ChannelUnderTest channel(ChannelId name) {
+    ChannelUnderTest channel = channels.get(name);
     if (channel == null) {
       throw new IllegalArgumentException("there is no channel " + name);
     }
@@ -380,6 +425,11 @@ public final class Scenario {
       return channel(channel).isMember(name)
           || (simulation.find(name).isEmpty()
               && simulation.orgOf(name).filter(channel(channel)::hasOrganization).isPresent());
+    }
+
+    @Override
+    public boolean wasRemoved(ChannelId channel, SimulatedNode member) {
+      return committing != null && channel.equals(MAIN_CHANNEL) && committing.hasRemoved(member);
     }
 
     @Override

@@ -13,7 +13,6 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
@@ -21,16 +20,13 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
-import dev.hearsay.testkit.simulation.SimulationListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -38,7 +34,7 @@ import java.util.TreeSet;
  * order to a ledger, and reports the ledger height to its node. The first members of each
  * organization get new blocks from the orderers and gossip them.
  */
-final class ScenarioChannel implements SimulationListener {
+final class ScenarioChannel implements ChannelUnderTest {
 
   private static final OrgId ORDERERS = new OrgId("OrdererMSP");
 
@@ -145,17 +141,19 @@ final class ScenarioChannel implements SimulationListener {
         .forEach(node -> node.command(new Command.JoinChannel(config)));
   }
 
-  boolean isMember(String node) {
+  @Override
+  public boolean isMember(String node) {
     return ledgers.containsKey(node);
   }
 
-  /** How many members an organization has. */
-  int members(OrgId org) {
+  @Override
+  public int members(OrgId org) {
     return (int)
         ledgers.keySet().stream().filter(node -> simulation.node(node).org().equals(org)).count();
   }
 
-  boolean isPublisher(SimulatedNode node) {
+  @Override
+  public boolean isPublisher(SimulatedNode node) {
     return publishers(node.org()).contains(node);
   }
 
@@ -163,12 +161,13 @@ final class ScenarioChannel implements SimulationListener {
     return members.getOrDefault(org, List.of()).stream().limit(publishersOfOrg).toList();
   }
 
-  boolean hasOrganization(OrgId org) {
+  @Override
+  public boolean hasOrganization(OrgId org) {
     return members.containsKey(org);
   }
 
-  /** Lets a node that was just started join and subscribe, if it is a member. */
-  void join(SimulatedNode node) {
+  @Override
+  public void join(SimulatedNode node) {
     if (isMember(node.name())) {
       node.command(new Command.JoinChannel(config));
       node.command(
@@ -177,37 +176,22 @@ final class ScenarioChannel implements SimulationListener {
     }
   }
 
-  /** Whether each running member knows that all others of its organization are in the channel. */
-  boolean isFormed() {
-    return members.values().stream()
-        .map(all -> all.stream().filter(SimulatedNode::isRunning).toList())
-        .allMatch(running -> running.stream().allMatch(node -> knowsAll(node, running)));
-  }
-
-  private boolean knowsAll(SimulatedNode node, List<SimulatedNode> running) {
-    Set<PkiId> known = new HashSet<>();
-    node.view()
-        .channel(name)
-        .ifPresent(view -> view.peers().forEach(peer -> known.add(peer.member().pkiId())));
-    return running.stream().allMatch(other -> other.equals(node) || known.contains(other.pkiId()));
-  }
-
   // ---- blocks
 
-  /** The number of the newest block; 0 before the first. */
-  long newest() {
+  @Override
+  public long newest() {
     return blocks.size();
   }
 
-  /** A block of the orderers; empty if there is none of that number. */
-  Optional<Bytes> block(long number) {
+  @Override
+  public Optional<Bytes> block(long number) {
     return number > 0 && number <= newest()
         ? Optional.of(blocks.get((int) number - 1))
         : Optional.empty();
   }
 
-  /** Creates the next block with so many bytes of data, and publishes it in each organization. */
-  void createBlock(int bytes) {
+  @Override
+  public void createBlock(int bytes) {
     createBlock(bytes, members.keySet().stream().flatMap(org -> publishers(org).stream()).toList());
   }
 
@@ -242,12 +226,13 @@ final class ScenarioChannel implements SimulationListener {
 
   // ---- ledgers
 
-  /** The number of the first block that is missing in a member's ledger. */
-  long height(SimulatedNode member) {
+  @Override
+  public long height(SimulatedNode member) {
     return ledger(member).height;
   }
 
-  boolean has(SimulatedNode member, long number) {
+  @Override
+  public boolean has(SimulatedNode member, long number) {
     return ledger(member).has(number);
   }
 
@@ -282,7 +267,7 @@ final class ScenarioChannel implements SimulationListener {
 
   @Override
   public void told(SimulatedNode node, Output output) {
-    SimulationListener.super.told(node, output);
+    ChannelUnderTest.super.told(node, output);
     if (awaitsReplies && output instanceof Output.Replied replied && isPublisher(node)) {
       // Deferred, because a node may reply before command() has returned the ticket.
       simulation.plan(Duration.ZERO, () -> replied(node, replied.ticket()));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.scenario;
 
-import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
 import java.time.Duration;
@@ -24,7 +23,10 @@ final class ScenarioCommand {
     parts.add("--orgs " + settings.size().orgs());
     parts.add("--duration " + text(settings.duration()));
     parts.add("--seed " + settings.seed());
-    parts.add("--faults " + faults(settings.faults()));
+    if (settings.commits()) {
+      parts.add("--commit");
+    }
+    parts.add("--faults " + faults(settings.faults(), settings.commits()));
     if (settings.faults().count() > 0) {
       add(parts, "--fault-count", settings.faults().count(), Faults.DEFAULT_COUNT);
       if (settings.faults().steady()) {
@@ -72,11 +74,11 @@ final class ScenarioCommand {
     return perMille / 10 + (perMille % 10 == 0 ? "" : "." + perMille % 10) + "%";
   }
 
-  private static String faults(Faults faults) {
+  private static String faults(Faults faults, boolean commits) {
     if (faults.count() == 0) {
       return "none";
     }
-    return faults.kinds().containsAll(FaultInjector.kinds())
+    return faults.kinds().containsAll(ScenarioSettings.faultKinds(commits))
         ? "all"
         : faults.kinds().stream().map(FaultKind::name).collect(Collectors.joining(","));
   }

@@ -9,6 +9,7 @@ import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The settings of a scenario. Equal settings give equal runs.
@@ -21,6 +22,8 @@ import java.util.List;
  * @param links latency, loss and bandwidth of all links
  * @param blocks the blocks to publish
  * @param nodes the settings of every node
+ * @param commits whether the nodes commit the blocks of the main channel with the production code,
+ *     and its chain contains configuration updates
  */
 public record ScenarioSettings(
     long seed,
@@ -29,7 +32,8 @@ public record ScenarioSettings(
     Faults faults,
     Links links,
     Blocks blocks,
-    Nodes nodes) {
+    Nodes nodes,
+    boolean commits) {
 
   /**
    * The nodes and organizations.
@@ -96,7 +100,7 @@ public record ScenarioSettings(
       this(kinds, count, false);
     }
 
-    /** Faults of any kind. */
+    /** Faults of any kind, for a scenario without commits. */
     public static Faults any(int count) {
       return new Faults(List.copyOf(FaultInjector.kinds()), count);
     }
@@ -260,10 +264,32 @@ public record ScenarioSettings(
     }
   }
 
-  /** Checks the duration, and that a stream has an uplink to refer to. */
+  /** Checks the duration, and that the settings fit together. */
   public ScenarioSettings {
     require(duration.isPositive(), "a duration of " + duration);
     require(!blocks.isStream() || links.areLimited(), "a load without a limited uplink");
+    require(!commits || !links.areLimited(), "commits on limited uplinks");
+    for (FaultKind kind : faults.kinds()) {
+      require(
+          faultKinds(commits).contains(kind), kind + (commits ? " with" : " without") + " commits");
+    }
+  }
+
+  /** Settings without commits. */
+  public ScenarioSettings(
+      long seed,
+      Size size,
+      Duration duration,
+      Faults faults,
+      Links links,
+      Blocks blocks,
+      Nodes nodes) {
+    this(seed, size, duration, faults, links, blocks, nodes, false);
+  }
+
+  /** All kinds of faults for scenarios with commits, or without them. */
+  public static Set<FaultKind> faultKinds(boolean commits) {
+    return commits ? FaultInjector.kindsWithCommits() : FaultInjector.kinds();
   }
 
   /** Two organizations, ten minutes, 50 blocks of 1 KiB, latencies of 20 to 80 ms, no faults. */
@@ -280,37 +306,46 @@ public record ScenarioSettings(
 
   /** The same with another seed. */
   public ScenarioSettings withSeed(long other) {
-    return new ScenarioSettings(other, size, duration, faults, links, blocks, nodes);
+    return new ScenarioSettings(other, size, duration, faults, links, blocks, nodes, commits);
   }
 
   /** The same with another size. */
   public ScenarioSettings withSize(Size other) {
-    return new ScenarioSettings(seed, other, duration, faults, links, blocks, nodes);
+    return new ScenarioSettings(seed, other, duration, faults, links, blocks, nodes, commits);
   }
 
   /** The same with another duration. */
   public ScenarioSettings withDuration(Duration other) {
-    return new ScenarioSettings(seed, size, other, faults, links, blocks, nodes);
+    return new ScenarioSettings(seed, size, other, faults, links, blocks, nodes, commits);
   }
 
   /** The same with other faults. */
   public ScenarioSettings withFaults(Faults other) {
-    return new ScenarioSettings(seed, size, duration, other, links, blocks, nodes);
+    return new ScenarioSettings(seed, size, duration, other, links, blocks, nodes, commits);
   }
 
   /** The same with other links. */
   public ScenarioSettings withLinks(Links other) {
-    return new ScenarioSettings(seed, size, duration, faults, other, blocks, nodes);
+    return new ScenarioSettings(seed, size, duration, faults, other, blocks, nodes, commits);
   }
 
   /** The same with other blocks. */
   public ScenarioSettings withBlocks(Blocks other) {
-    return new ScenarioSettings(seed, size, duration, faults, links, other, nodes);
+    return new ScenarioSettings(seed, size, duration, faults, links, other, nodes, commits);
   }
 
   /** The same with other settings of the nodes. */
   public ScenarioSettings withNodes(Nodes other) {
-    return new ScenarioSettings(seed, size, duration, faults, links, blocks, other);
+    return new ScenarioSettings(seed, size, duration, faults, links, blocks, other, commits);
+  }
+
+  /**
+   * The same with commits.
+   *
+   * @param other the faults, whose kinds must be among {@link #faultKinds} for commits
+   */
+  public ScenarioSettings withCommits(Faults other) {
+    return new ScenarioSettings(seed, size, duration, other, links, blocks, nodes, true);
   }
 
   /** The command that runs this scenario. */

@@ -4,9 +4,11 @@ package dev.hearsay.testkit.simulation;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /** The ledger of a simulated embedder: blocks in memory, which outlive the process of the node. */
 public final class SimulatedLedger implements Ledger {
@@ -14,11 +16,20 @@ public final class SimulatedLedger implements Ledger {
   private final ConcurrentSkipListMap<Long, Bytes> blocks =
       new ConcurrentSkipListMap<>(BlockNumbers.ORDER);
 
-  private volatile @Nullable Bytes configuration;
+  private final NavigableSet<Long> configurations = new ConcurrentSkipListSet<>(BlockNumbers.ORDER);
 
   /** Stores a block. Others may be missing. */
   public void add(long number, Bytes block) {
     blocks.put(number, block);
+  }
+
+  /** Removes the blocks from a number on, as a crash may, and returns how many there were. */
+  public int truncate(long height) {
+    configurations.tailSet(height, true).clear();
+    Map<Long, Bytes> lost = blocks.tailMap(height, true);
+    int count = lost.size();
+    lost.clear();
+    return count;
   }
 
   @Override
@@ -37,7 +48,7 @@ public final class SimulatedLedger implements Ledger {
 
   @Override
   public Optional<Bytes> configuration() {
-    return Optional.ofNullable(configuration);
+    return configurations.isEmpty() ? Optional.empty() : read(configurations.last());
   }
 
   @Override
@@ -47,7 +58,9 @@ public final class SimulatedLedger implements Ledger {
           "block " + Long.toUnsignedString(number) + " is here already");
     }
     add(number, block);
-    configuration = configures ? block : configuration;
+    if (configures) {
+      configurations.add(number);
+    }
   }
 
   @Override

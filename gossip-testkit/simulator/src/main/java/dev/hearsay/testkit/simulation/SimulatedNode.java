@@ -24,6 +24,7 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.crypto.KeylessCrypto;
@@ -69,6 +70,7 @@ public final class SimulatedNode {
   private @Nullable GossipNode node;
   private @Nullable SimulatedProcess process;
   private @Nullable MemoryComm comm;
+  private @Nullable KeylessCrypto crypto;
   private boolean stopping;
   private int starts;
   private long steps;
@@ -191,7 +193,8 @@ public final class SimulatedNode {
 
   private GossipNode create(MemoryComm transport, SimulatedProcess inputs) {
     Randomness randomness = simulation.randomness(name + "/" + starts);
-    KeylessCrypto crypto = new KeylessCrypto(simulation.authority(), identity(), trusted);
+    KeylessCrypto keyless = new KeylessCrypto(simulation.authority(), identity(), trusted);
+    crypto = keyless;
     NodeEnvironment environment =
         new NodeEnvironment(
             new SimulatedOffload<>(
@@ -206,9 +209,9 @@ public final class SimulatedNode {
         new NodePorts(
             new FilteredComm(transport),
             simulation.codec(),
-            crypto,
-            crypto,
-            crypto,
+            keyless,
+            keyless,
+            keyless,
             certificates -> {},
             this::emitted);
     GossipNode created =
@@ -234,6 +237,7 @@ public final class SimulatedNode {
     MemoryComm transport = comm;
     node = null;
     comm = null;
+    crypto = null;
     process = null;
     if (transport != null) {
       transport.close();
@@ -249,6 +253,15 @@ public final class SimulatedNode {
   /** How often the node has been started. */
   public int starts() {
     return starts;
+  }
+
+  /**
+   * The crypto service of the running process.
+   *
+   * @throws IllegalStateException if the node does not run
+   */
+  public MessageCryptoService crypto() {
+    return required(crypto);
   }
 
   private GossipNode running() {

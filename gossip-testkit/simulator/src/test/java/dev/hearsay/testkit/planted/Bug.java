@@ -9,6 +9,7 @@ import static dev.hearsay.testkit.planted.Change.toNothing;
 import static dev.hearsay.testkit.planted.Change.withCall;
 import static dev.hearsay.testkit.planted.Change.withoutAdding;
 
+import dev.hearsay.testkit.invariant.CommitInvariants;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
@@ -16,11 +17,13 @@ import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** A bug in one method of the production code, and the invariant that must report it. */
 enum Bug {
@@ -167,7 +170,65 @@ enum Bug {
 
   /** Rejected blocks are not counted. */
   DROP_NOT_COUNTED(
-      "domain.block.BlockReports", "rejected", toNothing(), "every drop is counted with a reason");
+      "domain.block.BlockReports", "rejected", toNothing(), "every drop is counted with a reason"),
+
+  /** After a full disk, the block that did not fit is appended even if earlier ones were lost. */
+  GAP_AFTER_FULL_DISK(
+      "application.commit.Committer",
+      "recover",
+      withCall("height", Bug::heightOfFailedAppend),
+      CommitInvariants.GAPLESS_PREFIX.name(),
+      17),
+
+  /** A restarted node continues after its join block instead of its ledger. */
+  LEDGER_IGNORED_AT_RESTART(
+      "application.commit.Committer",
+      "continueFromLedger",
+      toNothing(),
+      CommitInvariants.GAPLESS_PREFIX.name()),
+
+  /** The node is not told about a new configuration. */
+  CONFIGURATION_NOT_APPLIED(
+      "application.commit.Committer",
+      "changeFor",
+      toAnswer(TypeKind.REFERENCE, Bug::noChange),
+      CommitInvariants.RIGHT_CONFIGURATION.name()),
+
+  /**
+   * A restarted node keeps the configuration of its join block, although its ledger has a newer
+   * one.
+   */
+  STORED_CONFIGURATION_IGNORED(
+      "application.commit.StoredBlocks",
+      "isNewer",
+      toAnswer(false),
+      CommitInvariants.RIGHT_CONFIGURATION.name()),
+
+  /** Updates need no signatures of administrators. */
+  ADMINISTRATORS_NOT_CHECKED(
+      "domain.configupdate.ConfigReplay",
+      "isFulfilled",
+      toAnswer(true),
+      CommitInvariants.NO_REFUSED_UPDATE.name(),
+      11),
+
+  /** Anybody may create a configuration transaction. */
+  CREATOR_NOT_CHECKED(
+      "domain.configupdate.ConfigUpdateValidator",
+      "validate",
+      withCall("count", code -> code.loadConstant(1)),
+      CommitInvariants.NO_REFUSED_UPDATE.name()),
+
+  /** Blocks are never forced. */
+  BLOCKS_NOT_FORCED(
+      "application.commit.Committer", "force", toNothing(), CommitInvariants.DURABLE_HEIGHT.name()),
+
+  /** A block that arrives before a lower one is dropped. */
+  EARLY_BLOCKS_DROPPED(
+      "application.ledger.ReorderBuffer",
+      "put",
+      withCall("isBelow", Bug::isNotNext),
+      CommitInvariants.COMPLETE_LEDGER);
 
   private static final int SEEDS = 5;
 
@@ -223,6 +284,34 @@ enum Bug {
         .getfield(blocks, "delivered", nameOf("domain.block.DeliveredBlocks"))
         .aload(code.parameterSlot(0))
         .invokevirtual(copy, "number", MethodTypeDesc.of(ConstantDescs.CD_long));
+  }
+
+  /** Puts the ledger height on the stack at which the committer has failed to append. */
+  private static void heightOfFailedAppend(CodeBuilder code) {
+    code.aload(code.receiverSlot())
+        .getfield(nameOf("application.commit.Committer"), "unstoredAt", ConstantDescs.CD_long);
+  }
+
+  /** Puts the change on the stack that asks nothing of the node. */
+  private static void noChange(CodeBuilder code) {
+    ClassDesc none = nameOf("application.commit.Committer$ChannelChange$None");
+    code.new_(none).dup().invokespecial(none, "<init>", MethodTypeDesc.of(ConstantDescs.CD_void));
+  }
+
+  /** Puts on the stack whether the item in the first argument is not the buffer's next block. */
+  private static void isNotNext(CodeBuilder code) {
+    ClassDesc item = nameOf("application.ledger.ReorderBuffer$Item");
+    code.aload(code.parameterSlot(0))
+        .invokevirtual(item, "number", MethodTypeDesc.of(ConstantDescs.CD_long))
+        .aload(code.receiverSlot())
+        .getfield(nameOf("application.ledger.ReorderBuffer"), "next", ConstantDescs.CD_long)
+        .lcmp();
+  }
+
+  /** Whether the bug is in the commit path, which only scenarios with commits run. */
+  boolean needsCommits() {
+    return Stream.of("application.commit.", "application.ledger.", "domain.configupdate.")
+        .anyMatch(owner::startsWith);
   }
 
   /** The class of a name below {@code dev.hearsay}. */

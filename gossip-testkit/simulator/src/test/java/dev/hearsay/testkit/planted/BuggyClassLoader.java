@@ -36,7 +36,9 @@ final class BuggyClassLoader extends ClassLoader {
   LongFunction<List<String>> seedRun() {
     try {
       return (LongFunction<List<String>>)
-          loadClass(SeedRun.class.getName()).getDeclaredConstructor().newInstance();
+          loadClass(SeedRun.class.getName())
+              .getDeclaredConstructor(boolean.class)
+              .newInstance(bug.needsCommits());
     } catch (ReflectiveOperationException impossible) {
       throw new IllegalStateException(impossible);
     }

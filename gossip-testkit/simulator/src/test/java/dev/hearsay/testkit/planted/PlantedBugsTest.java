@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -26,12 +26,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedBugsTest {
 
   private static final Map<Bug, Future<Outcome>> outcomes = new EnumMap<>(Bug.class);
-  private static final Map<Long, List<String>> withoutBug = new TreeMap<>();
+  private static final Map<Run, List<String>> withoutBug = new HashMap<>();
   private static final ExecutorService executor =
       Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
 
   /** Rule and detail of the first violation of a seed; empty if there is none. */
   private record Outcome(long seed, List<String> violation) {}
+
+  private record Run(long seed, boolean commits) {}
 
   /** The first bug for each invariant. */
   static List<Bug> firstBugs() {
@@ -86,7 +88,10 @@ class PlantedBugsTest {
     assertThat(outcome.violation().getFirst())
         .as("seed %d: %s", outcome.seed(), outcome.violation())
         .isEqualTo(bug.rule());
-    assertThat(withoutBug.computeIfAbsent(outcome.seed(), seed -> new SeedRun().apply(seed)))
+    assertThat(
+            withoutBug.computeIfAbsent(
+                new Run(outcome.seed(), bug.needsCommits()),
+                run -> new SeedRun(run.commits()).apply(run.seed())))
         .as("seed %d without the bug", outcome.seed())
         .isEmpty();
   }

@@ -14,13 +14,20 @@ import java.util.function.LongFunction;
  */
 public final class SeedRun implements LongFunction<List<String>> {
 
+  private final boolean commits;
+
   /** Is created by reflection. */
-  public SeedRun() {}
+  public SeedRun(boolean commits) {
+    this.commits = commits;
+  }
 
   @Override
   public List<String> apply(long seed) {
     try {
-      new Scenario(RandomScenarios.withSmallBlocks(seed), new ProtobufCodec(), this::violated)
+      new Scenario(
+              commits ? RandomScenarios.withCommits(seed) : RandomScenarios.withSmallBlocks(seed),
+              new ProtobufCodec(),
+              this::violated)
           .run();
       return List.of();
     } catch (Violated end) {

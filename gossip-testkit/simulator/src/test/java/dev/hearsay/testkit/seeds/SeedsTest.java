@@ -83,6 +83,16 @@ class SeedsTest {
   }
 
   @Test
+  void noSeedWithCommitsViolatesAnInvariant() throws Exception {
+    List<Long> seeds = LongStream.rangeClosed(1, Math.max(SEEDS, FEW)).boxed().toList();
+    SeedsReport report = new SeedsReport();
+
+    run(seeds, RandomScenarios::withCommits).values().forEach(report::add);
+
+    assertThat(report.violations()).isEmpty();
+  }
+
+  @Test
   void faultsInLargeBlocksCauseEveryRejectionOfParts() {
     SeedsReport report =
         run(

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.commit;
+
+/** What happens in the commit path of a simulated node. Runs count these to show their coverage. */
+public enum CommitEvent {
+  /** A block was appended. */
+  COMMITTED,
+  /** A node applied a new configuration. */
+  RECONFIGURED,
+  /** A node left the channel because its organization was removed. */
+  LEFT,
+  /** The committer logged a warning, for example about a configuration that it ignores. */
+  WARNED,
+  /** A ledger ended before a block. */
+  REFUSED,
+  /** A block was appended after a gap. */
+  SKIPPED,
+  /** A crash lost a block that was not forced. */
+  LOST_IN_CRASH,
+  /** A process started with a join block that its ledger had not reached. */
+  JOINED_AHEAD,
+  /** A channel resumed after a full disk. */
+  RECOVERED
+}

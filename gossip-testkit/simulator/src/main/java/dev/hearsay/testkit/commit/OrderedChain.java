@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.commit;
+
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.testkit.crypto.KeylessAuthority;
+import dev.hearsay.testkit.crypto.KeylessConfig;
+import dev.hearsay.testkit.crypto.KeylessTransaction;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The chain that the orderers of a channel create, from the genesis block on. It records what each
+ * block must do to a ledger, so invariants need not trust the validator. Not thread-safe.
+ */
+public final class OrderedChain {
+
+  /** Is added and removed by turns, and has no nodes. */
+  private static final OrgId GUEST = new OrgId("GuestMSP");
+
+  /** Is added only by updates that must not take effect. */
+  private static final OrgId INTRUDER = new OrgId("IntruderMSP");
+
+  /** What a block contains. */
+  public enum Kind {
+    /** Ordinary transactions. */
+    TRANSACTIONS,
+    /** An update of the first organization's anchor peers. */
+    ANCHOR_PEERS,
+    /** An update that adds an organization without nodes, or removes it again. */
+    GUEST_ORGANIZATION,
+    /** An update that removes the last organization with its nodes. */
+    REMOVED_ORGANIZATION,
+    /** An update after which another organization signs the blocks. */
+    ORDERER_CHANGE,
+    /** An update in a transaction that no member signed. It is stored and ignored. */
+    INVALID_TRANSACTION,
+    /** An update that no administrator signed. Every ledger ends before it. */
+    UNAUTHORIZED_UPDATE
+  }
+
+  private final KeylessAuthority authority;
+  private final ChannelId channel;
+  private final List<OrgId> founders;
+  private final List<Endpoint> anchors;
+  private final List<Bytes> blocks = new ArrayList<>();
+
+  /** The configurations that take effect, by the numbers of their blocks. */
+  private final NavigableMap<Long, ChannelConfig> configurations = new TreeMap<>();
+
+  private KeylessConfig config;
+  private long lastConfigurationBlock;
+  private long firstUnauthorized = Long.MAX_VALUE;
+
+  /**
+   * Creates a chain that has only its genesis block.
+   *
+   * @param endpoints the external endpoints of each organization; the first is its anchor peer
+   */
+  public OrderedChain(
+      KeylessAuthority authority, ChannelId channel, Map<OrgId, List<Endpoint>> endpoints) {
+    this.authority = authority;
+    this.channel = channel;
+    this.founders = List.copyOf(endpoints.keySet());
+    this.anchors = List.copyOf(endpoints.values()).getFirst();
+    Map<OrgId, List<Endpoint>> members = new LinkedHashMap<>();
+    endpoints.forEach((org, all) -> members.put(org, all.subList(0, 1)));
+    this.config = KeylessConfig.genesis(channel, members, ordererOrg());
+    append(KeylessTransaction.genesis(authority, orderer(), config));
+    configurations.put(0L, config.toChannelConfig());
+  }
+
+  // ---- creating blocks
+
+  /**
+   * Creates the next block.
+   *
+   * @param bytes the size of its data, if it contains ordinary transactions
+   */
+  public void add(Kind kind, int bytes) {
+    switch (kind) {
+      case TRANSACTIONS -> append(Bytes.wrap(new byte[bytes]));
+      case ANCHOR_PEERS -> {
+        OrgId org = founders.getFirst();
+        int count = 1 + blocks.size() % anchors.size();
+        adopt(config.withAnchors(org, anchors.subList(0, count)), List.of(org));
+      }
+      case GUEST_ORGANIZATION ->
+          adopt(
+              config.members().contains(GUEST)
+                  ? config.withoutMember(GUEST)
+                  : config.withMember(GUEST),
+              config.members());
+      case REMOVED_ORGANIZATION ->
+          adopt(config.withoutMember(founders.getLast()), config.members());
+      case ORDERER_CHANGE -> adopt(config.withOrderer(ordererOrg()), List.of(config.orderer()));
+      case INVALID_TRANSACTION ->
+          update(
+              authority.newAdministrator(INTRUDER),
+              config.withMember(INTRUDER),
+              administrators(config.members()));
+      case UNAUTHORIZED_UPDATE ->
+          update(orderer(), config.withMember(INTRUDER), List.of(orderer()));
+    }
+    if (kind == Kind.UNAUTHORIZED_UPDATE) {
+      firstUnauthorized = Math.min(firstUnauthorized, newest());
+    }
+  }
+
+  private void adopt(KeylessConfig next, List<OrgId> signers) {
+    update(orderer(), next, administrators(signers));
+    config = next;
+    configurations.put(newest(), next.toChannelConfig());
+  }
+
+  private void update(
+      ValidatedIdentity creator, KeylessConfig next, List<ValidatedIdentity> signers) {
+    lastConfigurationBlock = blocks.size();
+    append(KeylessTransaction.update(authority, creator, config, next, signers));
+  }
+
+  private void append(Bytes data) {
+    Bytes previous = blocks.isEmpty() ? Bytes.EMPTY : blocks.getLast();
+    blocks.add(
+        authority.newOrderedBlock(
+            channel, blocks.size(), previous, config.orderer(), lastConfigurationBlock, data));
+  }
+
+  /** A new orderer organization, named after the next block. */
+  private OrgId ordererOrg() {
+    return new OrgId("Orderer" + blocks.size() + "MSP");
+  }
+
+  private ValidatedIdentity orderer() {
+    return authority.newIdentity(config.orderer(), "orderer", Instant.MAX);
+  }
+
+  private List<ValidatedIdentity> administrators(List<OrgId> orgs) {
+    return orgs.stream().map(authority::newAdministrator).toList();
+  }
+
+  // ---- queries
+
+  /** The name of the channel. */
+  public ChannelId channel() {
+    return channel;
+  }
+
+  /** The number of the newest block. */
+  public long newest() {
+    return blocks.size() - 1L;
+  }
+
+  /** The block with this number; empty if there is none yet. */
+  public Optional<Bytes> block(long number) {
+    return number >= 0 && number <= newest()
+        ? Optional.of(blocks.get((int) number))
+        : Optional.empty();
+  }
+
+  /** The height of a complete ledger: it ends before an unauthorized update. */
+  public long completeHeight() {
+    return Math.min(blocks.size(), firstUnauthorized);
+  }
+
+  /** The configurations that take effect, by the numbers of their blocks. */
+  public NavigableMap<Long, ChannelConfig> configurations() {
+    return Collections.unmodifiableNavigableMap(configurations);
+  }
+
+  /** Whether an organization is a member after the newest block. */
+  public boolean hasMember(OrgId org) {
+    return config.members().contains(org);
+  }
+
+  /** The join block that an operator has: the configuration block with this number. */
+  Join joinBlock(long number) {
+    return new Join(number, configurations.floorEntry(number).getValue(), blocks.get((int) number));
+  }
+
+  /** A configuration block from which a node joins. */
+  record Join(long number, ChannelConfig config, Bytes block) implements JoinBlock {
+    @Override
+    public String source() {
+      return "block " + number;
+    }
+  }
+}

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+
+/**
+ * Runs the production commit use case in virtual time, on a chain with configuration updates and on
+ * disks that fill up and lose data in a crash.
+ *
+ * <p>Start with {@link dev.hearsay.testkit.commit.SimulatedCommitter}. The browser page must not
+ * reach this package, because it cannot compile the logging of the use case.
+ */
+@NullMarked
+package dev.hearsay.testkit.commit;
+
+import org.jspecify.annotations.NullMarked;

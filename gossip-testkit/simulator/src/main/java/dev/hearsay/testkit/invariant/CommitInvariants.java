@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.invariant;
+
+import dev.hearsay.application.commit.Committer;
+import dev.hearsay.application.node.Input;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.testkit.commit.CommitObserver;
+import dev.hearsay.testkit.commit.OrderedChain;
+import dev.hearsay.testkit.commit.SimulatedCommitter;
+import dev.hearsay.testkit.simulation.SimulatedNode;
+import dev.hearsay.testkit.simulation.SimulationListener;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the ledger and the configuration of each node with the ordered chain, after every step
+ * of the commit path. It must be added to the simulation as a listener, too.
+ */
+public final class CommitInvariants implements CommitObserver, SimulationListener {
+
+  /** Blocks equal the orderers' byte for byte, and each gap was reported as a skip. */
+  public static final Invariant GAPLESS_PREFIX =
+      () -> "every ledger is a gapless prefix of the chain";
+
+  /** The committer, the node and the ledger have the configuration of the last valid update. */
+  public static final Invariant RIGHT_CONFIGURATION = () -> "the configuration matches the height";
+
+  /** No node applies an invalid or unauthorized update, and no ledger stores the latter. */
+  public static final Invariant NO_REFUSED_UPDATE = () -> "a refused update never takes effect";
+
+  /** A node never advertises a block that a crash would lose. */
+  public static final Invariant DURABLE_HEIGHT = () -> "reported heights are durable";
+
+  /** What every member must reach after the last fault; see {@link #gapOf}. */
+  public static final String COMPLETE_LEDGER = "every ledger reaches the end of the chain";
+
+  private final OrderedChain chain;
+  private final ViolationReporter reporter;
+  private final Map<String, History> histories = new HashMap<>();
+
+  /** What has happened at one node. */
+  private static final class History {
+    /** The blocks that the running process was told to skip. */
+    private final BitSet skipped = new BitSet();
+
+    /** The ledger was checked up to this height. */
+    private long checked = 1;
+
+    /** The newest configuration block that the running process has joined with, or committed. */
+    private long configuration;
+
+    /** What the running node has applied last; null if it is not in the channel. */
+    private @Nullable ChannelConfig applied;
+
+    /** Whether the ledger lacks a configuration, without which it cannot judge later blocks. */
+    private boolean lacksConfiguration;
+  }
+
+  /** Creates the invariants for the ledgers of one chain. */
+  public CommitInvariants(OrderedChain chain, ViolationReporter reporter) {
+    this.chain = chain;
+    this.reporter = reporter;
+  }
+
+  private History of(SimulatedNode node) {
+    return histories.computeIfAbsent(node.name(), ignored -> new History());
+  }
+
+  @Override
+  public void opened(SimulatedCommitter at, long joinBlock) {
+    History history = of(at.node());
+    history.applied = null;
+    history.configuration = joinBlock;
+    changed(at);
+    history.skipped.clear();
+  }
+
+  @Override
+  public void skipReported(SimulatedCommitter at, long from, long to) {
+    of(at.node()).skipped.set((int) from, (int) Math.min(to, chain.newest() + 1));
+  }
+
+  @Override
+  public void stepped(SimulatedNode node, Input input) {
+    if (input instanceof Input.ConfigAccepted(long ignored, ChannelConfig config)
+        && config.channel().equals(chain.channel())) {
+      of(node).applied = config;
+      if (!of(node).lacksConfiguration && !chain.configurations().containsValue(config)) {
+        report(NO_REFUSED_UPDATE, node, "applied an invalid configuration " + config.sequence());
+      }
+    }
+  }
+
+  @Override
+  public void emitted(SimulatedNode node, GossipEvent event) {
+    if (event instanceof GossipEvent.ChannelLeft(ChannelId left) && left.equals(chain.channel())) {
+      of(node).applied = null;
+    }
+  }
+
+  @Override
+  public void committing(SimulatedCommitter at, long number) {
+    History history = of(at.node());
+    if (number >= at.disk().height()) {
+      history.lacksConfiguration |=
+          !chain.configurations().subMap(at.disk().height(), number).isEmpty();
+    }
+    if (history.lacksConfiguration) {
+      return;
+    }
+    if (number == chain.completeHeight()) {
+      report(NO_REFUSED_UPDATE, at.node(), "commits the unauthorized update in block " + number);
+    }
+    history.configuration = Math.max(history.configuration, configurationAt(number));
+    ChannelConfig expected = config(history.configuration);
+    boolean isMember =
+        expected.applicationOrgs().stream().anyMatch(each -> each.org().equals(at.node().org()));
+    if (!Objects.equals(history.applied, isMember ? expected : null)) {
+      report(
+          RIGHT_CONFIGURATION,
+          at.node(),
+          "commits block %s before the node has applied configuration %s"
+              .formatted(number, expected.sequence()));
+    }
+  }
+
+  @Override
+  public void changed(SimulatedCommitter at) {
+    Committer committer = at.committer().orElseThrow();
+    checkBlocks(at);
+    long height = at.disk().height();
+    if (committer.position().height() != height) {
+      report(
+          GAPLESS_PREFIX,
+          at.node(),
+          "continues with block %s at height %s".formatted(committer.position().height(), height));
+    }
+    History history = of(at.node());
+    if (history.lacksConfiguration) {
+      return;
+    }
+    long stored = configurationAt(height - 1);
+    history.configuration = Math.max(history.configuration, stored);
+    if (!at.disk().configuration().equals(chain.block(stored))) {
+      report(
+          RIGHT_CONFIGURATION,
+          at.node(),
+          "has not stored block " + stored + " as its configuration");
+    }
+    if (!committer.config().equals(config(history.configuration))) {
+      report(
+          RIGHT_CONFIGURATION,
+          at.node(),
+          "has configuration %s at height %s, not that of block %s"
+              .formatted(committer.config().sequence(), height, history.configuration));
+    }
+  }
+
+  /** Checks the blocks that are new. Those that a crash has lost are checked again. */
+  private void checkBlocks(SimulatedCommitter at) {
+    History history = of(at.node());
+    for (long number = history.checked; number < at.disk().height(); number++) {
+      Optional<Bytes> stored = at.disk().read(number);
+      if (stored.isEmpty() && !history.skipped.get((int) number)) {
+        report(GAPLESS_PREFIX, at.node(), "lacks block " + number + ", and reported no skip");
+      } else if (stored.isPresent() && !stored.equals(chain.block(number))) {
+        report(GAPLESS_PREFIX, at.node(), "stored a wrong block " + number);
+      }
+    }
+    history.checked = at.disk().durableHeight();
+  }
+
+  @Override
+  public void reported(SimulatedCommitter at, long height) {
+    if (height > at.disk().durableHeight()) {
+      report(
+          DURABLE_HEIGHT,
+          at.node(),
+          "reports height %s, but a crash leaves %s".formatted(height, at.disk().durableHeight()));
+    }
+  }
+
+  /**
+   * What a ledger lacks to be complete; empty if it lacks nothing. A ledger is excused if its
+   * organization was removed, or if it has skipped a configuration.
+   */
+  public Optional<Liveness.Gap> gapOf(SimulatedCommitter at) {
+    long height = at.disk().durableHeight();
+    boolean isExcused = !chain.hasMember(at.node().org()) || of(at.node()).lacksConfiguration;
+    return isExcused || height >= chain.completeHeight()
+        ? Optional.empty()
+        : Optional.of(
+            new Liveness.Gap(
+                COMPLETE_LEDGER,
+                at.node().name(),
+                "has height %s, not %s".formatted(height, chain.completeHeight())));
+  }
+
+  /** The number of the block whose configuration is in effect after a block. */
+  private long configurationAt(long number) {
+    return chain.configurations().floorEntry(number).getKey();
+  }
+
+  private ChannelConfig config(long number) {
+    return chain.configurations().floorEntry(number).getValue();
+  }
+
+  private void report(Invariant invariant, SimulatedNode node, String detail) {
+    reporter.report(invariant, node.name() + " " + detail, node.name());
+  }
+}

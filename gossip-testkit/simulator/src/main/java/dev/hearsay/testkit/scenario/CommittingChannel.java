@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.scenario;
+
+import dev.hearsay.application.node.Output;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.testkit.commit.CommitEvent;
+import dev.hearsay.testkit.commit.OrderedChain;
+import dev.hearsay.testkit.commit.OrderedChain.Kind;
+import dev.hearsay.testkit.commit.SimulatedCommitter;
+import dev.hearsay.testkit.invariant.CommitInvariants;
+import dev.hearsay.testkit.invariant.Liveness;
+import dev.hearsay.testkit.invariant.ViolationReporter;
+import dev.hearsay.testkit.simulation.SimulatedNode;
+import dev.hearsay.testkit.simulation.Simulation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A channel of all nodes, in which each node runs the commit use case. The seed decides which
+ * blocks are configuration updates. Blocks are created in bursts, so that several share a force.
+ */
+final class CommittingChannel implements ChannelUnderTest {
+
+  private static final int ONE_IN_UPDATE = 4;
+  private static final int ONE_IN_END_OF_BURST = 3;
+
+  /** The share of chains that remove an organization, and of those with an unauthorized update. */
+  private static final int ONE_IN_CHAINS = 3;
+
+  private static final List<Kind> UPDATES =
+      List.of(
+          Kind.ANCHOR_PEERS,
+          Kind.GUEST_ORGANIZATION,
+          Kind.ORDERER_CHANGE,
+          Kind.INVALID_TRANSACTION);
+
+  private final Simulation simulation;
+  private final Randomness randomness;
+  private final int publishersOfOrg;
+  private final Map<OrgId, List<SimulatedNode>> members = new LinkedHashMap<>();
+  private final Map<String, SimulatedCommitter> committers = new LinkedHashMap<>();
+  private final OrderedChain chain;
+  private final CommitInvariants invariants;
+
+  /** What each block will contain, from block 1 on. */
+  private final List<Kind> plan;
+
+  /** The sizes of the blocks of the next burst. */
+  private final List<Integer> burst = new ArrayList<>();
+
+  /** Creates the channel, and adds its listeners to the simulation. */
+  CommittingChannel(
+      Simulation simulation,
+      ChannelId name,
+      ScenarioSettings.Blocks blocks,
+      ViolationReporter reporter) {
+    this.simulation = simulation;
+    this.randomness = simulation.randomness("chain");
+    this.publishersOfOrg = blocks.publishers();
+    Map<OrgId, List<Endpoint>> endpoints = new LinkedHashMap<>();
+    for (SimulatedNode node : simulation.nodes()) {
+      members.computeIfAbsent(node.org(), ignored -> new ArrayList<>()).add(node);
+      Endpoint external = node.self().externalEndpoint();
+      if (!external.isNone()) {
+        endpoints.computeIfAbsent(node.org(), ignored -> new ArrayList<>()).add(external);
+      }
+    }
+    this.chain = new OrderedChain(simulation.authority(), name, endpoints);
+    this.plan = drawPlan(blocks.count());
+    this.invariants = new CommitInvariants(chain, reporter);
+    simulation.listen(invariants);
+    for (SimulatedNode node : simulation.nodes()) {
+      committers.put(
+          node.name(),
+          new SimulatedCommitter(simulation, node, chain, isPublisher(node), invariants));
+    }
+  }
+
+  /** The removal falls into the third quarter, and the unauthorized update into the last. */
+  private List<Kind> drawPlan(int count) {
+    List<Kind> kinds = new ArrayList<>();
+    while (kinds.size() < count) {
+      boolean isUpdate = randomness.nextInt(ONE_IN_UPDATE) == 0;
+      kinds.add(isUpdate ? UPDATES.get(randomness.nextInt(UPDATES.size())) : Kind.TRANSACTIONS);
+    }
+    int quarter = count / 4;
+    if (quarter > 0 && members.size() > 1 && randomness.nextInt(ONE_IN_CHAINS) == 0) {
+      kinds.set(2 * quarter + randomness.nextInt(quarter), Kind.REMOVED_ORGANIZATION);
+    }
+    if (quarter > 0 && randomness.nextInt(ONE_IN_CHAINS) == 0) {
+      int index = 3 * quarter + randomness.nextInt(quarter);
+      Collections.fill(kinds.subList(index, count), Kind.TRANSACTIONS);
+      kinds.set(index, Kind.UNAUTHORIZED_UPDATE);
+    }
+    return kinds;
+  }
+
+  /**
+   * {@inheritDoc} If an organization will be removed, the node also gets the other organizations as
+   * seeds, as from a second channel, so the membership stays complete.
+   */
+  @Override
+  public void join(SimulatedNode node) {
+    committerOf(node).start();
+    if (plan.contains(Kind.REMOVED_ORGANIZATION) && !node.self().externalEndpoint().isNone()) {
+      members.values().stream()
+          .map(List::getFirst)
+          .filter(first -> !first.org().equals(node.org()))
+          .forEach(first -> simulation.anchor(node, first));
+    }
+  }
+
+  @Override
+  public void createBlock(int bytes) {
+    burst.add(bytes);
+    if (randomness.nextInt(ONE_IN_END_OF_BURST) == 0 || newest() + burst.size() == plan.size()) {
+      burst.forEach(size -> chain.add(plan.get((int) newest()), size));
+      burst.clear();
+      committers.values().forEach(SimulatedCommitter::ordered);
+    }
+  }
+
+  @Override
+  public void told(SimulatedNode node, Output output) {
+    committerOf(node).told(output);
+  }
+
+  @Override
+  public void stopped(SimulatedNode node) {
+    committerOf(node).stopped();
+  }
+
+  SimulatedCommitter committerOf(SimulatedNode node) {
+    return Objects.requireNonNull(committers.get(node.name()), node.name());
+  }
+
+  /** The ledgers that are not complete at this moment. */
+  List<Liveness.Gap> gaps() {
+    return committers.values().stream().flatMap(each -> invariants.gapOf(each).stream()).toList();
+  }
+
+  /** Whether a member's organization was removed from the channel. */
+  boolean hasRemoved(SimulatedNode member) {
+    return !chain.hasMember(member.org());
+  }
+
+  /** How often each event has happened at all nodes together. */
+  Map<CommitEvent, Long> counts() {
+    Map<CommitEvent, Long> sums = new EnumMap<>(CommitEvent.class);
+    for (SimulatedCommitter committer : committers.values()) {
+      committer.counts().forEach((event, count) -> sums.merge(event, count, Long::sum));
+    }
+    return sums;
+  }
+
+  /** {@inheritDoc} Peers with a shorter ledger still send to a removed organization. */
+  @Override
+  public boolean isMember(String node) {
+    return committers.containsKey(node);
+  }
+
+  @Override
+  public int members(OrgId org) {
+    return members.getOrDefault(org, List.of()).size();
+  }
+
+  @Override
+  public boolean isPublisher(SimulatedNode node) {
+    return members.getOrDefault(node.org(), List.of()).indexOf(node) < publishersOfOrg;
+  }
+
+  @Override
+  public boolean hasOrganization(OrgId org) {
+    return members.containsKey(org);
+  }
+
+  @Override
+  public long newest() {
+    return chain.newest();
+  }
+
+  @Override
+  public Optional<Bytes> block(long number) {
+    return chain.block(number);
+  }
+
+  @Override
+  public long height(SimulatedNode member) {
+    return committerOf(member).disk().durableHeight();
+  }
+
+  /** {@inheritDoc} Always true, because {@link #gaps} demands more: a complete ledger. */
+  @Override
+  public boolean has(SimulatedNode member, long number) {
+    return true;
+  }
+}
