@@ -35,6 +35,14 @@ class SimulateCommandTest {
   @TempDir private Path folder;
 
   @Test
+  void commitModeReportsWhatWasCommitted() {
+    assertThat(simulate("--commit")).isZero();
+
+    assertThat(out.toString())
+        .contains("commits, with configuration updates", "COMMITTED", "--commit");
+  }
+
+  @Test
   void writesAllJsonFields() throws IOException {
     assertThat(simulate("--seed", "7", "--faults", "crash", "--json", "-")).isZero();
 

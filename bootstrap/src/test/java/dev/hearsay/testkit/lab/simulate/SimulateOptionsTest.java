@@ -63,6 +63,20 @@ class SimulateOptionsTest {
     assertThat(List.of(options.plot(), options.json())).containsOnly(new OutputTarget.Nowhere());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "--faults full-disk, FULL_DISK needs --commit",
+    "--commit --faults ca-change, CA_CHANGE cannot be combined with --commit",
+    "--commit --uplink 20, --commit cannot be combined with --uplink",
+    "--commit --seeds 1..2 --large-blocks, --commit cannot be combined with --uplink or"
+        + " --large-blocks"
+  })
+  void optionsThatDoNotFitTheCommitModeAreRejected(String words, String message) {
+    assertThatThrownBy(() -> parse(words.split(" ", -1)))
+        .isInstanceOf(ParameterException.class)
+        .hasMessageContaining(message);
+  }
+
   static Stream<ScenarioSettings> scenarios() {
     ScenarioSettings usual = ScenarioSettings.of(42, 10);
     return Stream.of(
@@ -70,6 +84,8 @@ class SimulateOptionsTest {
         usual.withFaults(Faults.any(3)).withSize(new Size(12, 3, 1, 2)),
         usual.withFaults(new Faults(List.of(FaultKind.PARTITION, FaultKind.DROP), 7)),
         usual.withFaults(new Faults(List.of(FaultKind.PAUSE), 2, true)),
+        usual.withCommits(new Faults(List.copyOf(ScenarioSettings.faultKinds(true)), 3)),
+        usual.withCommits(new Faults(List.of(FaultKind.FULL_DISK), 2)),
         usual.withBlocks(new Blocks(200, 10, 5, 100)),
         usual.withDuration(Duration.ofMillis(90_500)),
         usual.withSize(new Size(2, 1, 0, 0, 1)).withLinks(usual.links().withUplink(20_000)),

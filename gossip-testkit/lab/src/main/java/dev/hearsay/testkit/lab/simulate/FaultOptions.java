@@ -4,9 +4,9 @@ package dev.hearsay.testkit.lab.simulate;
 
 import dev.hearsay.cli.support.Nearest;
 import dev.hearsay.cli.support.UsageCheck;
-import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.fault.FaultSchedule;
+import dev.hearsay.testkit.scenario.ScenarioSettings;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
 import java.util.Arrays;
 import java.util.List;
@@ -42,24 +42,31 @@ final class FaultOptions {
    *
    * @throws IllegalArgumentException with one line that names the option
    */
-  Faults faults() {
+  Faults faults(boolean commits) {
     UsageCheck.requireRange("--fault-count", count, 0, FaultSchedule.MAX_FAULTS);
-    List<FaultKind> kinds = kinds();
+    List<FaultKind> kinds = kinds(commits);
     return kinds.isEmpty() || count == 0 ? Faults.NONE : new Faults(kinds, count, steady);
   }
 
-  private List<FaultKind> kinds() {
+  private List<FaultKind> kinds(boolean commits) {
     return switch (names.toLowerCase(Locale.ROOT)) {
       case "none" -> List.of();
-      case "all" -> List.copyOf(FaultInjector.kinds());
-      case String some -> Arrays.stream(some.split(",", -1)).map(FaultOptions::kind).toList();
+      case "all" -> List.copyOf(ScenarioSettings.faultKinds(commits));
+      case String some ->
+          Arrays.stream(some.split(",", -1)).map(name -> kind(name, commits)).toList();
     };
   }
 
-  private static FaultKind kind(String name) {
-    List<String> known = FaultInjector.kinds().stream().map(FaultKind::name).toList();
+  private static FaultKind kind(String name, boolean commits) {
+    List<String> known =
+        ScenarioSettings.faultKinds(commits).stream().map(FaultKind::name).toList();
     String asked = name.strip().toUpperCase(Locale.ROOT).replace('-', '_');
     if (!known.contains(asked)) {
+      UsageCheck.require(
+          ScenarioSettings.faultKinds(!commits).stream()
+              .noneMatch(kind -> kind.name().equals(asked)),
+          "--faults: %s %s --commit"
+              .formatted(asked, commits ? "cannot be combined with" : "needs"));
       throw new IllegalArgumentException(
           "--faults: unknown fault '%s', did you mean %s? Use all, none, or %s"
               .formatted(name, Nearest.to(name, known), String.join(", ", known)));

@@ -2,7 +2,6 @@
 
 package dev.hearsay.testkit.lab.simulate;
 
-import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.RandomScenarios;
 import dev.hearsay.testkit.scenario.Scenario;
@@ -60,7 +59,8 @@ final class SeedSweep {
             ? List.of(
                 seeds
                     + ", each a small network of its own with faults of any kind"
-                    + (options.largeBlocks ? " and large blocks" : ""))
+                    + (options.largeBlocks ? " and large blocks" : "")
+                    + (options.commit ? " and commits" : ""))
             : SettingsText.lines(settings, seeds));
     int processors = Runtime.getRuntime().availableProcessors();
     ExecutorService pool =
@@ -71,7 +71,8 @@ final class SeedSweep {
       pool.shutdownNow();
     }
     double wallSeconds = seconds();
-    Collection<FaultKind> asked = varied ? FaultInjector.kinds() : settings.faults().kinds();
+    Collection<FaultKind> asked =
+        varied ? ScenarioSettings.faultKinds(options.commit) : settings.faults().kinds();
     print(result.summary(asked, wallSeconds));
     options.json().writeJson(result.toJson(asked, wallSeconds), out);
     return result.failures() == 0;
@@ -92,6 +93,9 @@ final class SeedSweep {
   private ScenarioSettings scenario(long seed) {
     if (!varied) {
       return settings.withSeed(seed);
+    }
+    if (options.commit) {
+      return RandomScenarios.withCommits(seed);
     }
     return options.largeBlocks ? RandomScenarios.withLargeBlocks(seed) : RandomScenarios.of(seed);
   }

@@ -2,7 +2,6 @@
 
 package dev.hearsay.testkit.lab.simulate;
 
-import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.Heartbeats;
 import dev.hearsay.testkit.scenario.ScenarioSettings;
@@ -42,7 +41,7 @@ final class SettingsText {
                 ReportFormat.count(scenario.blocks().count()),
                 ReportFormat.bytes(scenario.blocks().bytes()),
                 scenario.nodes().strategy()));
-    lines.add("  faults  " + faults(scenario.faults()));
+    lines.add("  faults  " + faults(scenario.faults(), scenario.commits()));
     extras(scenario).forEach(line -> lines.add("  also    " + line));
     return lines;
   }
@@ -60,12 +59,12 @@ final class SettingsText {
         + (links.areLimited() ? ", uplink " + links.uplinkMegabits() + " Mbit/s" : "");
   }
 
-  private static String faults(Faults faults) {
+  private static String faults(Faults faults, boolean commits) {
     if (faults.count() == 0) {
       return "none";
     }
     String kinds =
-        faults.kinds().containsAll(FaultInjector.kinds())
+        faults.kinds().containsAll(ScenarioSettings.faultKinds(commits))
             ? "any kind"
             : faults.kinds().stream().map(FaultKind::name).collect(Collectors.joining(", "));
     return faults.count() + " of " + kinds + (faults.steady() ? ", all the time" : "");
@@ -75,6 +74,9 @@ final class SettingsText {
     Size size = scenario.size();
     Nodes nodes = scenario.nodes();
     List<String> extras = new ArrayList<>();
+    if (scenario.commits()) {
+      extras.add("commits, with configuration updates in the chain");
+    }
     if (scenario.blocks().isStream()) {
       extras.add("a stream at " + scenario.blocks().loadPercent() + "% of the uplink");
     }

@@ -73,6 +73,13 @@ final class SimulateOptions {
   boolean largeBlocks;
 
   @Option(
+      names = "--commit",
+      description =
+          "nodes commit blocks to a ledger with the production code; adds configuration updates to"
+              + " the chain, and faults of the commit path")
+  boolean commit;
+
+  @Option(
       names = "--script",
       paramLabel = "SCRIPT",
       description =
@@ -128,6 +135,9 @@ final class SimulateOptions {
   }
 
   private void checkScenario() {
+    UsageCheck.require(
+        !commit || !(largeBlocks || links.links().areLimited()),
+        "--commit cannot be combined with --uplink or --large-blocks");
     scenario();
     boolean single = seeds() instanceof SeedSelection.One;
     network.checkLimits();
@@ -151,15 +161,16 @@ final class SimulateOptions {
 
   /** The network and its faults; its seed is used for a single run only. */
   ScenarioSettings scenario() {
-    boolean isMeasurement = links.links().areLimited() && faults.faults().count() == 0;
+    boolean isMeasurement = links.links().areLimited() && faults.faults(commit).count() == 0;
     return new ScenarioSettings(
         seedOrOne(),
         network.size(),
         isMeasurement && !isGiven("--duration") ? MEASUREMENT : duration(),
-        faults.faults(),
+        faults.faults(commit),
         links.links(),
         blocks.blocks(network.size(), links.links()),
-        network.nodes());
+        network.nodes(),
+        commit);
   }
 
   /**
@@ -201,7 +212,7 @@ final class SimulateOptions {
    * dev.hearsay.testkit.scenario.RandomScenarios}, since nothing else is said about the network.
    */
   boolean areVaried() {
-    return seeds != null && has(List.of("--seeds", "--large-blocks", "--json"));
+    return seeds != null && has(List.of("--seeds", "--large-blocks", "--commit", "--json"));
   }
 
   private boolean isGiven(String option) {

@@ -55,6 +55,9 @@ final class SingleRun {
     ScenarioReport report = scenario.run();
     double wallSeconds = (System.nanoTime() - begin) / NANOS;
     double cpuSeconds = (cpuNanos() - cpuBegin) / NANOS;
+    if (settings.commits()) {
+      print(ReportFormat.counts("commits", RunJson.byName(scenario.commitCounts())));
+    }
     print(ReportText.lines(report, wallSeconds));
     if (options.map) {
       print(MembershipMatrix.lines(scenario.membershipSnapshot()));
