@@ -50,7 +50,7 @@ public final class Committer implements AutoCloseable {
   private final BlockFormat format;
   private final StoredBlocks blocks;
   private final Ledger ledger;
-  private final Consumer<String> warnings;
+  private final Consumer<CommitWarning> warnings;
   private MessageCryptoService crypto;
   private List<CommitListener> listeners = List.of();
 
@@ -121,13 +121,14 @@ public final class Committer implements AutoCloseable {
    * @throws SetupException if the ledger, or a configuration in it, cannot be used
    */
   public static Committer open(JoinBlock start, CommitPorts ports) {
-    return open(start, ports, LOG::warn);
+    return open(start, ports, warning -> log(start.channel(), warning));
   }
 
   /**
    * Like {@link #open(JoinBlock, CommitPorts)}, but warnings go to a consumer instead of the log.
    */
-  public static Committer open(JoinBlock start, CommitPorts ports, Consumer<String> warnings) {
+  public static Committer open(
+      JoinBlock start, CommitPorts ports, Consumer<CommitWarning> warnings) {
     Bytes block = start.block();
     try {
       return open(start, block, ports, ports.ledgers().open(start), warnings);
@@ -137,7 +138,11 @@ public final class Committer implements AutoCloseable {
   }
 
   private static Committer open(
-      JoinBlock start, Bytes block, CommitPorts ports, Ledger ledger, Consumer<String> warnings) {
+      JoinBlock start,
+      Bytes block,
+      CommitPorts ports,
+      Ledger ledger,
+      Consumer<CommitWarning> warnings) {
     try {
       return new Committer(start.config(), block, ports, ledger, warnings);
     } catch (RuntimeException unusable) {
@@ -151,7 +156,7 @@ public final class Committer implements AutoCloseable {
       Bytes start,
       CommitPorts ports,
       Ledger ledger,
-      Consumer<String> warnings) {
+      Consumer<CommitWarning> warnings) {
     this.crypto = ports.crypto();
     this.org = crypto.self().org();
     this.channel = config.channel();
@@ -253,13 +258,9 @@ public final class Committer implements AutoCloseable {
     switch (decision) {
       case ConfigDecision.Accepted ignored -> {}
       case ConfigDecision.Unproven(var config, String reason) ->
-          warn(
-              "block %s of channel '%s' has a configuration for which only the orderers vouch: %s",
-              Long.toUnsignedString(block.number), channel, reason);
+          warnings.accept(new CommitWarning.Unproven(block.number, reason));
       case ConfigDecision.Ignored(String reason) ->
-          warn(
-              "block %s of channel '%s' has a configuration that is ignored: %s",
-              Long.toUnsignedString(block.number), channel, reason);
+          warnings.accept(new CommitWarning.Ignored(block.number, reason));
       case ConfigDecision.Refused(String reason) -> throw refusal(block, reason);
     }
     return decision.adopted();
@@ -284,10 +285,7 @@ public final class Committer implements AutoCloseable {
 
   private void warnOfRemoval(ValidatedBlock block) {
     if (block.change instanceof ChannelChange.Leave) {
-      warn(
-          "block %s of channel '%s' removes %s from the channel: the node has left it;"
-              + " start it without this channel from now on",
-          Long.toUnsignedString(block.number), channel, org);
+      warnings.accept(new CommitWarning.Removed(block.number, org));
     }
   }
 
@@ -296,17 +294,40 @@ public final class Committer implements AutoCloseable {
     long expected = block.lastConfiguration();
     if (BlockNumbers.isBelow(position.lastConfig(), expected) && expected != reportedMissing) {
       reportedMissing = expected;
-      warn(
-          "block %s of channel '%s' depends on the configuration in block %s, which this node has"
-              + " not received: start the node with that block; 'peer channel fetch config' gets"
-              + " it",
-          Long.toUnsignedString(block.number()), channel, Long.toUnsignedString(expected));
+      warnings.accept(new CommitWarning.MissingConfiguration(block.number(), expected));
     }
   }
 
-  @SuppressWarnings("AnnotateFormatMethod") // would need a library
-  private void warn(String message, Object... arguments) {
-    warnings.accept(message.formatted(arguments));
+  private static void log(ChannelId channel, CommitWarning warning) {
+    switch (warning) {
+      case CommitWarning.Unproven(long block, String reason) ->
+          LOG.warn(
+              "block {} of channel '{}' has a configuration for which only the orderers vouch: {}",
+              Long.toUnsignedString(block),
+              channel,
+              reason);
+      case CommitWarning.Ignored(long block, String reason) ->
+          LOG.warn(
+              "block {} of channel '{}' has a configuration that is ignored: {}",
+              Long.toUnsignedString(block),
+              channel,
+              reason);
+      case CommitWarning.Removed(long block, OrgId org) ->
+          LOG.warn(
+              "block {} of channel '{}' removes {} from the channel: the node has left it;"
+                  + " start it without this channel from now on",
+              Long.toUnsignedString(block),
+              channel,
+              org);
+      case CommitWarning.MissingConfiguration(long block, long expected) ->
+          LOG.warn(
+              "block {} of channel '{}' depends on the configuration in block {}, which this node"
+                  + " has not received: start the node with that block; 'peer channel fetch config'"
+                  + " gets it",
+              Long.toUnsignedString(block),
+              channel,
+              Long.toUnsignedString(expected));
+    }
   }
 
   /** Keeps a block that does not fit on the disk until {@link #recover} succeeds. */

@@ -9,7 +9,7 @@ public enum CommitEvent {
   RECONFIGURED,
   /** A node left the channel because its organization was removed. */
   LEFT,
-  /** The committer logged a warning, for example about a configuration that it ignores. */
+  /** The committer issued a warning, for example about a configuration that it ignores. */
   WARNED,
   /** A ledger ended before a block. */
   REFUSED,

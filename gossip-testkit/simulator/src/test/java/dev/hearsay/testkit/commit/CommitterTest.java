@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.commit.CommitPorts;
+import dev.hearsay.application.commit.CommitWarning;
 import dev.hearsay.application.commit.Committer;
 import dev.hearsay.application.commit.Committer.ChannelChange;
 import dev.hearsay.application.commit.Committer.ValidatedBlock;
@@ -46,7 +47,7 @@ final class CommitterTest {
   private final KeylessCrypto crypto =
       new KeylessCrypto(authority, authority.newIdentity(ORG2, "peer0", Instant.MAX), List.of());
   private final SimulatedDisk disk = new SimulatedDisk(block(0));
-  private final List<String> warnings = new ArrayList<>();
+  private final List<CommitWarning> warnings = new ArrayList<>();
   private final Committer committer =
       Committer.open(
           chain.joinBlock(0),
@@ -83,7 +84,7 @@ final class CommitterTest {
     assertThat(commit(Kind.REMOVED_ORGANIZATION)).isEqualTo(new ChannelChange.Leave());
     assertThat(commit(Kind.ANCHOR_PEERS)).isEqualTo(new ChannelChange.None());
 
-    assertThat(warnings).singleElement().asString().contains("block 1", "removes Org2MSP");
+    assertThat(warnings).containsExactly(new CommitWarning.Removed(1, ORG2));
   }
 
   @Test
@@ -92,7 +93,7 @@ final class CommitterTest {
 
     assertThat(disk.height()).isEqualTo(2);
     assertThat(committer.config().sequence()).isZero();
-    assertThat(warnings).singleElement().asString().contains("is ignored");
+    assertThat(warnings).singleElement().isInstanceOf(CommitWarning.Ignored.class);
   }
 
   @Test
