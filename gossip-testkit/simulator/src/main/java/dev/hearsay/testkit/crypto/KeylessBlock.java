@@ -47,13 +47,20 @@ record KeylessBlock(
       return Optional.of(
           new KeylessBlock(
               new ChannelId(block.slice(name, endOfName - name).compact()),
-              Long.parseUnsignedLong(number.substring(number.indexOf(' ') + 1)),
+              parseUnsigned(number.substring(number.indexOf(' ') + 1)),
               new OrgId(origin.substring(ORDERED_BY.length(), space)),
-              Long.parseUnsignedLong(origin.substring(space + 1)),
+              parseUnsigned(origin.substring(space + 1)),
               block.slice(end + 1, block.length() - end - 1)));
     } catch (NumberFormatException malformed) {
       return Optional.empty();
     }
+  }
+
+  /** The browser page has no {@code Long.parseUnsignedLong}. */
+  private static long parseUnsigned(String digits) {
+    int last = Math.max(0, digits.length() - 1);
+    return 10 * Long.parseLong("0" + digits.substring(0, last))
+        + Long.parseLong(digits.substring(last));
   }
 
   private static int endOfLine(Bytes block, int start) {
