@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.DerLimit;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Everything that Fabric checks is checked for them, too: the chain, its dates and signatures,
  * the extended key usage, and the host name of a server. Thread-safe.
  */
+@InternalApi
 public final class FabricTrustManager extends X509ExtendedTrustManager {
 
   /** The extended key usages of RFC 5280 §4.2.1.12. */

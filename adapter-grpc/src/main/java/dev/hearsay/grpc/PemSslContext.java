@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.CommException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import javax.net.ssl.TrustManager;
  * Creates contexts of the JDK's TLS from the same PEM files as the transport, for other servers and
  * clients of the program.
  */
+@InternalApi
 public final class PemSslContext {
   private static final char[] NO_PASSWORD = {};
 

@@ -8,6 +8,7 @@ import dev.hearsay.application.ledger.BlockLogInUseException;
 import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.application.ledger.UnusableBlockLogException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * asked for these ledgers, so an unusable one never keeps the node from starting. It is moved
  * aside, or the channel runs without a ledger. Not thread-safe.
  */
+@InternalApi
 public final class BlockLogDirectory implements LedgerStore {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 

@@ -4,6 +4,7 @@ package dev.hearsay.ledger;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
  * @param crypto of the node, which has not joined the channel yet
  * @param format reads the stored blocks
  */
+@InternalApi
 public record BlockLogFile(Path file, String option, CryptoAdapter crypto, BlockFormat format)
     implements LedgerStore {
 

@@ -7,6 +7,7 @@ import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.crypto.block.BlockHeadline;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -58,11 +59,13 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
    * @throws IllegalArgumentException if a node could not join from it; the message is one line
    * @throws SetupException if the file exists already or cannot be written
    */
+  @InternalApi
   public static ChannelFile create(Path file, NewChannel channel) {
     return create(file, channel, HashFunction.SHA256);
   }
 
   /** Likewise, for a network whose blocks have another hash function. */
+  @InternalApi
   public static ChannelFile create(Path file, NewChannel channel, HashFunction hash) {
     byte[] nonce = new byte[NONCE_BYTES];
     new SecureRandom().nextBytes(nonce);
@@ -117,6 +120,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
    * @throws SetupException if the file does not exist, or does not contain a complete configuration
    *     block of the channel
    */
+  @InternalApi
   public static ChannelFile named(String option, String text) {
     int equals = text.indexOf('=');
     if (equals < 1 || equals == text.length() - 1) {

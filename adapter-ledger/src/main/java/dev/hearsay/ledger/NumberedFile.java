@@ -3,10 +3,12 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.domain.InternalApi;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Finds names for files that shall not replace others. */
+@InternalApi
 public final class NumberedFile {
 
   private NumberedFile() {}

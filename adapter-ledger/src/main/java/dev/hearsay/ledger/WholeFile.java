@@ -2,6 +2,7 @@
 
 package dev.hearsay.ledger;
 
+import dev.hearsay.domain.InternalApi;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads files that have to fit into memory. */
+@InternalApi
 public final class WholeFile {
   private WholeFile() {}
 

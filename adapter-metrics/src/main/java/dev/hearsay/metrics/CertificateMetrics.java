@@ -2,6 +2,7 @@
 
 package dev.hearsay.metrics;
 
+import dev.hearsay.domain.InternalApi;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** The gauge of the time until a node's own certificates end. */
+@InternalApi
 public final class CertificateMetrics {
 
   private static final double MILLIS_PER_SECOND = 1e3;

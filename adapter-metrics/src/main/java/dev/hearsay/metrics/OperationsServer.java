@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.hearsay.domain.InternalApi;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * sun.net.httpserver.nodelay} to {@code true} unless the program has set it, since each response
  * would otherwise take 40 ms longer.
  */
+@InternalApi
 public final class OperationsServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OperationsServer.class);
   private static final String NO_DELAY = "sun.net.httpserver.nodelay";

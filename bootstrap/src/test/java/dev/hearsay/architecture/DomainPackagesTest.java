@@ -118,7 +118,8 @@ final class DomainPackagesTest {
   }
 
   private ArchRule rule(String name, List<String> dependencies) {
-    List<String> packages = new ArrayList<>(List.of(packageOf(name), packageOf(FOR_ALL)));
+    List<String> packages =
+        new ArrayList<>(List.of(packageOf(name), packageOf(FOR_ALL), "*.hearsay.domain"));
     dependencies.forEach(dependency -> packages.add(packageOf(dependency)));
     DescribedPredicate<JavaClass> outsideDomain =
         JavaClass.Predicates.resideOutsideOfPackage("*.hearsay.domain..");

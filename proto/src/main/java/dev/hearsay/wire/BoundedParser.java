@@ -9,6 +9,7 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 
 /**
@@ -23,6 +24,7 @@ import dev.hearsay.domain.id.Bytes;
  * <p>Byte fields of a parsed message are views of the input, which must never change. Not
  * thread-safe.
  */
+@InternalApi
 public final class BoundedParser {
   private static final int BUDGET_PER_BYTE = 4;
 

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.message.DecodeFailure;
@@ -21,6 +22,7 @@ import java.util.function.UnaryOperator;
  * <p>The few fields of {@code SeekInfo} and {@code DeliverResponse} are written and read here one
  * by one, since the bytes of a block must stay as they were received. Stateless.
  */
+@InternalApi
 public final class DeliverCodec {
 
   /** The type of an envelope that contains a {@code SeekInfo}. */

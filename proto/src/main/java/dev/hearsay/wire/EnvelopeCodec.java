@@ -3,6 +3,7 @@ package dev.hearsay.wire;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.DecodeFailure;
 import dev.hearsay.domain.message.Decoded;
@@ -19,6 +20,7 @@ import java.util.List;
  *
  * <p>Stateless. Transports limit the size of a message before they call {@link #parse(byte[])}.
  */
+@InternalApi
 public final class EnvelopeCodec {
 
   /** Holds tags and lengths; byte fields larger than this are written directly. */

@@ -2,6 +2,7 @@
 package dev.hearsay.wire;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.wire.common.Block;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Parses the outer structure of blocks. Transactions and metadata stay views of the input. */
+@InternalApi
 public final class SerializedBlocks {
 
   /**

@@ -2,6 +2,7 @@
 package dev.hearsay.wire;
 
 import com.google.protobuf.ByteString;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.wire.common.ChannelHeader;
@@ -12,6 +13,7 @@ import dev.hearsay.wire.common.SignatureHeader;
 import java.util.function.UnaryOperator;
 
 /** Encodes signed transactions, and requests to orderers, which have the same form. */
+@InternalApi
 public final class SignedEnvelopes {
 
   private SignedEnvelopes() {}

@@ -3,6 +3,7 @@ package dev.hearsay.wire;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Timestamp;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.wire.common.ChannelHeader;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param channelHeader a serialized {@code ChannelHeader}
  * @param signatureHeader a serialized {@code SignatureHeader}
  */
+@InternalApi
 public record Transaction(
     Bytes payload, Bytes signature, Bytes channelHeader, Bytes signatureHeader) {
 

@@ -2,10 +2,12 @@
 package dev.hearsay.wire;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.util.List;
 
 /** Reads the IDs of the transactions in a block. */
+@InternalApi
 public final class TransactionIds {
 
   /** The ID of a valid transaction is a hash in hexadecimal, usually of 64 characters. */

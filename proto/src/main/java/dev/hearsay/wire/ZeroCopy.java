@@ -4,6 +4,7 @@ package dev.hearsay.wire;
 import com.google.protobuf.ByteOutput;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +15,7 @@ import java.util.List;
  * Conversions between the domain's {@link Bytes} and protobuf's {@link ByteString} that do not
  * copy: both become views of the same array, which must never change.
  */
+@InternalApi
 public final class ZeroCopy {
 
   private ZeroCopy() {}

@@ -4,7 +4,9 @@
  * {@code hearsay crypto generate} and {@code hearsay channel create}, which write the files of a
  * network.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.cli.generate;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,9 @@
  * {@code hearsay node}. The command does not know how a node is configured or wired: {@code
  * bootstrap} passes in a {@link dev.hearsay.cli.node.NodeLauncher}.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.cli.node;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

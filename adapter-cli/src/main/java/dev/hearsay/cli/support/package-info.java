@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /** What all commands share: exit codes, error messages, output, and shutdown on a signal. */
+@InternalApi
 @NullMarked
 package dev.hearsay.cli.support;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

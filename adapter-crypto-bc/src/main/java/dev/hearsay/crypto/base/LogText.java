@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.base;
 
+import dev.hearsay.domain.InternalApi;
+
 /** Makes names from untrusted input safe to print. */
+@InternalApi
 public final class LogText {
 
   private static final int MAX_LENGTH = 64;

@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.block;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.wire.HashFunction;
@@ -14,6 +15,7 @@ import java.math.BigInteger;
 import java.util.List;
 
 /** The hashes that link the blocks of a channel. */
+@InternalApi
 public final class BlockHashes {
 
   private BlockHashes() {}

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.crypto.msp.Member;
 import dev.hearsay.crypto.msp.MspValidation;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -32,6 +33,7 @@ import java.util.function.Function;
  * <p>It does not check that a block follows the previous one, whose hash it does not know.
  * Stateless.
  */
+@InternalApi
 public final class FabricBlockVerifier {
 
   /** The maximum number of signatures; a block with more is rejected. */

@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.generate;
 
 import dev.hearsay.crypto.msp.Role;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.HashFunction;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
  * @param notAfter the end of the validity period, in whole seconds
  * @param extensions the extensions; the authority adds the authority key identifier
  */
+@InternalApi
 public record CertificateRequest(
     String commonName,
     List<String> units,

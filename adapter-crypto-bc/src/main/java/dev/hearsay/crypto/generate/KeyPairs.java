@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.generate;
 
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /** Generates key pairs, and encodes them. Thread-safe. */
+@InternalApi
 public final class KeyPairs {
 
   private final Provider provider;

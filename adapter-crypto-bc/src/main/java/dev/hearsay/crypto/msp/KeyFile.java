@@ -2,6 +2,7 @@
 package dev.hearsay.crypto.msp;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.Der;
 import dev.hearsay.wire.der.PemBlock;
@@ -20,6 +21,7 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
  * @param origin the file
  * @param key the key in DER, in PKCS #8 or an older format
  */
+@InternalApi
 public record KeyFile(String origin, Bytes key) {
 
   private static final int MAX_PRINTED_TYPE = 64;

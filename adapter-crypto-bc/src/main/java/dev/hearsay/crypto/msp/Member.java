@@ -3,6 +3,7 @@ package dev.hearsay.crypto.msp;
 
 import dev.hearsay.crypto.signature.VerificationKey;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import java.util.Set;
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param admin whether it is an administrator, by its role or because its certificate is listed
  * @param certifiersIdentifier a hash of the chain of authorities that issued the certificate
  */
+@InternalApi
 public record Member(
     ValidatedIdentity identity,
     VerificationKey key,

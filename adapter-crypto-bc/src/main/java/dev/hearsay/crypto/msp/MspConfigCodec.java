@@ -8,6 +8,7 @@ import dev.hearsay.crypto.msp.MspConfiguration.Authorities;
 import dev.hearsay.crypto.msp.MspConfiguration.Hashes;
 import dev.hearsay.crypto.msp.MspConfiguration.Unit;
 import dev.hearsay.crypto.msp.MspConfiguration.Units;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.BoundedParser;
 import dev.hearsay.wire.msp.FabricCryptoConfig;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Encodes and decodes MSP configurations as channel configurations contain them: as MSPConfig. */
+@InternalApi
 public final class MspConfigCodec {
 
   private static final int X509 = 0;

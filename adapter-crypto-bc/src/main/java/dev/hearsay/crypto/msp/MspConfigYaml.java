@@ -4,6 +4,7 @@ package dev.hearsay.crypto.msp;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspConfiguration.Unit;
 import dev.hearsay.crypto.msp.MspConfiguration.Units;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.CharacterCodingException;
@@ -37,6 +38,7 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
  * Parses an MSP's {@code config.yaml}: required organizational units, and NodeOUs. Unlike Fabric,
  * it rejects unknown keys: a misspelled one would disable roles without notice.
  */
+@InternalApi
 public final class MspConfigYaml {
 
   static final String NAME = "config.yaml";

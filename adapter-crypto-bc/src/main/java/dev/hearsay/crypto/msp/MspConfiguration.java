@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.msp;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
  * @param units rules for organizational units
  * @param hashes names of hashes
  */
+@InternalApi
 public record MspConfiguration(
     String mspId,
     Authorities authorities,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.msp;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 
 /**
@@ -9,6 +10,7 @@ import dev.hearsay.domain.id.Bytes;
  * @param origin the file, or the field of a channel configuration
  * @param content the bytes, usually PEM
  */
+@InternalApi
 public record MspPart(String origin, Bytes content) {
 
   /** An absent part. */

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.msp;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.message.Rejection;
 
 /** The result of validating an identity with one {@link Msp}. */
+@InternalApi
 public sealed interface MspValidation {
 
   /** The identity is a member of the organization. */

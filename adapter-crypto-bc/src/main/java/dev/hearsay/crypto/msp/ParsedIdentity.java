@@ -3,6 +3,7 @@ package dev.hearsay.crypto.msp;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param idBytes the certificate as received. It must not be re-encoded, because the PKI-ID is a
  *     hash of these bytes
  */
+@InternalApi
 public record ParsedIdentity(PeerIdentity identity, OrgId org, Bytes idBytes) {
 
   /** Parses an identity; empty if it is malformed, absent or too large. */

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.msp;
 
+import dev.hearsay.domain.InternalApi;
+
 /** The role of a member, which an organizational unit of its certificate determines. */
+@InternalApi
 public enum Role {
   /** Submits transactions. */
   CLIENT,

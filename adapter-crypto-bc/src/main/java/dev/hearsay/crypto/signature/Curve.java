@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.signature;
 
+import dev.hearsay.domain.InternalApi;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /** The elliptic curves that ECDSA identity keys can use. */
+@InternalApi
 public enum Curve {
   /** NIST P-224. */
   P224("1.3.132.0.33"),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.signature;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.der.Der;
 import java.math.BigInteger;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * after the sequence; they are rejected here, because they would allow others to change a signature
  * without invalidating it.
  */
+@InternalApi
 public record EcdsaSignature(BigInteger r, BigInteger s) {
 
   /** A signature on P-521 has at most 139 bytes. */

@@ -14,7 +14,9 @@
  *
  * <p>Which certificates belong to an organization is decided in {@link dev.hearsay.crypto.msp}.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.crypto.x509;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

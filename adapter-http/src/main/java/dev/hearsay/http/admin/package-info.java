@@ -4,7 +4,9 @@
  * The admin API of a running node ({@link dev.hearsay.http.admin.AdminServer}), and the server of
  * the live map ({@link dev.hearsay.http.admin.MapServer}).
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.http.admin;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

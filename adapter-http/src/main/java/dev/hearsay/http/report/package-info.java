@@ -6,7 +6,9 @@
  * dev.hearsay.http.report.EventFeed} passes those of all nodes on. What a node knows is in {@link
  * dev.hearsay.http.report.NodeSummary}, which the demo prints, too.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.http.report;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -10,7 +10,9 @@
  * keys. Every error is a {@link dev.hearsay.application.base.SetupException} with one line for the
  * operator.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.bootstrap.configuration;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

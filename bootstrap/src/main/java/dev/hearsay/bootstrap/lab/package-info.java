@@ -4,7 +4,9 @@
  * Chooses the adapters of the nodes in {@code demo} and {@code bench}, and wires these nodes with
  * the same {@link dev.hearsay.bootstrap.wiring.HearsayModule} as {@code hearsay node}.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.bootstrap.lab;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,9 @@
  * Guice modules that the configuration asks for. {@link dev.hearsay.bootstrap.node.NodeProcess}
  * starts the node and its HTTP endpoints, and replaces the node when its certificates are renewed.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

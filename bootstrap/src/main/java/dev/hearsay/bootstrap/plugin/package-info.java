@@ -5,7 +5,9 @@
  * loads them, and {@link dev.hearsay.bootstrap.plugin.AdapterChoice} decides whether a name stands
  * for one of them or for a built-in one.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.bootstrap.plugin;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Replies;
+import dev.hearsay.conventions.SourceTree;
 import dev.hearsay.crypto.generate.CertificateAuthority;
 import dev.hearsay.crypto.msp.Msp;
 import dev.hearsay.crypto.msp.MspFolder;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.time.Now;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** What programs of users were compiled against is still there. */
 class PublicTypesTest {
+  private static final String SOURCE_ROOT = "/src/main/java/dev/hearsay/";
+
   /** Programs import these packages as a whole, beside ours. */
   private static final List<String> IMPORTED_TOO =
       List.of("java.util", "java.util.concurrent", "java.time", "java.nio.file", "io.grpc");
@@ -40,6 +45,29 @@ class PublicTypesTest {
 
     assertThat(types).hasSizeGreaterThan(150);
     promises.assertKeptBy(Signatures.of(types, PASSED_ON), new ForPrograms(promises.recorded()));
+  }
+
+  @Test
+  void everyPublicTypeIsEitherPromisedOrInternal() throws IOException {
+    List<Class<?>> promised = topLevelTypes(Promises.in("signatures.txt"));
+    List<Class<?>> handwritten =
+        SourceTree.ofTheRepository().production().stream()
+            .map(SourceTree::unixPath)
+            .filter(file -> file.contains(SOURCE_ROOT))
+            .map(file -> file.substring(file.indexOf("dev/hearsay/"), file.lastIndexOf('.')))
+            .<Class<?>>flatMap(name -> find(name.replace('/', '.')).stream())
+            .filter(type -> Modifier.isPublic(type.getModifiers()))
+            .toList();
+
+    assertThat(handwritten).hasSizeGreaterThan(500);
+    assertThat(handwritten.stream().filter(type -> promised.contains(type) == isInternal(type)))
+        .as("types that need exactly one of a line in signatures.txt and @InternalApi")
+        .isEmpty();
+  }
+
+  private static boolean isInternal(Class<?> type) {
+    return type.isAnnotationPresent(InternalApi.class)
+        || type.getPackage().isAnnotationPresent(InternalApi.class);
   }
 
   /** The types that the file names, and those that others of it are nested in. */

@@ -4,6 +4,8 @@ package dev.hearsay.bootstrap.compatibility;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.hearsay.domain.InternalApi;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -104,6 +106,7 @@ final class Signatures {
     hearsaysSupertypes(type).forEach(owner -> addMembers(type, owner));
     Arrays.stream(type.getDeclaredClasses())
         .filter(nested -> Modifier.isPublic(nested.getModifiers()))
+        .filter(nested -> !nested.isAnnotationPresent(InternalApi.class))
         .forEach(this::add);
   }
 
@@ -172,6 +175,7 @@ final class Signatures {
 
   private static boolean isVisible(Member member, Class<?> type) {
     return !member.isSynthetic()
+        && !((AnnotatedElement) member).isAnnotationPresent(InternalApi.class)
         && (Modifier.isPublic(member.getModifiers())
             || (Modifier.isProtected(member.getModifiers()) && canBeExtended(type)));
   }

@@ -2,10 +2,12 @@
 
 package dev.hearsay.application.base;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** Closes registered resources in reverse order. Not thread-safe. */
+@InternalApi
 public final class Closer implements AutoCloseable {
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 

@@ -2,6 +2,7 @@
 
 package dev.hearsay.application.base;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -14,6 +15,7 @@ import java.util.function.ToIntFunction;
  *
  * @param <B> a block, with whatever its owner knows of it
  */
+@InternalApi
 public final class LastBlocks<B> {
   private final int maxBlocks;
   private final long maxBytes;

@@ -2,6 +2,7 @@
 
 package dev.hearsay.application.base;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import java.util.Optional;
 
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param host the name or address of an interface, {@code 0.0.0.0} for all; IPv6 without brackets
  * @param port the port, 0 for any free one
  */
+@InternalApi
 public record ListenAddress(String host, int port) {
   private static final String ALL_INTERFACES = "0.0.0.0";
   private static final String ANY_PORT = ":0";

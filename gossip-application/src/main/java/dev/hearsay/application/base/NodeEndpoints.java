@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.base;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import java.util.List;
 
@@ -13,6 +14,7 @@ import java.util.List;
  * @param external where other organizations reach it; {@link Endpoint#NONE} hides it from them
  * @param bootstrap peers of its own organization that it contacts at start
  */
+@InternalApi
 public record NodeEndpoints(
     Endpoint internal, List<Endpoint> alternatives, Endpoint external, List<Endpoint> bootstrap) {
   /** Keeps unmodifiable copies. */

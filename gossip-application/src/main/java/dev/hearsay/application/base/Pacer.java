@@ -2,10 +2,12 @@
 
 package dev.hearsay.application.base;
 
+import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /** Interruptible waiting, for loops that run at a fixed rate or poll. */
+@InternalApi
 public final class Pacer {
   private Pacer() {}
 

@@ -6,6 +6,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -70,6 +71,7 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   /** A channel that a node has joined, with the thread that passes its blocks to the committer. */
+  @InternalApi
   public record JoinedChannel(Committer committer, LedgerFollower follower) {
 
     /** Why the channel commits no more blocks; empty if it does. */
@@ -106,6 +108,7 @@ public final class ChannelManager implements AutoCloseable {
    * @throws SetupException if the heap is too small for the channels, or a channel or its ledger
    *     cannot be used
    */
+  @InternalApi
   public void join(
       GossipService service,
       CommitPorts ports,
@@ -244,6 +247,7 @@ public final class ChannelManager implements AutoCloseable {
    * @param trust accepts a configuration, or throws an {@link IllegalArgumentException}
    * @throws SetupException if a node with these adapters could not join a channel
    */
+  @InternalApi
   public void check(CommitPorts ports, Consumer<ChannelConfig> trust) {
     requireMemory();
     for (JoinBlock start : joinBlocks) {
@@ -260,16 +264,19 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   /** Whether there is no channel to join. */
+  @InternalApi
   public boolean isEmpty() {
     return joinBlocks.isEmpty();
   }
 
   /** The channel with this name; empty if no node has joined it. */
+  @InternalApi
   public Optional<JoinedChannel> find(ChannelId channel) {
     return Optional.ofNullable(joined.get(channel));
   }
 
   /** The channels that a node has joined. */
+  @InternalApi
   public List<JoinedChannel> all() {
     return List.copyOf(joined.values());
   }
@@ -288,6 +295,7 @@ public final class ChannelManager implements AutoCloseable {
    *
    * @throws IllegalStateException if a channel does not finish its last block in time
    */
+  @InternalApi
   public void detach() {
     joining.lock();
     try {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.commit;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.MessageCryptoService;
 
@@ -11,4 +12,5 @@ import dev.hearsay.domain.port.MessageCryptoService;
  * @param format reads blocks
  * @param ledgers opens the ledger of each channel
  */
+@InternalApi
 public record CommitPorts(MessageCryptoService crypto, BlockFormat format, LedgerStore ledgers) {}

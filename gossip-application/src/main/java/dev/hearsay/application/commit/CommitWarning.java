@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.commit;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.OrgId;
 
 /**
  * Something that the operator should know about a block that is committed. Numbers are unsigned.
  */
+@InternalApi
 public sealed interface CommitWarning {
 
   /** A configuration takes effect, although only the orderers vouch for it. */

@@ -3,6 +3,7 @@ package dev.hearsay.application.commit;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.RefusedBlockException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.configupdate.ConfigDecision;
@@ -42,6 +43,7 @@ import org.slf4j.LoggerFactory;
  * <p>A committer outlives the gossip nodes of its process, which {@link #attach} to it one after
  * the other. One thread at a time may use it, unless a method says otherwise.
  */
+@InternalApi
 public final class Committer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 

@@ -6,6 +6,7 @@ import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
@@ -23,6 +24,7 @@ public final class LedgerPublisher {
   private final ChannelManager channels;
 
   /** Publishes through a node that has joined {@code channels}. */
+  @InternalApi
   public LedgerPublisher(GossipService service, CommitPorts ports, ChannelManager channels) {
     this.service = service;
     this.crypto = ports.crypto();

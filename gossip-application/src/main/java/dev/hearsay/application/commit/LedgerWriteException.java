@@ -2,9 +2,11 @@
 
 package dev.hearsay.application.commit;
 
+import dev.hearsay.domain.InternalApi;
 import java.io.UncheckedIOException;
 
 /** A ledger cannot store blocks, usually because the disk is full. */
+@InternalApi
 public final class LedgerWriteException extends UncheckedIOException {
   private static final long serialVersionUID = 1L;
 

@@ -2,6 +2,7 @@
 package dev.hearsay.application.commit;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.InvalidConfigException;
 import dev.hearsay.domain.id.Bytes;
@@ -11,6 +12,7 @@ import dev.hearsay.domain.port.Ledger;
 import java.util.Optional;
 
 /** Reads blocks that were verified earlier, such as those in a ledger. */
+@InternalApi
 public final class StoredBlocks {
   private final BlockFormat format;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.delivery;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.GossipMetrics;
@@ -12,6 +13,7 @@ import java.util.function.UnaryOperator;
  * Signs requests to orderers. It reports failures as events, because a leader without peers signs
  * nothing else that would reveal an unusable key.
  */
+@InternalApi
 public record RequestSigner(MessageCryptoService crypto, GossipMetrics metrics)
     implements UnaryOperator<Bytes> {
   @Override

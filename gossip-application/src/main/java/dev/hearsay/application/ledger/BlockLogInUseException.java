@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
+import dev.hearsay.domain.InternalApi;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link BlockLog} cannot be opened, because it is open already. */
+@InternalApi
 public final class BlockLogInUseException extends IOException {
   private static final long serialVersionUID = 1L;
 

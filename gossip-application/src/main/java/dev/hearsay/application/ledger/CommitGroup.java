@@ -3,6 +3,7 @@ package dev.hearsay.application.ledger;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,6 +11,7 @@ import java.util.List;
  * The blocks that were appended since the last force. They share its cost, and the node learns of
  * them only afterward. Not thread-safe.
  */
+@InternalApi
 public final class CommitGroup {
 
   /** The most deliveries that are applied before a force. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
+import dev.hearsay.domain.InternalApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletionException;
  * What it takes that files survive a power failure: their content is forced to the disk, and so are
  * the folders in which they are created or renamed.
  */
+@InternalApi
 public final class DurableFiles {
 
   private DurableFiles() {}

@@ -3,6 +3,7 @@ package dev.hearsay.application.ledger;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Sha256;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -15,6 +16,7 @@ import java.util.HexFormat;
  * first 32 characters, an underscore, and the first 32 hex digits of its SHA-256 hash. No channel
  * name contains an underscore. Stored files are found by these names, so the rule must not change.
  */
+@InternalApi
 public final class FileNames {
   private static final int MAX_BYTES = 255;
   private static final int KEPT_CHARACTERS = 32;

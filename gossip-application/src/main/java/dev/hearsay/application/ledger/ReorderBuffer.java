@@ -3,6 +3,7 @@ package dev.hearsay.application.ledger;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
  * Puts blocks into the order of their unsigned numbers, and skips those that will not come. Bounded
  * by the limit for unread blocks of a channel.
  */
+@InternalApi
 public final class ReorderBuffer {
 
   /**

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
+import dev.hearsay.domain.InternalApi;
 import java.io.IOException;
 
 /** A file is no {@link BlockLog}, or is damaged: to try again does not help. */
+@InternalApi
 public final class UnusableBlockLogException extends IOException {
   private static final long serialVersionUID = 1L;
 

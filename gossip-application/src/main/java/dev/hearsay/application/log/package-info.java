@@ -5,7 +5,9 @@
  * its operator, and {@link dev.hearsay.application.log.RepeatFilter} limits how many of them a peer
  * can cause.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.application.log;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * Turns the events of the transport into inputs of the node. Messages are decoded here, on the
  * transport's threads.
  */
+@InternalApi
 public final class Ingress implements CommListener {
 
   private final MessageCodec codec;

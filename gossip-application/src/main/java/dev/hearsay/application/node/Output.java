@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.ReceivedMessage;
@@ -9,6 +10,7 @@ import dev.hearsay.domain.message.ReceivedMessage;
  * What a node tells its embedder. Like an {@link Input} it is a value. It follows the step that
  * caused it, so the node's view shows the effects already.
  */
+@InternalApi
 public sealed interface Output {
 
   /**

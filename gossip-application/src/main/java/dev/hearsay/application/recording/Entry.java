@@ -3,6 +3,7 @@ package dev.hearsay.application.recording;
 
 import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
@@ -12,6 +13,7 @@ import dev.hearsay.domain.time.Now;
  * An entry of a recording. The first one describes the created node; its start and its steps
  * follow, with a {@link Checkpoint} at regular intervals, and its end.
  */
+@InternalApi
 public sealed interface Entry {
 
   /**

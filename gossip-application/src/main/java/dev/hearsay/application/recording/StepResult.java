@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.recording;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.List;
 
 /**
@@ -12,6 +13,7 @@ import java.util.List;
  *     before it
  * @param thrown the class of the exception that ended the step; empty if there was none
  */
+@InternalApi
 public record StepResult(List<Long> answers, long fingerprint, String thrown) {
 
   /** Keeps an unmodifiable copy. */

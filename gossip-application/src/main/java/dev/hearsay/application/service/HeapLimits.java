@@ -4,6 +4,7 @@ package dev.hearsay.application.service;
 import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.ServiceSettings;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.connection.ConnectionSettings;
 
@@ -14,6 +15,7 @@ import dev.hearsay.domain.connection.ConnectionSettings;
  *
  * @param heapBytes the maximum size of the heap
  */
+@InternalApi
 public record HeapLimits(long heapBytes) {
 
   /** The heap of this process. */

@@ -6,6 +6,7 @@ import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.LedgerPublisher;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.delivery.DeliveryView;
 import java.util.List;
 import java.util.function.Supplier;
@@ -28,6 +29,7 @@ public final class FullNode implements AutoCloseable {
   }
 
   /** Completes the startup after {@link NodeStartup#serve}. Call it once. */
+  @InternalApi
   public void joinChannels() {
     ChannelManager channels = startup.plan().channels();
     if (channels.isEmpty()) {

@@ -7,6 +7,7 @@ import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.port.OrdererClient;
 import java.util.List;
@@ -33,11 +34,11 @@ import java.util.function.Function;
  *     called only if the node has channels
  */
 public record NodeStartup(
-    StartupPlan plan,
-    Function<NodeMaker, GossipService> gossip,
-    CommitPorts commit,
-    Function<GossipService, OrdererClient> orderers,
-    BiFunction<GossipService, Closer, List<CommitListener>> listeners) {
+    @InternalApi StartupPlan plan,
+    @InternalApi Function<NodeMaker, GossipService> gossip,
+    @InternalApi CommitPorts commit,
+    @InternalApi Function<GossipService, OrdererClient> orderers,
+    @InternalApi BiFunction<GossipService, Closer, List<CommitListener>> listeners) {
 
   /** Like {@link #start(NodeMaker)}, with the dissemination strategy in the node's settings. */
   public FullNode start() {
@@ -61,6 +62,7 @@ public record NodeStartup(
    * Carries out only the first step, for callers that start many nodes before any of them looks for
    * its anchor peers. {@link FullNode#joinChannels} carries out the other steps.
    */
+  @InternalApi
   public FullNode serve(NodeMaker maker) {
     FullNode node = new FullNode(gossip.apply(maker), this);
     closeOnFailure(

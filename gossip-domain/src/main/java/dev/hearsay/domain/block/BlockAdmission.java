@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
+
 /**
  * Back-pressure of slow subscribers: which blocks are accepted, from most to fewest. What is
  * rejected now is fetched later.
  */
+@InternalApi
 public enum BlockAdmission {
   /** Any. */
   ALL,

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.trust.VerifiedBlock;
 
 /** What happens to the blocks of a channel, for those who keep them. */
+@InternalApi
 public sealed interface BlockEvent {
 
   /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.List;
  *
  * <p>Owned by the node loop.
  */
+@InternalApi
 public final class BlockMemory {
 
   private final List<BlockStore> stores = new ArrayList<>();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.PkiId;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.List;
  *
  * <p>{@code ChannelPeers} implements it.
  */
+@InternalApi
 public interface BlockPeers {
 
   /** Those of the own organization. */

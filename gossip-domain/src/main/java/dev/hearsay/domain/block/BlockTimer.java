@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.domain.pull.PullTimer;
 
 /** The timers of the blocks of a channel. */
+@InternalApi
 public sealed interface BlockTimer {
 
   /** A timer of the pull. */

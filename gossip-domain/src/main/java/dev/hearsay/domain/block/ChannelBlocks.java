@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.PendingBlocks.Copy;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
@@ -58,6 +59,7 @@ import java.util.stream.Stream;
  *
  * <p>Owned by the node loop. Numbers and heights are unsigned.
  */
+@InternalApi
 public final class ChannelBlocks {
 
   private final ChannelId channel;

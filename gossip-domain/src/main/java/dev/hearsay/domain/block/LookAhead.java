@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
+
 /**
  * How many blocks, from the lowest missing one on, are fetched at a time. A subscriber that reads
  * in order must keep the others until the lowest one comes, so they are limited in count and bytes.
  */
+@InternalApi
 public final class LookAhead {
 
   /** The largest number of blocks. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
@@ -39,6 +40,7 @@ import java.util.function.Supplier;
  *
  * <p>Owned by the node loop.
  */
+@InternalApi
 public final class StateTransferResponder {
 
   static final int MAX_READS = 2;

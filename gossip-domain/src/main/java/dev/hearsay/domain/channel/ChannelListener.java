@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
@@ -14,6 +15,7 @@ import dev.hearsay.domain.trust.VerifiedMessage;
  *
  * <p>{@code NodeEvents} implements it.
  */
+@InternalApi
 public interface ChannelListener {
 
   /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.StateTransferResponder;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.discovery.MembershipView;
@@ -27,6 +28,7 @@ import dev.hearsay.domain.trust.SigningQueue;
  * @param listener gets the callbacks
  * @param inTree whether this node takes part in the {@link dev.hearsay.domain.routing.PrefixTree}
  */
+@InternalApi
 public record ChannelNode(
     SelfDescription self,
     ChannelSettings settings,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockRange;
@@ -37,6 +38,7 @@ import java.util.Optional;
  * joining it again begins with a greater incarnation and a height of 1. Limited in channels; each
  * channel limits itself.
  */
+@InternalApi
 public final class ChannelState implements ChannelAudience.Lookup {
 
   private final ChannelNode node;

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.id.ChannelId;
 
 /** The timers of the channels. Each comes back to {@link ChannelState#timer}. */
+@InternalApi
 public sealed interface ChannelTimer {
 
   /** What a timer of one channel is for. */

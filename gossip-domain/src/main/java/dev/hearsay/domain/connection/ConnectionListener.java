@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -12,6 +13,7 @@ import dev.hearsay.domain.time.Now;
  * What {@link Connections} reports to the node. Called on the node loop. {@code MessageRouter}
  * implements it.
  */
+@InternalApi
 public interface ConnectionListener {
 
   /**

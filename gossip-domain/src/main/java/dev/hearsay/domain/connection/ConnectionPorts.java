@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.Comm;
@@ -26,6 +27,7 @@ import java.util.function.Function;
  * @param metrics gets an event for each link, dial, message and rejection
  * @param knownIdentity finds the stored identity of a peer
  */
+@InternalApi
 public record ConnectionPorts(
     Comm comm,
     MessageCodec codec,

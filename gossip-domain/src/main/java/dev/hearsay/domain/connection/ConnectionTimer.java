@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
 
 /** Timers of the connections. One that no longer applies when it is due has no effect. */
+@InternalApi
 public sealed interface ConnectionTimer {
 
   /** A dial must have ended. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
@@ -40,6 +41,7 @@ import java.util.Map;
  * Delivery is not guaranteed: a message that is dropped is counted, and {@link #sendAcked} reports
  * whether the peer got it.
  */
+@InternalApi
 public final class Connections {
 
   private final ConnectionContext context;

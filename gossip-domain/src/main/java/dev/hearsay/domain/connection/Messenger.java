@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
@@ -14,6 +15,7 @@ import dev.hearsay.domain.time.Now;
  *
  * <p>Discovery, pull and channels see this interface only; {@code GossipMessenger} implements it.
  */
+@InternalApi
 public interface Messenger {
 
   /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Randomness;
@@ -17,6 +18,7 @@ import java.util.function.Function;
  * @param metrics gets the events
  * @param <T> the timers of the component
  */
+@InternalApi
 public record NodeServices<T>(
     Messenger messenger,
     MessageCodec codec,

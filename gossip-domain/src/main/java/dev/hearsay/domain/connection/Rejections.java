@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
@@ -11,6 +12,7 @@ import dev.hearsay.domain.trust.VerificationResult;
 import java.util.function.BiConsumer;
 
 /** Counts what is rejected, with the reason and who caused it. */
+@InternalApi
 public final class Rejections {
 
   private final GossipMetrics metrics;

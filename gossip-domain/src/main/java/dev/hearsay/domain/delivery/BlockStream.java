@@ -4,6 +4,7 @@ package dev.hearsay.domain.delivery;
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used by one thread.
  */
+@InternalApi
 public final class BlockStream {
 
   /** How often the stream checks at least whether its orderer lags behind. */

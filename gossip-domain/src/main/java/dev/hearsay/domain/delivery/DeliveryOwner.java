@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.delivery;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
@@ -12,6 +13,7 @@ import java.util.Optional;
  *
  * <p>{@code ChannelDelivery} implements it.
  */
+@InternalApi
 public interface DeliveryOwner {
 
   /** The number of the next block that the ledger needs, unsigned. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.OrgId;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param own the organization of this node
  */
+@InternalApi
 public record DisclosurePolicy(OrgId own) {
 
   /** Whether an organization, if it is known, is that of this node. */

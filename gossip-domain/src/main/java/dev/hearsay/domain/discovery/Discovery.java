@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * by {@link DiscoveryLimits}. Nodes do not agree on who is alive: each may be some heartbeats
  * behind others.
  */
+@InternalApi
 public final class Discovery implements MembershipView {
 
   private enum Phase {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.Now;
 
@@ -8,6 +9,7 @@ import dev.hearsay.domain.time.Now;
  * Receives changes of the membership. Called on the node loop, after the tables have changed.
  * {@code NodeEvents} implements it.
  */
+@InternalApi
 public interface DiscoveryListener {
 
   /** A member became alive or dead, or was removed. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.OrgId;
@@ -21,6 +22,7 @@ import dev.hearsay.domain.trust.SigningQueue;
  * @param policy says who may learn of whom
  * @param heartbeatNonce the outer nonce of this node's heartbeats, which advertises features
  */
+@InternalApi
 public record DiscoveryNode(
     SelfDescription self,
     DiscoverySettings settings,

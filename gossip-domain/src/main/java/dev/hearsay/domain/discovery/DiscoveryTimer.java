@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 
 /** The timers of discovery. Each comes back to {@link Discovery#timer}. */
+@InternalApi
 public sealed interface DiscoveryTimer {
 
   /** The next regular heartbeat. */

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.PkiId;
 import java.util.List;
 import java.util.Optional;
 
 /** The members of the network, for other packages to read. {@link Discovery} implements it. */
+@InternalApi
 public interface MembershipView {
 
   /**

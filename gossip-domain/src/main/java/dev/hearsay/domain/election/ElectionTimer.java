@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.election;
 
+import dev.hearsay.domain.InternalApi;
+
 /**
  * A timer of a {@link LeaderElection}, to which it comes back.
  *
  * @param number later timers of the same kind have greater ones; only the last one counts
  */
+@InternalApi
 public record ElectionTimer(Kind kind, long number) {
 
   /** What ends when the timer expires. */

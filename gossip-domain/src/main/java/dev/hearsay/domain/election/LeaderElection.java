@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.election;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.election.ElectionTimer.Kind;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
@@ -22,6 +23,7 @@ import java.time.Duration;
  *
  * <p>Not thread-safe.
  */
+@InternalApi
 public final class LeaderElection {
 
   /** A leader that yields leaves the next elections to others for so many alive thresholds. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.emitter;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,6 +25,7 @@ import java.util.function.ToIntFunction;
  *
  * @param <M> what is collected
  */
+@InternalApi
 public final class BatchingEmitter<M> {
 
   private final EmitterSettings settings;

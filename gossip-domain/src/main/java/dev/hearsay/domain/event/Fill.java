@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.event;
 
+import dev.hearsay.domain.InternalApi;
+
 /**
  * The usage of a bounded resource, such as a queue or a table.
  *
@@ -8,6 +10,7 @@ package dev.hearsay.domain.event;
  * @param used how much is in use
  * @param bound the limit
  */
+@InternalApi
 public record Fill(String name, long used, long bound) {
 
   /** Whether the usage is within the limit. */

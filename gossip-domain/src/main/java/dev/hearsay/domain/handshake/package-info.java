@@ -8,7 +8,9 @@
  * dev.hearsay.domain.handshake.HandshakeVerifier} verifies it. Both are stateless. {@link
  * dev.hearsay.domain.connection} exchanges the messages and opens or closes the link.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.domain.handshake;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

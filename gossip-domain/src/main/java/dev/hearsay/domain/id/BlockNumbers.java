@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.id;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.Comparator;
 
 /**
  * The order of block numbers and heights: they are unsigned, so a negative {@code long} is greater
  * than any other.
  */
+@InternalApi
 public final class BlockNumbers {
   /** The highest number. */
   public static final long HIGHEST = -1L;

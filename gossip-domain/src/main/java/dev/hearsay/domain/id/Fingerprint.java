@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.id;
 
+import dev.hearsay.domain.InternalApi;
 import java.security.MessageDigest;
 import java.util.Collection;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.List;
  * <p>Two nodes that know the same peers have the same fingerprint, and need not send each other
  * their lists. A node that knows other peers learns nothing from it.
  */
+@InternalApi
 public final class Fingerprint {
 
   private static final int LENGTH = 32;

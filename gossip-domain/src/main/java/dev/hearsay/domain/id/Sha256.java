@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.id;
 
+import dev.hearsay.domain.InternalApi;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /** The hash function of the protocol. */
+@InternalApi
 public final class Sha256 {
 
   private Sha256() {}

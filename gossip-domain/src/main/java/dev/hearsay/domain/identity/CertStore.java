@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.identity;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
@@ -42,6 +43,7 @@ import java.util.function.Predicate;
  * <p>Each message of an update is checked on its own, so a bad one does not affect the others.
  * Expired identities are rejected. Owned by the node loop.
  */
+@InternalApi
 public final class CertStore {
 
   private final CertStoreSettings settings;

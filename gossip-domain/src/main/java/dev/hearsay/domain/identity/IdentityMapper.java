@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.identity;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.PurgeCause;
@@ -30,6 +31,7 @@ import java.util.function.Predicate;
  * <p>Certificates expire by the wall clock, which may be set: a timer is set for the next expiry,
  * and each sweep checks again. Owned by the node loop.
  */
+@InternalApi
 public final class IdentityMapper implements IdentityStore {
 
   /** Fabric removes an identity this long after its certificate expired. */

@@ -6,7 +6,9 @@
  *
  * <p>Any package may use this one, which uses no other.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.domain.limit;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

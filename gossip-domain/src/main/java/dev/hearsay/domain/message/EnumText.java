@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.message;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.Locale;
 
 /** Formats enum constants for logs and metric labels. */
+@InternalApi
 public final class EnumText {
   private EnumText() {}
 

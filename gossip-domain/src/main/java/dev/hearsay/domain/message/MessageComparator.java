@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.message;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 
@@ -9,6 +10,7 @@ import dev.hearsay.domain.id.PkiId;
  *
  * <p>All numbers are unsigned. Messages of different types or authors do not affect each other.
  */
+@InternalApi
 public final class MessageComparator {
 
   /** The effect of a new message on a stored one. */

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.message;
 
+import dev.hearsay.domain.InternalApi;
+
 /** Defines which contents are signed, and with which identity they are verified. */
+@InternalApi
 public final class SigningRules {
 
   /** How the authenticity of a content is checked. */

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.message;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.Optional;
 
 /** Defines the tag of each content. */
+@InternalApi
 public final class TagRules {
 
   private TagRules() {}

@@ -7,7 +7,9 @@
  * dev.hearsay.domain.msgstore.BlockWindow} keeps the newest blocks of a channel; {@link
  * dev.hearsay.domain.msgstore.FairShares} divides limited room among those who use it.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.domain.msgstore;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -29,7 +29,9 @@
  *       PartCodec} is the wire format.
  * </ol>
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.domain.parts;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -4,7 +4,9 @@
  * The rules of a store for private data: what is kept, for how long, and what is removed first.
  * Implementations of {@link dev.hearsay.domain.port.TransientStore} provide the tables.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.domain.privatedata;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

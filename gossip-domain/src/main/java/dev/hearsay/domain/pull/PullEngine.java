@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.pull;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.Bytes;
@@ -29,6 +30,7 @@ import dev.hearsay.domain.time.Now;
  * <p>It does not guarantee that an item arrives, only that it is requested again in each round.
  * Owned by the node loop.
  */
+@InternalApi
 public final class PullEngine {
 
   private final PullTopic topic;

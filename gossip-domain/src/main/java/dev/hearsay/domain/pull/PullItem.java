@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.pull;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.SignedMessage;
 
@@ -10,4 +11,5 @@ import dev.hearsay.domain.message.SignedMessage;
  * @param digest the digest for which it was requested, as the item itself states
  * @param message the decoded item with its original bytes
  */
+@InternalApi
 public record PullItem(Bytes digest, SignedMessage message) {}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.pull;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
  * What a pull engine has to know about its items. Called on the node loop. {@code BlockPull}
  * implements it for blocks, {@code CertStore} for identities.
  */
+@InternalApi
 public interface PullMediator {
 
   // ---- initiator

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.pull;
 
+import dev.hearsay.domain.InternalApi;
+
 /** The timers of a pull engine. */
+@InternalApi
 public sealed interface PullTimer {
 
   /** The next regular round. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.pull;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
@@ -13,6 +14,7 @@ import dev.hearsay.domain.message.TagRules;
  * @param type blocks or identities
  * @param channel the channel of the blocks; {@link ChannelId#NONE} for identities
  */
+@InternalApi
 public record PullTopic(PullType type, ChannelId channel) {
 
   /** The identities of all peers. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.routing;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
@@ -13,6 +14,7 @@ import java.util.Set;
  * Who may get the messages of one channel that this node has joined. {@code GossipChannel}
  * implements it.
  */
+@InternalApi
 public interface ChannelAudience {
 
   /** Whether an organization is in the channel. */

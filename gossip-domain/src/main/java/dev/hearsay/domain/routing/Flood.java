@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.routing;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.emitter.EmitterSettings;
 import dev.hearsay.domain.port.Randomness;
@@ -10,6 +11,7 @@ import java.util.List;
  * Each peer sends each new block to all others at once. Nothing is faster and nothing costs more:
  * with n peers each block is sent about n² times. Other strategies are measured against it.
  */
+@InternalApi
 public final class Flood implements DisseminationStrategy {
 
   /** The name of this strategy. */

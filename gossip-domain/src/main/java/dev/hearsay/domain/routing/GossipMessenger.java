@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.routing;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.Connections;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.PeerAddress;
@@ -14,6 +15,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
 
 /** Sends messages by {@link PushGossip} or directly by {@link Connections}. */
+@InternalApi
 public final class GossipMessenger implements Messenger {
 
   private final Connections connections;

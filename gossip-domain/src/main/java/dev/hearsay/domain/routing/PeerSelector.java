@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.routing;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.port.Randomness;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
  * its filter. So the messages of a batch go to the same few peers as far as they may: fewer links
  * are written to, and more leaves on each at once. The order is drawn only as far as it is needed.
  */
+@InternalApi
 public final class PeerSelector {
 
   /** With fewer members to select from, relayed messages would always take the same ways. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.routing;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
@@ -34,6 +35,7 @@ import java.util.Map;
  * the one node whose branch it is in misses the block, and nobody else does. It asks for it: see
  * {@code LazyPush}.
  */
+@InternalApi
 public final class PrefixTree {
 
   /** Responsible for all members: what a node is that publishes a block. */

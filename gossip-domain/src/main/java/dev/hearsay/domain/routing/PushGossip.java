@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.routing;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.discovery.DisclosurePolicy;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the node loop. What is in one {@link Buffer} does not delay what is in another. Each
  * is bounded: the oldest messages are dropped and counted.
  */
+@InternalApi
 public final class PushGossip {
 
   /** What rejections name as their source: an own step, no peer. */

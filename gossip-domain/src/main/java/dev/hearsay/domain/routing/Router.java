@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.routing;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.routing.RoutingResult.Cause;
 import dev.hearsay.domain.routing.RoutingResult.Unrouted;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Selects the targets of messages by the first {@link RoutingRule} that handles each. */
+@InternalApi
 public final class Router {
 
   private final List<RoutingRule> rules;

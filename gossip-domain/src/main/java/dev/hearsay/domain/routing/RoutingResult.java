@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.routing;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.List;
 
 /**
@@ -9,6 +10,7 @@ import java.util.List;
  * @param messages the copies to be sent, in order
  * @param unrouted the messages that no rule can route
  */
+@InternalApi
 public record RoutingResult(List<PeerMessage> messages, List<Unrouted> unrouted) {
 
   /** Keeps unmodifiable copies. */

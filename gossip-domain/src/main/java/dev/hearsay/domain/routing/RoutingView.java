@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.routing;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.discovery.DisclosurePolicy;
 import dev.hearsay.domain.discovery.MembershipView;
 import dev.hearsay.domain.discovery.NetworkMember;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param channels the channels that this node joined
  * @param linked admits members that can be reached without a dial
  */
+@InternalApi
 public record RoutingView(
     MembershipView members,
     DisclosurePolicy policy,

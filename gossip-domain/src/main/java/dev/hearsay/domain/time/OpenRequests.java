@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.time;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.limit.Recent;
 import java.time.Duration;
 import java.util.Iterator;
@@ -14,6 +15,7 @@ import java.util.Map;
  *
  * @param <K> what a response must have in common with its request: the peer, and maybe a nonce
  */
+@InternalApi
 public final class OpenRequests<K> {
 
   private record Open(int responses, long sentNanos) {}

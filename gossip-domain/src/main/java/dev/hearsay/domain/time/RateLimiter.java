@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.time;
 
+import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -16,6 +17,7 @@ import java.util.SequencedMap;
  *
  * @param <K> what has a bucket of its own, such as a peer
  */
+@InternalApi
 public final class RateLimiter<K> {
 
   private static final double SECOND = Duration.ofSeconds(1).toNanos();

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.time;
 
+import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 
 /**
  * What a node assumes about the network where it has no measurement: an uplink of 1 Mbit/s.
  * Timeouts that are derived from it do not expire while data is still flowing on any faster link.
  */
+@InternalApi
 public final class SlowLink {
 
   /** From this size on, bandwidth decides how long a message takes, rather than latency. */

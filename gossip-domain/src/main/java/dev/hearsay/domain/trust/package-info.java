@@ -9,7 +9,9 @@
  * {@link dev.hearsay.domain.trust.SigningQueue} signs own messages. {@link
  * dev.hearsay.domain.trust.IdentityStore} provides validated identities.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.domain.trust;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

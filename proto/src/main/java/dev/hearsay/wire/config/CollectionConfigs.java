@@ -2,6 +2,7 @@
 package dev.hearsay.wire.config;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.CollectionConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.BoundedParser;
@@ -10,6 +11,7 @@ import dev.hearsay.wire.peer.StaticCollectionConfig;
 import java.util.Optional;
 
 /** Reads the collection configurations that endorsers send with private data. */
+@InternalApi
 public final class CollectionConfigs {
 
   private CollectionConfigs() {}

@@ -3,6 +3,7 @@ package dev.hearsay.wire.config;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.wire.BoundedParser;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * What a file contains that is no block, but that Fabric's tools write as well, often beside one.
  * For error messages: a file is recognized by its form, and may be damaged.
  */
+@InternalApi
 public enum FileKind {
   /** A transaction in an envelope, as {@code configtxgen} writes it. */
   TRANSACTION("a transaction, such as orderers need to create or change a channel"),

@@ -12,7 +12,9 @@
  *   <li>{@link dev.hearsay.wire.der.Pkcs8} converts private keys to the format that Java reads.
  * </ul>
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.wire.der;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -5,6 +5,7 @@ package dev.hearsay.testkit.containers;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.Ports;
+import dev.hearsay.domain.InternalApi;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,6 +34,7 @@ import org.testcontainers.utility.DockerImageName;
  *
  * @param <S> the class of the node
  */
+@InternalApi
 public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericContainer<S> {
   static final int METRICS_PORT = 9443;
   private static final int HTTP_TIMEOUT_MILLIS = 10_000;

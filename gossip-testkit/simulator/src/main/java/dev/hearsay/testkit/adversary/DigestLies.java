@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.adversary;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
@@ -13,6 +14,7 @@ import java.util.List;
  * Offers blocks and identities that it never sends, whether they exist or not, in response to
  * hellos and unsolicited. Starts pulls that it does not finish.
  */
+@InternalApi
 public final class DigestLies implements AdversaryBehavior {
 
   private static final int OFFERED = 100;

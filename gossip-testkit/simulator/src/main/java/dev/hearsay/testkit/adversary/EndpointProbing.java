@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.adversary;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -18,6 +19,7 @@ import java.util.List;
  * protocol has: membership requests with alive messages of itself, of the receiver and of others,
  * identity pulls, and requests about channels.
  */
+@InternalApi
 public final class EndpointProbing implements AdversaryBehavior {
 
   private static final int STORED = 64;

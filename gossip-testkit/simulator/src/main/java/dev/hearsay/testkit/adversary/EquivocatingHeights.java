@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.adversary;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerTime;
 
 /** Reports another ledger height to each peer, all with the same timestamp. */
+@InternalApi
 public final class EquivocatingHeights implements AdversaryBehavior {
 
   private static final int HIGHEST = 1_000_000;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.adversary;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -18,6 +19,7 @@ import java.util.List;
  * key: alive messages, StateInfos, identities and blocks. They are dated a year ahead, so that they
  * would replace the genuine ones; blocks come before the genuine ones with the same numbers.
  */
+@InternalApi
 public final class ForgedSignatures implements AdversaryBehavior {
 
   private static final Endpoint FORGED_ENDPOINT = Endpoint.of("forged.example", 7051);

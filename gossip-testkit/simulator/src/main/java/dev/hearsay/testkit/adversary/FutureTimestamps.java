@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.adversary;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.PeerTime;
 
 /**
  * Dates its messages a year further into the future each time, and after five years with the
  * largest possible timestamp, after which nothing newer can be sent.
  */
+@InternalApi
 public final class FutureTimestamps implements AdversaryBehavior {
 
   private static final long YEAR_NANOS = 365L * 24 * 3_600 * 1_000_000_000L;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.adversary;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -17,6 +18,7 @@ import java.util.List;
  * block 0, requests for private data, outdated leadership claims, and endpoints of other nodes as
  * its own.
  */
+@InternalApi
 public final class MalformedMessages implements AdversaryBehavior {
 
   private static final int TOO_MANY_ITEMS = 10_001;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.adversary;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.SignedMessage;
@@ -11,6 +12,7 @@ import java.util.List;
  * Stores the first alive messages of others that it receives, and sends them again and again. To
  * other organizations it sends neither secrets nor members without external endpoint.
  */
+@InternalApi
 public final class ReplayedAlive implements AdversaryBehavior {
 
   private static final int STORED = 64;

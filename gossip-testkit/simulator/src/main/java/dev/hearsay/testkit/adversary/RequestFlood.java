@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.adversary;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import java.util.List;
 
 /** Sends every kind of request to every peer, many times a second. */
+@InternalApi
 public final class RequestFlood implements AdversaryBehavior {
 
   private final int perSecond;

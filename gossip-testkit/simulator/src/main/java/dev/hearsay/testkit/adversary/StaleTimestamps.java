@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.adversary;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerTime;
 
 /** Repeats its alive messages and StateInfos with an earlier incarnation. */
+@InternalApi
 public final class StaleTimestamps implements AdversaryBehavior {
 
   /** Needs no settings. */

@@ -7,7 +7,9 @@
  * <p>Start with {@link dev.hearsay.testkit.commit.SimulatedCommitter}. The browser page must not
  * reach this package, because it cannot compile the logging of the use case.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.testkit.commit;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.condition;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.testkit.memory.LinkCondition;
@@ -12,6 +13,7 @@ import java.util.List;
  *
  * @param probability for each envelope
  */
+@InternalApi
 public record Corruption(Probability probability) implements LinkCondition {
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.condition;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
@@ -15,6 +16,7 @@ import java.util.List;
  * @param shortest the shortest delay
  * @param jitter how much longer it may be, at most
  */
+@InternalApi
 public record Delay(Randomness randomness, Duration shortest, Duration jitter)
     implements LinkCondition {
 

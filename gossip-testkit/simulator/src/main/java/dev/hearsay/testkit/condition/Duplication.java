@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.condition;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.List;
  *
  * @param probability for each envelope
  */
+@InternalApi
 public record Duplication(Probability probability) implements LinkCondition {
 
   @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.condition;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
  * @param probability for each envelope
  * @param most the longest delay
  */
+@InternalApi
 public record Reordering(Probability probability, Duration most) implements LinkCondition {
 
   /** Checks the bounds. */

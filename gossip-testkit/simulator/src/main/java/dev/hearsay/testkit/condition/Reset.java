@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.condition;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.testkit.memory.LinkBreak;
 import dev.hearsay.testkit.memory.LinkCondition;
 
@@ -10,6 +11,7 @@ import dev.hearsay.testkit.memory.LinkCondition;
  *
  * @param probability for each envelope
  */
+@InternalApi
 public record Reset(Probability probability) implements LinkCondition {
 
   @Override

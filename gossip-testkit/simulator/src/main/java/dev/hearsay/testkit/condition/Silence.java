@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.condition;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.testkit.memory.Access;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
@@ -11,6 +12,7 @@ import java.util.List;
  * a side closes its link meanwhile, the other one learns of it by the reset of its next message
  * after the silence.
  */
+@InternalApi
 public record Silence() implements LinkCondition {
 
   @Override

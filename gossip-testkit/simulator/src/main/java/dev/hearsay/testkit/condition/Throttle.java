@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.condition;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.testkit.memory.LinkCondition;
 import dev.hearsay.testkit.memory.Passage;
 import dev.hearsay.testkit.memory.WireSize;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
  * is bounded by the windows of the links, since what waits in it is unread. At the end of the
  * throttle everything that waits arrives at once.
  */
+@InternalApi
 public final class Throttle implements LinkCondition {
 
   private static final long NANOS_PER_SECOND = 1_000_000_000L;

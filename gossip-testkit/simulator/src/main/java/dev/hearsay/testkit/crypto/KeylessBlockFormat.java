@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.crypto;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.InvalidConfigException;
 import dev.hearsay.domain.config.OrderingService;
@@ -9,6 +10,7 @@ import dev.hearsay.domain.port.BlockFormat;
 import java.util.Optional;
 
 /** Reads the blocks of {@link KeylessAuthority#newOrderedBlock}. Each has one transaction. */
+@InternalApi
 public final class KeylessBlockFormat implements BlockFormat {
 
   @Override

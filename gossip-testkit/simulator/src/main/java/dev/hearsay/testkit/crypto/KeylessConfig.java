@@ -4,6 +4,7 @@ package dev.hearsay.testkit.crypto;
 import static dev.hearsay.domain.config.ConfigElement.groupName;
 import static dev.hearsay.domain.config.ConfigElement.valueName;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.config.ChannelRules;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
  * <p>The policies are fixed. An organization's administrator may change its group, and a majority
  * of the administrators below {@code Application} or {@code Orderer} may change that group.
  */
+@InternalApi
 public final class KeylessConfig {
 
   private static final String APPLICATION = ConfigElements.ROOT + "/" + ChannelRules.APPLICATION;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.crypto;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelRules;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  * without a channel the first CA, if they are in {@code trusted}. An identity that the {@link
  * KeylessAuthority} never issued is always rejected.
  */
+@InternalApi
 public final class KeylessCrypto
     implements MessageCryptoService, SecurityAdvisor, ChannelConfigurations {
 

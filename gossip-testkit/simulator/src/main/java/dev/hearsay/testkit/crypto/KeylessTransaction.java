@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.crypto;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ConfigElement;
 import dev.hearsay.domain.config.ConfigElements;
 import dev.hearsay.domain.config.InvalidConfigException;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * separated by tabs. The creator's line comes first, and signs all other lines. Administrators sign
  * the lines of the update.
  */
+@InternalApi
 public final class KeylessTransaction implements ConfigTransaction {
 
   private static final String CREATOR = "configuration by";

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
+import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 import java.util.List;
 
@@ -14,6 +15,7 @@ import java.util.List;
  * @param strength from 1 to {@link #FULL_STRENGTH}, in thousandths of the strongest effect of its
  *     kind
  */
+@InternalApi
 public record Fault(
     FaultKind kind, Duration begin, Duration end, List<String> nodes, int strength) {
 

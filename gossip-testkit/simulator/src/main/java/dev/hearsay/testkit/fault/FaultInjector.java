@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.testkit.commit.SimulatedCommitter;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Injects the faults of a schedule into a simulation, and counts their real effects. */
+@InternalApi
 public final class FaultInjector {
 
   private static final Map<FaultKind, FaultAction> ACTIONS = actions();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.invariant;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -21,6 +22,7 @@ import java.util.Set;
  * <p>Traffic from or to a node that a fault affects is not counted, because a faulty link may
  * swallow any number of copies. Neither are responses to adversaries, which may ask for any number.
  */
+@InternalApi
 public final class BlockTrafficIsBounded implements Invariant {
 
   /** How many bytes a correct implementation may send. */

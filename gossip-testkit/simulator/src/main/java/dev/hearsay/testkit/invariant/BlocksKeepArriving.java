@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.invariant;
 
 import dev.hearsay.application.node.Input;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.testkit.simulation.SimulatedNode;
@@ -17,6 +18,7 @@ import java.util.function.BooleanSupplier;
  * gets a new block at regular intervals, whatever the load. {@link Liveness} requires that the
  * member has all of them in the end; this invariant finds a livelock before the blocks expire.
  */
+@InternalApi
 public final class BlocksKeepArriving implements Invariant {
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);

@@ -3,6 +3,7 @@ package dev.hearsay.testkit.invariant;
 
 import dev.hearsay.application.commit.Committer;
 import dev.hearsay.application.node.Input;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Compares the ledger and the configuration of each node with the ordered chain, after every step
  * of the commit path. It must be added to the simulation as a listener, too.
  */
+@InternalApi
 public final class CommitInvariants implements CommitObserver, SimulationListener {
 
   /** Blocks equal the orderers' byte for byte, and each gap was reported as a skip. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.invariant;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.testkit.simulation.SimulatedNode;
@@ -11,6 +12,7 @@ import java.util.Optional;
  * What invariants compare nodes with: who is in which channel, which blocks exist, and which nodes
  * are affected by faults.
  */
+@InternalApi
 public interface ExpectedState {
 
   /** All channels. */

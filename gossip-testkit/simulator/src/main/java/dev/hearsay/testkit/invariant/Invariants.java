@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.invariant;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import dev.hearsay.testkit.simulation.SimulationListener;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
  * Checks all invariants after every event of a simulation, and keeps the first {@link
  * #MAX_VIOLATIONS} violations.
  */
+@InternalApi
 public final class Invariants {
 
   /** More violations than these are not kept. */

@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.invariant;
 
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.discovery.DiscoverySettings;
 import dev.hearsay.domain.discovery.NetworkMember;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * running nodes that it is entitled to see, has every recoverable block, and knows the ledger
  * heights of the others.
  */
+@InternalApi
 public final class Liveness {
 
   private final Simulation simulation;

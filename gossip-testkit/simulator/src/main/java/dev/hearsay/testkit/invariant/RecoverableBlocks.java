@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.invariant;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockDelivered;
 import dev.hearsay.domain.event.GossipEvent.BlocksSkipped;
@@ -33,6 +34,7 @@ import java.util.stream.LongStream;
  * <p>A block that no member of the organization has yet is recoverable too: its publisher can get
  * it from the orderers.
  */
+@InternalApi
 public final class RecoverableBlocks implements SimulationListener {
 
   private static final Duration FOREVER = Duration.ofDays(36_500);

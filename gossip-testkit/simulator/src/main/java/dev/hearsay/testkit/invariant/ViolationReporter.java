@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.invariant;
 
+import dev.hearsay.domain.InternalApi;
+
 /** Receives the violations that invariants find. */
 @FunctionalInterface
+@InternalApi
 public interface ViolationReporter {
 
   /**

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import dev.hearsay.domain.InternalApi;
 import java.util.List;
 
 /** Half-open links between two nodes: see {@link MemoryNetwork#forgetLinks}. */
+@InternalApi
 public final class ForgottenLinks {
 
   private final MemoryNetwork network;

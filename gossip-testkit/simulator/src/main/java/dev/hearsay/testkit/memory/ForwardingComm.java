@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
@@ -8,6 +9,7 @@ import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 
 /** A transport that forwards every call to another one; a subclass overrides what it changes. */
+@InternalApi
 public class ForwardingComm implements Comm {
 
   private final Comm comm;

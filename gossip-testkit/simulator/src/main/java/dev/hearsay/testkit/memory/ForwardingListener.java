@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
@@ -9,6 +10,7 @@ import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 
 /** Forwards every report to another listener; an implementation overrides what it changes. */
+@InternalApi
 public interface ForwardingListener extends CommListener {
 
   /** The listener that receives all reports. */

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import dev.hearsay.domain.InternalApi;
+
 /** What happens to a link when something is written to it. */
+@InternalApi
 public enum LinkBreak {
   /** It stays up. */
   NONE,

@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.memory;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.ArrayDeque;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Keeps the newest events of a node in order, and counts all events by type. Thread-safe. */
+@InternalApi
 public final class RecordingMetrics implements GossipMetrics {
   /** How many events are kept by default. */
   public static final int DEFAULT_CAPACITY = 10_000;

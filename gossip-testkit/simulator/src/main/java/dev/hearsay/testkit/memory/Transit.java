@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 
 /**
@@ -12,6 +13,7 @@ import java.time.Duration;
  * @param bytes the size of an envelope; 0 for dials, answers, ends of links and pings
  * @param delay what conditions add to the latency
  */
+@InternalApi
 public record Transit(String from, String to, int bytes, Duration delay) {
 
   /** Without a condition. */

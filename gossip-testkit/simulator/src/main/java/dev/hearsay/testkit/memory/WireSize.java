@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.memory;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.SecretEnvelope;
@@ -9,6 +10,7 @@ import dev.hearsay.domain.message.SecretEnvelope;
  * How many bytes an envelope takes on a real connection: its protobuf encoding and the five bytes
  * that gRPC puts before each message. Overhead of HTTP/2, TLS and TCP is not counted.
  */
+@InternalApi
 public final class WireSize {
 
   private static final int GRPC_PREFIX = 5;

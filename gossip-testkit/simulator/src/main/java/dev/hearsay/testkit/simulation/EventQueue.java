@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.Scheduler;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.function.Consumer;
  * Virtual time: runs planned actions in the order of their times, and those of the same time in the
  * order in which they were planned. Time stands still while an action runs.
  */
+@InternalApi
 public final class EventQueue {
 
   private final Instant epoch;

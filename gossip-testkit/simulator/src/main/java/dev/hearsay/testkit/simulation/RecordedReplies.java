@@ -4,6 +4,7 @@ package dev.hearsay.testkit.simulation;
 import dev.hearsay.application.node.ChannelMessage;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.ReceivedMessage;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Everything that a node reported to its embedder, in order, including earlier runs. */
+@InternalApi
 public final class RecordedReplies {
 
   private final Map<Long, Reply> replies = new LinkedHashMap<>();

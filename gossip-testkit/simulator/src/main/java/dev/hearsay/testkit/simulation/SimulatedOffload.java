@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.Offload;
 import dev.hearsay.domain.port.Randomness;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  *
  * @param <A> the inputs that bring results
  */
+@InternalApi
 public final class SimulatedOffload<A> implements Offload<A> {
 
   private static final int MAX_IDLE_LANES = 16;

@@ -6,7 +6,9 @@
  * with any container engine and needs no network permissions. It must use nothing but the JDK,
  * since only the classes of this module are copied into the container.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.testkit.containers.relay;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

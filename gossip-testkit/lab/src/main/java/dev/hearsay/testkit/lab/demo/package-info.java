@@ -5,7 +5,9 @@
  * the commands of the user. {@link dev.hearsay.testkit.lab.demo.DemoTable} renders the state of the
  * nodes, and {@link dev.hearsay.testkit.lab.demo.Prompt} parses commands.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.testkit.lab.demo;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

@@ -5,7 +5,9 @@
  * at a steady rate, and {@link dev.hearsay.testkit.lab.load.DeliveryTracker} notes when each node
  * receives them.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.testkit.lab.load;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;

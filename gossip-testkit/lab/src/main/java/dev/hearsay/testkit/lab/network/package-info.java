@@ -8,7 +8,9 @@
  * {@link dev.hearsay.testkit.lab.network.NetworkPlan}. The composition root in {@code bootstrap}
  * wires them, behind {@link dev.hearsay.testkit.lab.network.LabHost}.
  */
+@InternalApi
 @NullMarked
 package dev.hearsay.testkit.lab.network;
 
+import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;
