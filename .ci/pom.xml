@@ -45,6 +45,13 @@
       <artifactId>adapter-ledger</artifactId>
     </dependency>
     <dependency>
+      <!-- shared test fixtures -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-http</artifactId>
     </dependency>

@@ -15,6 +15,12 @@
   <name>Hearsay :: hearsay-embed</name>
   <description>A node for programs that run it within themselves</description>
 
+  <properties>
+    <!-- Tests capture the output of shared loggers. -->
+    <test.parallel>false</test.parallel>
+    <test.options>-Dlogback.configurationFile=../adapter-ledger/src/test/logback.xml</test.options>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -53,10 +59,52 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <!-- shared test fixtures -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-testkit-simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Records the class path of host applications for ClassPathTest. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>runtime-class-path</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/runtime-class-path.txt</outputFile>
+              <skip>${maven.test.skip}</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -92,6 +140,10 @@
                     <exclude>org.slf4j:slf4j-simple</exclude>
                     <exclude>dev.hearsay:gossip-testkit-*</exclude>
                   </excludes>
+                  <includes>
+                    <include>ch.qos.logback:*:*:*:test</include>
+                    <include>dev.hearsay:gossip-testkit-simulator:*:*:test</include>
+                  </includes>
                 </bannedDependencies>
               </rules>
             </configuration>

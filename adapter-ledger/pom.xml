@@ -15,6 +15,12 @@
   <name>Hearsay :: adapter-ledger</name>
   <description>Ledgers and configuration blocks in files</description>
 
+  <properties>
+    <!-- Tests capture the output of shared loggers. -->
+    <test.parallel>false</test.parallel>
+    <test.options>-Dlogback.configurationFile=src/test/logback.xml</test.options>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -41,10 +47,35 @@
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Shares the test fixtures with other modules. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>dev/hearsay/fixtures/**</include>
+              </includes>
+              <!-- The reactor needs this jar even when tests are skipped. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

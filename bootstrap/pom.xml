@@ -132,6 +132,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- shared test fixtures -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-ledger</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- a hardware module for tests -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-pkcs11</artifactId>

@@ -5,13 +5,13 @@ package dev.hearsay.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.log.EventLog;
-import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.conventions.SourceTree;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.testkit.contracts.GossipEvents;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,8 +5,8 @@ package dev.hearsay.bootstrap.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.bootstrap.node.NodeFolder;
+import dev.hearsay.fixtures.LogCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
-import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
@@ -14,6 +13,7 @@ import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.TransportSecurity;
 import java.io.IOException;

@@ -5,8 +5,8 @@ package dev.hearsay.bootstrap.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.base.ListenAddress;
-import dev.hearsay.bootstrap.node.LogCapture;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.grpc.TransportSecurity.KeyFiles;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.http.admin.AdminSettings;

@@ -7,18 +7,22 @@ import static dev.hearsay.bootstrap.fuzz.Protobufs.concat;
 import static dev.hearsay.bootstrap.fuzz.Protobufs.field;
 import static dev.hearsay.bootstrap.fuzz.Protobufs.nested;
 
-import dev.hearsay.bootstrap.embed.SampleChannel;
+import dev.hearsay.bootstrap.embed.EmbeddedNode;
+import dev.hearsay.bootstrap.embed.NodeBuilder;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockHashes;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.ConfigUpdateMaker;
+import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.SignedEnvelopes;
 import dev.hearsay.wire.Transaction;
 import dev.hearsay.wire.ZeroCopy;
@@ -45,27 +49,35 @@ import java.util.function.UnaryOperator;
 final class ChannelUnderTest {
   static final ChannelId NAME = ChannelId.of("mychannel");
 
-  private final SampleChannel files;
+  private final Path peer;
   private final Bytes genesis;
   private final BcCrypto crypto;
   private final BlockMaker orderer;
   private final ConfigUpdateMaker administrator;
 
   ChannelUnderTest(Path directory) throws IOException {
-    files = SampleChannel.create(directory);
-    genesis = Bytes.wrap(Files.readAllBytes(files.genesis()));
+    SampleNetwork keys =
+        SampleNetwork.withOneOrganization(directory, KeyAlgorithm.P256.algorithm());
+    ChannelFile file =
+        ChannelFile.create(
+            directory.resolve("mychannel.block"),
+            keys.newChannel(NAME.toString(), keys.firstOrgInChannel()));
+    peer = keys.peer(0).mspFolder().resolveSibling("");
+    genesis = Bytes.wrap(Files.readAllBytes(file.file()));
     crypto =
         BcCrypto.open(
-            CryptoSettings.of(files.peer(0).resolve("msp"), "Org1MSP"),
+            CryptoSettings.of(peer.resolve("msp"), "Org1MSP"),
             SignatureProvider.select(ProviderPreference.AUTO),
             Instant.now());
     crypto.channels().accept(ConfigBlocks.read(genesis).orElseThrow());
-    orderer = files.orderer();
-    administrator = new ConfigUpdateMaker(List.of(files.administrator()), new SplittableRandom(1));
+    orderer = keys.blockMaker(NAME);
+    administrator =
+        new ConfigUpdateMaker(List.of(keys.administrators().getFirst()), new SplittableRandom(1));
   }
 
-  SampleChannel files() {
-    return files;
+  /** A node of the peer, on any free port. */
+  NodeBuilder node() {
+    return EmbeddedNode.member("Org1MSP", peer).endpoint("localhost:0");
   }
 
   Bytes genesis() {

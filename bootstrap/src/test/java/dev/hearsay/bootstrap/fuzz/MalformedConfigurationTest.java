@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.bootstrap.fuzz.ConfigTrees.Leaf;
-import dev.hearsay.bootstrap.node.NewConfigurations;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import dev.hearsay.wire.common.ConfigGroup;
@@ -69,7 +69,7 @@ class MalformedConfigurationTest {
     Bytes block = blockAfterGap(leaf.replaceIn(root, TRUNCATED));
     Path file = Files.write(directory.resolve("config.block"), block.toArray());
 
-    assertThatThrownBy(() -> channel.files().first().channel(file).start().close())
+    assertThatThrownBy(() -> channel.node().channel(file).start().close())
         .isInstanceOf(SetupException.class)
         .hasMessageContaining(leaf.path().getLast());
     assertThat(validator.validateAfterGap(channel.genesis(), block))
@@ -122,7 +122,7 @@ class MalformedConfigurationTest {
     Bytes block = blockAfterGap(ConfigTrees.withValue(root, path, value));
     Path file = Files.write(directory.resolve("config.block"), block.toArray());
 
-    try (var node = channel.files().first().channel(file).start()) {
+    try (var node = channel.node().channel(file).start()) {
       assertThat(node.service().view().channel(ChannelUnderTest.NAME)).isPresent();
     } catch (SetupException rejected) {
       assertThat(rejected).hasMessageContaining("config.block");

@@ -18,11 +18,11 @@ import static dev.hearsay.bootstrap.fuzz.Protobufs.repeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.hearsay.bootstrap.node.NewConfigurations;
 import dev.hearsay.crypto.block.BlockHeadline;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.wire.DeliverCodec;
 import dev.hearsay.wire.FabricWriteSets;
 import dev.hearsay.wire.ProtobufCodec;

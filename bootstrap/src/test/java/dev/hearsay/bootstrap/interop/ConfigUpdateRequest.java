@@ -3,11 +3,11 @@
 package dev.hearsay.bootstrap.interop;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.hearsay.bootstrap.node.NewConfigurations;
 import dev.hearsay.crypto.block.ConfigUpdateMaker;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.common.ConfigValue;
 import java.util.List;

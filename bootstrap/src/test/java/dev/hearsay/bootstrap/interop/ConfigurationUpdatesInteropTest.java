@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.bootstrap.node.NewConfigurations;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -18,6 +17,7 @@ import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.common.ConfigUpdate;
 import dev.hearsay.wire.common.ConfigValue;

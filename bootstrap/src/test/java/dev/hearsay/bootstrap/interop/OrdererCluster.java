@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.bootstrap.it.SigningPeer;
-import dev.hearsay.bootstrap.node.NewConfigurations;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
@@ -15,6 +14,7 @@ import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.grpc.GrpcLimits;
 import dev.hearsay.grpc.GrpcOrdererClient;
 import dev.hearsay.grpc.GrpcOrdererSettings;

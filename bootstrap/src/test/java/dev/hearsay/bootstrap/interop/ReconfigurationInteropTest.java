@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.bootstrap.TestPorts;
-import dev.hearsay.bootstrap.node.NewConfigurations;
 import dev.hearsay.bootstrap.node.NodeProcess;
 import dev.hearsay.bootstrap.node.StartedNode;
 import dev.hearsay.cli.generate.OrganizationFiles;
@@ -20,6 +19,7 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.routing.PushSettings;
+import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.ConfigBlocks;
 import dev.hearsay.wire.config.NewChannel;

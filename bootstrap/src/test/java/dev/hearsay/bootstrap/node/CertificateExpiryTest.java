@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.cli.node.OwnCertificate;
 import dev.hearsay.cli.node.OwnCertificate.Use;
+import dev.hearsay.fixtures.LogCapture;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

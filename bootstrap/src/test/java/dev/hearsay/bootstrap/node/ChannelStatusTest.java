@@ -14,6 +14,7 @@ import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;
 import java.nio.file.Path;

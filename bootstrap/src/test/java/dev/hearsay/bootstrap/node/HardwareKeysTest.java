@@ -18,6 +18,7 @@ import dev.hearsay.crypto.msp.PrivateKeySource.Found;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.pkcs11.SoftHsm;
 import dev.hearsay.pkcs11.TokenKey;
 import dev.hearsay.pkcs11.TokenSettings;

@@ -14,6 +14,8 @@ import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.common.ConfigEnvelope;
 import dev.hearsay.wire.common.ConfigGroup;

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.domain.event.GossipEvent.LeaderChanged;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -11,6 +11,7 @@ import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.ledger.ChannelFile;
 import java.io.IOException;
 import java.nio.file.Files;

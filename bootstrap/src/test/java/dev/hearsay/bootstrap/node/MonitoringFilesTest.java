@@ -15,6 +15,7 @@ import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.fixtures.LogCapture;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -12,6 +12,7 @@ import dev.hearsay.bootstrap.plugin.PluginJar;
 import dev.hearsay.bootstrap.wiring.ListenerModule;
 import dev.hearsay.cli.node.NodeCommand;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.fixtures.LogCapture;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;

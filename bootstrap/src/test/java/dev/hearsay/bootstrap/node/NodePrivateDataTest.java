@@ -28,6 +28,7 @@ import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.message.Content.RemotePrivateDataResponse;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.common.MSPPrincipal;
 import dev.hearsay.wire.common.MSPRole;

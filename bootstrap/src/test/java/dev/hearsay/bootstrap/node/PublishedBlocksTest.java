@@ -5,14 +5,14 @@ package dev.hearsay.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.ForwardingService;
 import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.fixtures.ForwardingService;
+import dev.hearsay.fixtures.SealCrypto;
 import dev.hearsay.ledger.ChannelFile;
-import dev.hearsay.ledger.SealCrypto;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

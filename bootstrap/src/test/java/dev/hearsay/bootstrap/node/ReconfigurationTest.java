@@ -22,6 +22,8 @@ import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.http.admin.LedgerInfo;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.common.ChannelHeader;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.bootstrap.node.CoreYamlLauncher;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.domain.port.SecurityCheck;
-import dev.hearsay.ledger.SealCrypto;
+import dev.hearsay.fixtures.SealCrypto;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@
 package dev.hearsay.http.operations;
 
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.ForwardingService;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.fixtures.ForwardingService;
 import java.util.concurrent.CompletionStage;
 
 /** A node that can do nothing but send messages. */

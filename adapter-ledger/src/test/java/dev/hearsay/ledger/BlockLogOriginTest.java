@@ -7,21 +7,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.node.LogCapture;
-import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.fixtures.SealCrypto;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,32 +28,28 @@ class BlockLogOriginTest {
   private static final Path LOG = Path.of("data", "blocks.log");
 
   @TempDir private Path temporary;
-  private NodeFolder network;
+  private SampleNetwork network;
   private ChannelFile genesis;
   private BlockLogOrigin origin;
 
   @BeforeEach
   void createAChannel() throws IOException {
-    network = new NodeFolder(Files.createDirectory(temporary.resolve("network")));
+    network = new SampleNetwork(Files.createDirectory(temporary.resolve("network")));
     genesis = network.channels("mychannel").getFirst();
     origin =
         new BlockLogOrigin("--block-log", LOG, genesis, network.crypto(), new FabricBlockFormat());
   }
 
-  private static BlockMaker orderer(NodeFolder network) {
-    return new BlockMaker(
-        ChannelId.of("mychannel"),
-        new OrganizationFiles("OrdererMSP", network.ordererOrganization())
-            .firstOrderer(new PluginAlgorithms()),
-        new SplittableRandom(1));
+  private static BlockMaker orderer(SampleNetwork network) {
+    return network.blockMaker(ChannelId.of("mychannel"));
   }
 
   private static BlockMaker after(ChannelFile start, BlockMaker maker) {
     return maker.after(start.headline().number(), start.headline().hash(), 0);
   }
 
-  private NodeFolder otherNetwork() throws IOException {
-    return new NodeFolder(Files.createDirectory(temporary.resolve("other")));
+  private SampleNetwork otherNetwork() throws IOException {
+    return new SampleNetwork(Files.createDirectory(temporary.resolve("other")));
   }
 
   private void assertAccepted(MadeBlock block) {
@@ -75,7 +69,7 @@ class BlockLogOriginTest {
 
   @Test
   void logOfANetworkWithOtherKeysIsRejected() throws IOException {
-    NodeFolder other = otherNetwork();
+    SampleNetwork other = otherNetwork();
     ChannelFile theirs = other.channels("mychannel").getFirst();
 
     assertOfAnotherNetwork(after(theirs, orderer(other)).next(10));

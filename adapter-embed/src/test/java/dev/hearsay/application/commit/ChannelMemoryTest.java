@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.fixtures.SampleNetwork;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +22,7 @@ class ChannelMemoryTest {
    */
   @Test
   void memoryGrowsWithTheChannelsAndTheirOrganizations(@TempDir Path folder) {
-    ChannelConfig channel = new NodeFolder(folder).channels("mychannel").getFirst().config();
+    ChannelConfig channel = new SampleNetwork(folder).channels("mychannel").getFirst().config();
 
     assertThat(neededBy(100, channel)).isBetween(25, 28);
     assertThat(neededBy(1_000, channel)).isBetween(88, 97);

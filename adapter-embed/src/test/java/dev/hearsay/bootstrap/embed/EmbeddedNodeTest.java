@@ -7,8 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.service.ForkedBlockException;
-import dev.hearsay.bootstrap.node.LogCapture;
-import dev.hearsay.bootstrap.node.NewConfigurations;
+import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.BcCrypto;
 import dev.hearsay.crypto.CryptoSettings;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -19,6 +18,10 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.fixtures.SampleNetwork;
+import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.simulation.SimulatedLedger;
@@ -328,11 +331,52 @@ class EmbeddedNodeTest {
   }
 
   private static void assertMistake(NodeBuilder builder, String text) {
+    assertMistake(builder, RuntimeException.class, text);
+  }
+
+  private static void assertMistake(
+      NodeBuilder builder, Class<? extends RuntimeException> type, String text) {
     assertThatThrownBy(builder::start)
+        .isInstanceOf(type)
         .message()
         .contains(text)
         .hasLineCount(1)
         .doesNotContain("Exception");
+  }
+
+  @Test
+  void missingChannelFileIsAConfigurationException() {
+    Path missing = folder.resolve("no.block");
+
+    assertCannotJoin(network.first().channel(missing), missing + ": no such file");
+  }
+
+  @Test
+  void unusableBlockLogIsAConfigurationException() throws IOException {
+    Path log = Files.writeString(folder.resolve("notes.txt"), "This file is not a block log.\n");
+
+    assertCannotJoin(
+        network.first().channel(network.genesis(), log, this::receive), log.toString());
+  }
+
+  @Test
+  void blockLogThatIsADirectoryIsAConfigurationException() {
+    assertCannotJoin(
+        network.first().channel(network.genesis(), folder, this::receive), folder.toString());
+  }
+
+  @Test
+  void channelOfOtherOrganizationsIsAConfigurationException() {
+    SampleNetwork keys = new SampleNetwork(folder);
+    Path genesis = folder.resolve("foreign.block");
+    var _ = ChannelFile.create(genesis, keys.newChannel("foreign", keys.secondOrgInChannel()));
+
+    assertCannotJoin(
+        network.first().channel(genesis), "Org1MSP is not a member of channel 'foreign'");
+  }
+
+  private static void assertCannotJoin(NodeBuilder builder, String text) {
+    assertMistake(builder, ConfigurationException.class, text);
   }
 
   @Test

@@ -9,9 +9,7 @@ import dev.hearsay.crypto.algorithm.MlDsa;
 import dev.hearsay.crypto.algorithm.Sm2;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.block.BlockMaker;
-import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
-import dev.hearsay.crypto.signature.SignatureProvider;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -35,9 +33,8 @@ class OwnAlgorithmTest {
   @MethodSource("algorithms")
   void nodesExchangeBlocksAndContinueAfterARestart(SignatureAlgorithm algorithm)
       throws InterruptedException {
-    SampleChannel network = SampleChannel.create(folder, algorithm.name());
-    BlockMaker orderer =
-        network.orderer(SignatureProvider.select(ProviderPreference.AUTO).with(algorithm));
+    SampleChannel network = SampleChannel.create(folder, algorithm);
+    BlockMaker orderer = network.orderer();
     BlockingQueue<Long> received = new LinkedBlockingQueue<>();
     Path log = folder.resolve("blocks.log");
     try (EmbeddedNode first =
@@ -61,7 +58,7 @@ class OwnAlgorithmTest {
 
   @Test
   void nodeThatDoesNotKnowTheAlgorithmNamesTheKeyAndTheSetting() {
-    SampleChannel network = SampleChannel.create(folder, "sm2");
+    SampleChannel network = SampleChannel.create(folder, new Sm2().algorithm());
     NodeBuilder node = network.first();
 
     assertThatThrownBy(node::start)
@@ -73,7 +70,7 @@ class OwnAlgorithmTest {
 
   @Test
   void nodeWithAnotherUserIdSaysSo() {
-    SampleChannel network = SampleChannel.create(folder, "sm2");
+    SampleChannel network = SampleChannel.create(folder, new Sm2().algorithm());
     NodeBuilder node = network.first().algorithm(Sm2.withUserId("another"));
 
     assertThatThrownBy(node::start)
@@ -84,7 +81,7 @@ class OwnAlgorithmTest {
 
   @Test
   void certificateOfAnIdentityIsNotForTls() {
-    SampleChannel network = SampleChannel.create(folder, "sm2");
+    SampleChannel network = SampleChannel.create(folder, new Sm2().algorithm());
     Path msp = network.peer(0).resolve("msp");
     Path certificate = msp.resolve("signcerts/peer0.org1-cert.pem");
     NodeBuilder node =

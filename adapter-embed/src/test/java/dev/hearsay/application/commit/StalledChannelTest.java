@@ -7,19 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.bootstrap.ForwardingService;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
-import dev.hearsay.bootstrap.node.LogCapture;
-import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
-import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.fixtures.ForwardingService;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.ledger.BlockLogDirectory;
 import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.FabricBlockFormat;
@@ -30,7 +27,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -64,16 +60,9 @@ class StalledChannelTest {
 
   @BeforeEach
   void joinAChannel() {
-    NodeFolder network = new NodeFolder(temporary);
+    SampleNetwork network = new SampleNetwork(temporary);
     ChannelFile genesis = network.channels(CHANNEL.toString()).getFirst();
-    block =
-        new BlockMaker(
-                CHANNEL,
-                new OrganizationFiles("OrdererMSP", network.ordererOrganization())
-                    .firstOrderer(new PluginAlgorithms()),
-                new SplittableRandom(1))
-            .after(0, genesis.headline().hash(), 0)
-            .next(10);
+    block = network.blockMaker(CHANNEL).after(0, genesis.headline().hash(), 0).next(10);
     Path msp = network.peer(0).mspFolder();
     crypto = network.crypto();
     node = EmbeddedNode.msp("Org1MSP", msp).endpoint("127.0.0.1:0").withoutTls().start();

@@ -6,19 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.generate.CertificateRequest;
-import dev.hearsay.crypto.generate.CryptoGenerator;
-import dev.hearsay.crypto.generate.GeneratedNetwork;
-import dev.hearsay.crypto.generate.GeneratorSettings;
-import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -35,37 +29,25 @@ class LargeIdentityTest {
   @TempDir private Path folder;
 
   /** Replaces the certificate of a member with one that has a large extension. */
-  private void pad(Path member, Role role, int bytes) throws IOException {
-    GeneratorSettings settings =
-        new GeneratorSettings(
-            folder.resolve("keys"),
-            List.of(OrganizationPlan.of("Org1MSP", 2)),
-            List.of(OrganizationPlan.of("OrdererMSP", 1)),
-            KeyAlgorithm.P256,
-            List.of());
-    GeneratedNetwork keys =
-        new CryptoGenerator(Clock.systemUTC()).open(settings, KeyAlgorithm.P256.algorithm());
-    var organizations = role == Role.PEER ? keys.peerOrganizations() : keys.ordererOrganizations();
+  private static void pad(SampleNetwork keys, Path member, Role role, int bytes)
+      throws IOException {
+    var organization = role == Role.PEER ? keys.firstOrg() : keys.ordererOrg();
     Path file = member.resolve("msp/signcerts/" + member.getFileName() + "-cert.pem");
     Certificate old = Certificate.parsePem(PemFile.read(file)).orElseThrow();
     CertificateRequest request =
         CertificateRequest.member(
                 old.commonName(), role, old.publicKey(), old.notBefore(), old.notAfter())
             .with(new Extension(new ASN1ObjectIdentifier("1.2.3.4"), false, new byte[bytes]));
-    Files.write(
-        file, organizations.getFirst().authorities().identities().issue(request).pem().toArray());
+    Files.write(file, organization.authorities().identities().issue(request).pem().toArray());
   }
 
   @Test
   void nodesFindEachOtherAndExchangeABlockOfALargeOrderer()
       throws IOException, InterruptedException {
     SampleChannel network = SampleChannel.create(folder);
-    pad(network.peer(0), Role.PEER, LARGEST_SLH_DSA_SIGNATURE);
-    pad(network.peer(1), Role.PEER, 70_000);
-    pad(
-        folder.resolve("keys/ordererOrganizations/orderer/orderers/orderer0.orderer"),
-        Role.ORDERER,
-        70_000);
+    pad(network.keys(), network.peer(0), Role.PEER, LARGEST_SLH_DSA_SIGNATURE);
+    pad(network.keys(), network.peer(1), Role.PEER, 70_000);
+    pad(network.keys(), network.keys().orderer().resolveSibling(""), Role.ORDERER, 70_000);
     BlockingQueue<Long> received = new LinkedBlockingQueue<>();
 
     try (EmbeddedNode first = network.first().channel(network.genesis()).start();
@@ -87,7 +69,7 @@ class LargeIdentityTest {
   @Test
   void nodeWhoseIdentityIsTooLargeSaysSoAtStartup() throws IOException {
     SampleChannel network = SampleChannel.create(folder);
-    pad(network.peer(0), Role.PEER, 80_000);
+    pad(network.keys(), network.peer(0), Role.PEER, 80_000);
 
     assertThatThrownBy(network.first()::start)
         .isInstanceOf(CryptoConfigurationException.class)

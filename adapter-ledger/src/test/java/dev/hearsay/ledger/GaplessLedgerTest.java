@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.node.LogCapture;
-import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,14 +39,9 @@ class GaplessLedgerTest {
   @BeforeEach
   void makeBlocks() throws IOException {
     folder = Files.createDirectory(temporary.resolve("ledgers"));
-    NodeFolder network = new NodeFolder(temporary);
+    SampleNetwork network = new SampleNetwork(temporary);
     ChannelFile genesis = network.channels("mychannel").getFirst();
-    BlockMaker orderer =
-        new BlockMaker(
-            ChannelId.of("mychannel"),
-            new OrganizationFiles("OrdererMSP", network.ordererOrganization())
-                .firstOrderer(new PluginAlgorithms()),
-            new SplittableRandom(1));
+    BlockMaker orderer = network.blockMaker(ChannelId.of("mychannel"));
     orderer.after(0, genesis.headline().hash(), 0);
     blocks.add(genesis.block());
     for (int i = 1; i < BLOCKS; i++) {

@@ -7,18 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.node.NewConfigurations;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
-import dev.hearsay.crypto.generate.CryptoGenerator;
-import dev.hearsay.crypto.generate.GeneratedNetwork;
-import dev.hearsay.crypto.generate.GeneratorSettings;
-import dev.hearsay.crypto.generate.KeyAlgorithm;
-import dev.hearsay.crypto.generate.OrganizationPlan;
-import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.Config;
 import dev.hearsay.wire.common.ConfigEnvelope;
@@ -27,16 +20,13 @@ import dev.hearsay.wire.common.ConfigUpdate;
 import dev.hearsay.wire.common.Envelope;
 import dev.hearsay.wire.common.Payload;
 import dev.hearsay.wire.config.ConfigUpdates;
-import dev.hearsay.wire.config.NewChannel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,42 +35,20 @@ import org.junit.jupiter.api.io.TempDir;
 class ChannelFileTest {
   @TempDir private static Path folder;
   private static Path genesis = Path.of("");
-  private static OrganizationFiles orderer = new OrganizationFiles("", genesis);
+  private static SampleNetwork network;
 
   @BeforeAll
   static void writeGenesisBlock() {
-    GeneratedNetwork keys =
-        new CryptoGenerator(Clock.systemUTC())
-            .generate(
-                new GeneratorSettings(
-                    folder.resolve("crypto"),
-                    List.of(OrganizationPlan.of("Org1MSP", 1)),
-                    List.of(OrganizationPlan.of("OrdererMSP", 1)),
-                    KeyAlgorithm.P256,
-                    List.of()));
-    OrganizationFiles member = files(keys.peerOrganizations().getFirst());
-    orderer = files(keys.ordererOrganizations().getFirst());
-    ChannelLevel level = ChannelLevel.V1_4_3;
+    network = new SampleNetwork(folder);
     genesis = folder.resolve("genesis.block");
     var _ =
-        ChannelFile.create(
-            genesis,
-            new NewChannel(
-                ChannelId.of("mychannel"),
-                level,
-                List.of(member.inChannel(List.of())),
-                List.of(orderer.ordering(List.of()))));
+        ChannelFile.create(genesis, network.newChannel("mychannel", network.firstOrgInChannel()));
   }
 
   @Test
   void nothingButTheFileIsWritten() {
     assertThat(folder).isDirectoryNotContaining("glob:**/.*");
     assertThat(genesis).isRegularFile();
-  }
-
-  private static OrganizationFiles files(GeneratedNetwork.Organization organization) {
-    return new OrganizationFiles(
-        organization.plan().mspId(), organization.mspFolder().resolveSibling(""));
   }
 
   /** Writes a changed copy of the genesis block. */
@@ -166,10 +134,7 @@ class ChannelFileTest {
   }
 
   private static BlockMaker blocksOf(String channel) {
-    return new BlockMaker(
-        ChannelId.of(channel),
-        orderer.firstOrderer(new PluginAlgorithms()),
-        new SplittableRandom(1));
+    return network.blockMaker(ChannelId.of(channel));
   }
 
   private static Path written(Bytes content) throws IOException {

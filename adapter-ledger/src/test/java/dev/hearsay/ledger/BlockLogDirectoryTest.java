@@ -8,20 +8,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.Committer;
-import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,18 +36,13 @@ class BlockLogDirectoryTest {
 
   @BeforeEach
   void storeBlocks() {
-    NodeFolder network = new NodeFolder(temporary);
+    SampleNetwork network = new SampleNetwork(temporary);
     crypto = network.crypto();
     genesis = network.channels("mychannel").getFirst();
     folder = temporary.resolve("ledgers");
     log = folder.resolve("mychannel.blocks");
     BlockMaker orderer =
-        new BlockMaker(
-                ChannelId.of("mychannel"),
-                new OrganizationFiles("OrdererMSP", network.ordererOrganization())
-                    .firstOrderer(new PluginAlgorithms()),
-                new SplittableRandom(1))
-            .after(0, genesis.headline().hash(), 0);
+        network.blockMaker(ChannelId.of("mychannel")).after(0, genesis.headline().hash(), 0);
     Bytes first = orderer.next(10).serialized();
     configuration = orderer.next(10).serialized();
     open().close();

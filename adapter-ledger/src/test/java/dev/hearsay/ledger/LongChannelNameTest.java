@@ -7,22 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.LedgerStore;
 import dev.hearsay.application.ledger.BlockLog;
-import dev.hearsay.bootstrap.node.NodeFolder;
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
-import dev.hearsay.cli.generate.OrganizationFiles;
-import dev.hearsay.crypto.block.BlockMaker;
-import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.provider.CryptoAdapter;
+import dev.hearsay.fixtures.SampleNetwork;
 import dev.hearsay.wire.config.FabricBlockFormat;
-import dev.hearsay.wire.config.NewChannel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -33,14 +25,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Ledgers of channels whose names leave little or no room for a suffix in a file name. */
 class LongChannelNameTest {
   @TempDir private static Path keys;
-  private static NodeFolder network;
+  private static SampleNetwork network;
   private static CryptoAdapter crypto;
 
   @TempDir private Path ledgers;
 
   @BeforeAll
   static void generateKeys() {
-    network = new NodeFolder(keys);
+    network = new SampleNetwork(keys);
     crypto = network.crypto();
   }
 
@@ -49,11 +41,8 @@ class LongChannelNameTest {
   }
 
   private static Bytes firstBlock(ChannelFile channel) {
-    return new BlockMaker(
-            channel.channel(),
-            new OrganizationFiles("OrdererMSP", network.ordererOrganization())
-                .firstOrderer(new PluginAlgorithms()),
-            new SplittableRandom(1))
+    return network
+        .blockMaker(channel.channel())
         .after(0, channel.headline().hash(), 0)
         .next(100)
         .serialized();
@@ -125,16 +114,8 @@ class LongChannelNameTest {
   void configurationBlockCanBeWrittenToAFileNamedAfterTheChannel() {
     String name = "a".repeat(249);
     Path file = ledgers.resolve(name + ".block");
-    OrganizationFiles orderers = new OrganizationFiles("OrdererMSP", network.ordererOrganization());
 
-    var _ =
-        ChannelFile.create(
-            file,
-            new NewChannel(
-                ChannelId.of(name),
-                ChannelLevel.V1_4_3,
-                List.of(network.firstOrgInChannel()),
-                List.of(orderers.ordering(List.of()))));
+    var _ = ChannelFile.create(file, network.newChannel(name, network.firstOrgInChannel()));
 
     assertThat(ChannelFile.read(file).channel()).hasToString(name);
   }
