@@ -94,6 +94,15 @@ class MainTest {
   }
 
   @Test
+  void algorithmThatNoPluginProvidesIsWrongUsage(@TempDir Path folder) {
+    String target = folder.resolve("crypto").toString();
+
+    assertThat(run("crypto", "generate", "--out", target, "--org=Org1MSP:1", "--algorithm=rsa"))
+        .isEqualTo(2);
+    assertThat(err.toString().lines()).singleElement().asString().contains("rsa");
+  }
+
+  @Test
   void similarNameIsSuggestedForAMisspeltOne() {
     run("demo", "--peer", "2");
 

@@ -10,6 +10,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.log.LogbackLevels;
+import dev.hearsay.fixtures.StubbedNode;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.io.IOException;
 import java.net.InetAddress;

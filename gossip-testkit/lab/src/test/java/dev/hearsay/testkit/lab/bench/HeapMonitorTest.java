@@ -5,7 +5,6 @@ package dev.hearsay.testkit.lab.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.plugin.PluginJar;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +41,7 @@ class HeapMonitorTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-cp",
-                PluginJar.programClassPath(),
+                System.getProperty("java.class.path"),
                 GrowthOfAnArray.class.getName())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.pkcs11.TokenException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.Callable;
@@ -55,7 +54,7 @@ class OneLineErrorsTest {
   }
 
   private int runFailingWith(Throwable failure) {
-    OneLineErrors errors = new OneLineErrors(TokenException.class::isInstance);
+    OneLineErrors errors = new OneLineErrors(failed -> false);
     return new CommandLine(new FailingCommand(failure))
         .setExecutionStrategy(errors)
         .setParameterExceptionHandler(errors)

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.hearsay.application.base.ListenAddress;
-import dev.hearsay.bootstrap.log.LogbackLevels;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
@@ -77,7 +76,7 @@ class OperationsTlsTest {
                 new HttpAddress.On(new ListenAddress("127.0.0.1", 0), "operations.listenAddress"),
                 true,
                 tls),
-            new ProcessInfo(new ProgramVersion("", ""), new LogbackLevels()),
+            new ProcessInfo(new ProgramVersion("", ""), new StoredLevels()),
             new PrometheusGossipMetrics(),
             Optional::empty,
             Optional::empty)
@@ -181,5 +180,20 @@ class OperationsTlsTest {
     assertThatExceptionOfType(CommException.class)
         .isThrownBy(() -> start(swapped))
         .withMessageContaining("server.key");
+  }
+
+  /** Log levels without a logging backend. */
+  private static final class StoredLevels implements LogLevels {
+    private volatile String active = "info";
+
+    @Override
+    public String spec() {
+      return active;
+    }
+
+    @Override
+    public void activate(String spec) {
+      active = spec;
+    }
   }
 }

@@ -5,6 +5,7 @@ package dev.hearsay.http.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.fixtures.StubbedNode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

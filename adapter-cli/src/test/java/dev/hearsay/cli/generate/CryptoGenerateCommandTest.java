@@ -4,19 +4,25 @@ package dev.hearsay.cli.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.cli.support.CommandFactory;
 import dev.hearsay.cli.support.OneLineErrors;
+import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
+@Isolated("changes the default locale")
 class CryptoGenerateCommandTest {
   @TempDir private Path folder;
   private final StringWriter out = new StringWriter();
@@ -113,11 +119,29 @@ class CryptoGenerateCommandTest {
 
   private int run(String... args) {
     OneLineErrors errors = new OneLineErrors(failure -> false);
-    return new CommandLine(CryptoGenerateCommand.class, new CommandFactory(new PluginAlgorithms()))
+    return new CommandLine(CryptoGenerateCommand.class, new CommandFactory(new FabricAlgorithms()))
         .setParameterExceptionHandler(errors)
         .setExecutionExceptionHandler(errors)
         .setOut(new PrintWriter(out, true))
         .setErr(new PrintWriter(err, true))
         .execute(args);
+  }
+
+  /** The algorithms that are available without plugins. */
+  private static final class FabricAlgorithms implements SignatureAlgorithms {
+    @Override
+    public SignatureAlgorithm named(String option, String name) {
+      return KeyAlgorithm.parse(option, name).algorithm();
+    }
+
+    @Override
+    public List<SignatureAlgorithm> ofPlugins() {
+      return List.of();
+    }
+
+    @Override
+    public Iterator<String> iterator() {
+      return Stream.of(KeyAlgorithm.values()).map(KeyAlgorithm::option).iterator();
+    }
   }
 }
