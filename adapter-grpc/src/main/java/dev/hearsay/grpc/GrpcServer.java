@@ -142,9 +142,9 @@ final class GrpcServer {
 
     private final ConnectionLimiter limiter;
     private final ChannelGroup connections;
-    private final WindowGrowth windows;
+    private final ReceiveWindowTuner windows;
 
-    ServerSocket(ConnectionLimiter limiter, ChannelGroup connections, WindowGrowth windows) {
+    ServerSocket(ConnectionLimiter limiter, ChannelGroup connections, ReceiveWindowTuner windows) {
       this.limiter = limiter;
       this.connections = connections;
       this.windows = windows;

@@ -45,7 +45,7 @@ public final class GrpcTransports implements AutoCloseable {
   private final ExecutorService blocking;
   private final DialLimiter dials;
   private final EndpointResolver.Hosts hosts;
-  private final WindowGrowth windows;
+  private final ReceiveWindowTuner windows;
 
   @SuppressWarnings("unused") // keeps the filter in force
   private final GrpcLogFilter logFilter = new GrpcLogFilter();
@@ -76,11 +76,12 @@ public final class GrpcTransports implements AutoCloseable {
         threads,
         dials,
         InetAddress::getAllByName,
-        new WindowGrowth(Runtime.getRuntime().maxMemory() / HEAP_PER_WINDOWS, System::nanoTime));
+        new ReceiveWindowTuner(
+            Runtime.getRuntime().maxMemory() / HEAP_PER_WINDOWS, System::nanoTime));
   }
 
   /** With another way to look up host names, and other limits of receive windows. */
-  GrpcTransports(int threads, int dials, EndpointResolver.Hosts hosts, WindowGrowth windows) {
+  GrpcTransports(int threads, int dials, EndpointResolver.Hosts hosts, ReceiveWindowTuner windows) {
     Checks.positive("number of transport threads", threads);
     this.dials = new DialLimiter(dials, MAX_WAITING_DIALS);
     this.hosts = hosts;
@@ -110,7 +111,7 @@ public final class GrpcTransports implements AutoCloseable {
     return dials;
   }
 
-  WindowGrowth windows() {
+  ReceiveWindowTuner windows() {
     return windows;
   }
 

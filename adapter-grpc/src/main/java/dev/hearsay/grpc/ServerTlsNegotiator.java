@@ -39,7 +39,7 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
 
   ServerTlsNegotiator(TlsContexts tls, RejectionListener rejections) {
     this.boringSsl = InternalProtocolNegotiators.serverTls(tls.server());
-    this.jdk = new Once<>(() -> InternalProtocolNegotiators.serverTls(tls.jdkServer().get()));
+    this.jdk = new Memoized<>(() -> InternalProtocolNegotiators.serverTls(tls.jdkServer().get()));
     this.library = tls.library();
     this.rejections = rejections;
   }

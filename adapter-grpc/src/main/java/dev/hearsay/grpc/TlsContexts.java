@@ -110,7 +110,7 @@ record TlsContexts(
     static Contexts of(TlsLibrary library, Function<SslProvider, SslContext> create) {
       if (library.isBoringSsl()) {
         return new Contexts(
-            create.apply(SslProvider.OPENSSL), new Once<>(() -> create.apply(SslProvider.JDK)));
+            create.apply(SslProvider.OPENSSL), new Memoized<>(() -> create.apply(SslProvider.JDK)));
       }
       SslContext jdk = create.apply(SslProvider.JDK);
       return new Contexts(jdk, () -> jdk);

@@ -26,7 +26,7 @@
  *       <td>{@link dev.hearsay.grpc.GrpcLimits.Sizes}; received ones are enforced by gRPC and {@code
  *       FirstMessageLimit}, sent ones by {@code GrpcLink}</td></tr>
  *   <tr><td>how much a stream may receive before the node reads it</td>
- *       <td>{@code WindowGrowth}</td></tr>
+ *       <td>{@code ReceiveWindowTuner}</td></tr>
  *   <tr><td>the TLS hashes that bind a gossip handshake to its connection</td>
  *       <td>{@code TlsBinding}</td></tr>
  *   <tr><td>TLS settings; verification of TLS certificates</td>

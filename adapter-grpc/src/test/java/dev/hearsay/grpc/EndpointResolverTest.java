@@ -42,7 +42,7 @@ class EndpointResolverTest {
   private final TestNodes nodes =
       new TestNodes(
           new GrpcTransports(
-              2, 10, EndpointResolverTest::lookUp, new WindowGrowth(0, System::nanoTime)));
+              2, 10, EndpointResolverTest::lookUp, new ReceiveWindowTuner(0, System::nanoTime)));
 
   private static InetAddress[] lookUp(String host) throws UnknownHostException {
     List<InetAddress> found = new ArrayList<>();

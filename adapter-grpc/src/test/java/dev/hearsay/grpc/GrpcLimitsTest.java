@@ -28,7 +28,7 @@ class GrpcLimitsTest {
   private final TestNodes nodes =
       new TestNodes(
           new GrpcTransports(
-              2, 10, InetAddress::getAllByName, new WindowGrowth(Long.MAX_VALUE, () -> 0)));
+              2, 10, InetAddress::getAllByName, new ReceiveWindowTuner(Long.MAX_VALUE, () -> 0)));
 
   @AfterEach
   void closeAll() {

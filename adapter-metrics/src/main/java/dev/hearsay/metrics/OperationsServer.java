@@ -38,9 +38,9 @@ public final class OperationsServer implements AutoCloseable {
   private static final int WITHOUT_BODY = -1;
 
   private final HttpServer server;
-  private final ExchangeThreads threads;
+  private final HttpExchangeExecutor threads;
 
-  private OperationsServer(HttpServer server, ExchangeThreads threads) {
+  private OperationsServer(HttpServer server, HttpExchangeExecutor threads) {
     this.server = server;
     this.threads = threads;
   }
@@ -67,7 +67,7 @@ public final class OperationsServer implements AutoCloseable {
     }
     System.getProperties().putIfAbsent(NO_DELAY, "true");
     HttpServer server = create(address, tls);
-    ExchangeThreads threads = new ExchangeThreads(timeLimit);
+    HttpExchangeExecutor threads = new HttpExchangeExecutor(timeLimit);
     server.setExecutor(threads);
     Map<String, HttpHandler> all = new HashMap<>(handlers);
     all.putIfAbsent("/", OperationsServer::notFound);

@@ -107,7 +107,7 @@ class OperationsServerTest {
   @Test
   void halfSentRequestsDelayNobody() throws Exception {
     try (OperationsServer server = start(LONG)) {
-      for (int i = 0; i < 2 * ExchangeThreads.MAX_EXCHANGES; i++) {
+      for (int i = 0; i < 2 * HttpExchangeExecutor.MAX_EXCHANGES; i++) {
         send(server, HALF);
       }
 

@@ -3,7 +3,7 @@
 package dev.hearsay.bootstrap;
 
 import dev.hearsay.cli.support.ExitCodes;
-import dev.hearsay.cli.support.TemporaryFolder;
+import dev.hearsay.cli.support.TemporaryDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ public final class TrainingRun {
     // nobody may be waiting for this process, so it ends even if something hangs
     CompletableFuture.delayedExecutor(MOST_MINUTES, TimeUnit.MINUTES)
         .execute(() -> Runtime.getRuntime().halt(ExitCodes.GOAL_MISSED));
-    try (TemporaryFolder folder = TemporaryFolder.create()) {
+    try (TemporaryDirectory folder = TemporaryDirectory.create()) {
       new TrainingRun(folder.path()).run();
     }
     System.exit(ExitCodes.GOAL_MET);

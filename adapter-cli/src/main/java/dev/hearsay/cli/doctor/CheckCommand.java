@@ -3,10 +3,10 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.cli.node.ConfigurationOptions;
+import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.cli.node.NodeProfile;
-import dev.hearsay.cli.node.OwnCertificate;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import dev.hearsay.domain.id.Endpoint;
@@ -66,7 +66,7 @@ public final class CheckCommand implements Callable<Integer> {
     line(out, "external", orNone(settings.endpoints().external(), "none: hidden from others"));
     line(out, "bootstrap", joined(settings.endpoints().bootstrap(), "none"));
     line(out, "TLS", describe(settings.transport().security()));
-    for (OwnCertificate certificate : settings.certificates()) {
+    for (LocalCertificate certificate : settings.certificates()) {
       line(
           out,
           "certificate",

@@ -5,10 +5,10 @@ package dev.hearsay.cli.doctor;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.cli.node.ConfigurationOptions;
 import dev.hearsay.cli.node.JdkBugs;
+import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodeLauncher;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.cli.node.NodeProfile;
-import dev.hearsay.cli.node.OwnCertificate;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.Quantity;
@@ -119,7 +119,7 @@ public final class DoctorCommand implements Callable<Integer> {
         OrdererChecks orderers = new OrdererChecks(node, clock)) {
       files.checkConfiguration(node);
       List<Finding> findings = new ArrayList<>(files.findings());
-      SideBySide.ask(List.<Search>of(peers::find, orderers::find), Search::find)
+      ConcurrentChecks.ask(List.<Search>of(peers::find, orderers::find), Search::find)
           .forEach(findings::addAll);
       List<String> contacts = new ArrayList<>(peers.contacts());
       contacts.addAll(orderers.contacts());
@@ -130,7 +130,7 @@ public final class DoctorCommand implements Callable<Integer> {
   /** Whether the node has no valid identity, with which it could contact others. */
   private boolean hasEnded(NodeProfile settings) {
     return settings.certificates().stream()
-        .filter(certificate -> certificate.use() == OwnCertificate.Use.ENROLLMENT)
+        .filter(certificate -> certificate.use() == LocalCertificate.Use.ENROLLMENT)
         .anyMatch(certificate -> certificate.isEndedAt(clock.instant()));
   }
 

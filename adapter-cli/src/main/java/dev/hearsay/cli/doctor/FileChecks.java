@@ -3,9 +3,9 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.application.base.NodeEndpoints;
+import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.cli.node.NodePreview;
 import dev.hearsay.cli.node.NodeProfile;
-import dev.hearsay.cli.node.OwnCertificate;
 import dev.hearsay.crypto.msp.ChannelOrganizations;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
@@ -39,7 +39,7 @@ final class FileChecks {
     this.now = now;
   }
 
-  private void add(Mistake mistake, String evidence) {
+  private void add(Problem mistake, String evidence) {
     findings.add(new Finding(mistake, evidence));
   }
 
@@ -56,7 +56,7 @@ final class FileChecks {
 
   /** Looks at the certificates, whether or not the node can use them. */
   void checkCertificates() {
-    for (OwnCertificate certificate : settings.certificates()) {
+    for (LocalCertificate certificate : settings.certificates()) {
       String name = "the %s certificate".formatted(certificate.use().words());
       checkDates(name, certificate.file(), certificate.noticeDate());
     }
@@ -76,9 +76,9 @@ final class FileChecks {
         .ifPresent(certificate -> {
           Instant end = certificate.end();
           if (now.isAfter(end)) {
-            add(Mistake.CERTIFICATE_ENDS, "%s in %s ended at %s".formatted(name, file, end));
+            add(Problem.CERTIFICATE_ENDS, "%s in %s ended at %s".formatted(name, file, end));
           } else if (now.isAfter(noticeDate)) {
-            add(Mistake.CERTIFICATE_ENDS, "%s in %s ends at %s".formatted(name, file, end));
+            add(Problem.CERTIFICATE_ENDS, "%s in %s ends at %s".formatted(name, file, end));
           }
           checkClock(certificate.begin(), "%s in %s is valid from".formatted(name, file));
         });
@@ -87,7 +87,7 @@ final class FileChecks {
   /** Reports that something dates from the future. */
   private void checkClock(Instant past, String what) {
     if (now.plus(CLOCK_TOLERANCE).isBefore(past)) {
-      add(Mistake.CLOCK_OFF, "this machine's clock shows %s, but %s %s".formatted(now, what, past));
+      add(Problem.CLOCK_OFF, "this machine's clock shows %s, but %s %s".formatted(now, what, past));
     }
   }
 
@@ -102,7 +102,7 @@ final class FileChecks {
         .filter(certificate -> !certificate.isForServers())
         .ifPresent(certificate ->
             add(
-                Mistake.CERTIFICATE_PURPOSE,
+                Problem.CERTIFICATE_PURPOSE,
                 "the node's TLS certificate is not for servers: " + certificate));
     for (ChannelFile channel : node.channels()) {
       ConfigBlocks.creationTime(channel.block())
@@ -116,12 +116,12 @@ final class FileChecks {
               .compareTo(channel.config().rules().level())
           > 0) {
         add(
-            Mistake.OTHER_CONFIGURATION,
+            Problem.OTHER_CONFIGURATION,
             "%s does not accept this node's certificate: its key is Ed25519, and the channel lacks the capability V3_0, which such keys need"
                 .formatted(channel.file()));
       } else {
         add(
-            Mistake.OTHER_CONFIGURATION,
+            Problem.OTHER_CONFIGURATION,
             ("%s does not accept this node's certificate: %s has other authorities there than in"
                     + " %s, or its peers may not read")
                 .formatted(channel.file(), own(), settings.mspFolder()));
@@ -132,13 +132,13 @@ final class FileChecks {
   /** Reports each security check that the node's crypto adapter lacks. */
   void checkCrypto(MessageCryptoService crypto) {
     SecurityCheck.missingFrom(crypto)
-        .forEach(check -> add(Mistake.SECURITY_CHECK_MISSING, check.warning()));
+        .forEach(check -> add(Problem.SECURITY_CHECK_MISSING, check.warning()));
   }
 
   private void checkKeepalive(GrpcKeepalive keepalive) {
     if (keepalive.clientInterval().compareTo(keepalive.minInterval()) < 0) {
       add(
-          Mistake.KEEPALIVE_TOO_FREQUENT,
+          Problem.KEEPALIVE_TOO_FREQUENT,
           ("this node sends a keepalive ping after %s s (peer.keepalive.client.interval); peers"
                   + " that are configured like it allow one in %s s (peer.keepalive.minInterval)")
               .formatted(
@@ -154,7 +154,7 @@ final class FileChecks {
         .distinct()
         .forEach(endpoint ->
             add(
-                Mistake.ENDPOINT_NOT_IN_CERTIFICATE,
+                Problem.ENDPOINT_NOT_IN_CERTIFICATE,
                 "the node's endpoint is %s, and its TLS certificate is for %s"
                     .formatted(endpoint, server.hosts())));
   }
@@ -171,7 +171,7 @@ final class FileChecks {
     }
     if (settings.endpoints().external().isNone()) {
       add(
-          Mistake.EXTERNAL_ENDPOINT_EMPTY,
+          Problem.EXTERNAL_ENDPOINT_EMPTY,
           "peer.gossip.externalEndpoint is empty, and channel %s has other organizations"
               .formatted(channel.channel()));
     }
@@ -181,7 +181,7 @@ final class FileChecks {
     for (Organization other : others) {
       if (!hasOwnAnchor && other.anchors().isEmpty()) {
         add(
-            Mistake.ANCHOR_PEERS_MISSING,
+            Problem.ANCHOR_PEERS_MISSING,
             "channel %s names no anchor peer of %s, and none of %s"
                 .formatted(channel.channel(), own(), other.org()));
       }
@@ -198,12 +198,12 @@ final class FileChecks {
     for (Organization org : channel.applicationOrgs()) {
       if (org.tlsCertificates().isEmpty()) {
         add(
-            Mistake.TLS_ROOTS_MISSING,
+            Problem.TLS_ROOTS_MISSING,
             "the configuration of channel %s has no TLS authority of %s"
                 .formatted(channel.channel(), org.org()));
       } else if (org.org().equals(own()) && !server.isIssuedBy(org.tlsCertificates())) {
         add(
-            Mistake.TLS_ROOTS_MISSING,
+            Problem.TLS_ROOTS_MISSING,
             ("the configuration of channel %s has other TLS authorities of %s than that of this"
                     + " node's certificate %s")
                 .formatted(channel.channel(), own(), server));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param evidence what was seen, in one line. Parts of it may come from other peers, so characters
  *     that are not printable are replaced, and a long text is shortened
  */
-record Finding(Mistake mistake, String evidence) {
+record Finding(Problem mistake, String evidence) {
   private static final int MAX_LENGTH = 1_000;
 
   Finding {

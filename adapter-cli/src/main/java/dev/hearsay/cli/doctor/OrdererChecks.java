@@ -120,7 +120,9 @@ final class OrdererChecks implements AutoCloseable {
   /** Asks all of them, and returns what was found. */
   List<Finding> find() throws InterruptedException {
     node.channels().forEach(channel -> contacts.put(channel.channel(), new LinkedHashSet<>()));
-    return SideBySide.ask(node.channels(), this::find).stream().flatMap(Optional::stream).toList();
+    return ConcurrentChecks.ask(node.channels(), this::find).stream()
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private Optional<Finding> find(ChannelFile channel) throws InterruptedException {
@@ -180,7 +182,7 @@ final class OrdererChecks implements AutoCloseable {
     }
     Optional<Finding> rejected =
         check(channel, Optional.of(running))
-            .filter(finding -> finding.mistake() == Mistake.BLOCKS_REJECTED);
+            .filter(finding -> finding.mistake() == Problem.BLOCKS_REJECTED);
     if (rejected.isPresent()) {
       return rejected;
     }
@@ -189,7 +191,7 @@ final class OrdererChecks implements AutoCloseable {
       if (System.nanoTime() > end) {
         return Optional.of(
             new Finding(
-                Mistake.NOBODY_FETCHES_BLOCKS,
+                Problem.NOBODY_FETCHES_BLOCKS,
                 "channel %s: the orderers have block %s, and the node does not get it"
                     .formatted(channel.channel(), Long.toUnsignedString(next))));
       }
@@ -207,10 +209,10 @@ final class OrdererChecks implements AutoCloseable {
 
   /** The answers of a channel's orderers, up to the first one that is enough. */
   private <R> List<R> askUntil(
-      ChannelFile channel, SideBySide.Question<Orderer, R> question, Predicate<R> isEnough)
+      ChannelFile channel, ConcurrentChecks.Question<Orderer, R> question, Predicate<R> isEnough)
       throws InterruptedException {
     List<Orderer> orderers = orderersOf(channel);
-    List<R> all = SideBySide.askUntil(orderers, question, isEnough);
+    List<R> all = ConcurrentChecks.askUntil(orderers, question, isEnough);
     Set<String> contacted = Objects.requireNonNull(contacts.get(channel.channel()));
     orderers.subList(0, all.size()).forEach(orderer -> contacted.add(orderer.endpoint().text()));
     return all;
@@ -250,16 +252,16 @@ final class OrdererChecks implements AutoCloseable {
     return rejection(channel, end, answer.block())
         .map(reason ->
             new Finding(
-                Mistake.BLOCKS_REJECTED,
+                Problem.BLOCKS_REJECTED,
                 "%s: block %s: %s"
                     .formatted(orderer.endpoint(), Long.toUnsignedString(end.height()), reason)));
   }
 
-  private Mistake mistake(DeliveryEnd cause, String detail) {
+  private Problem mistake(DeliveryEnd cause, String detail) {
     if (TlsCertificate.isRefusedAsClient(node.settings().transport().security(), detail)) {
-      return Mistake.CERTIFICATE_PURPOSE;
+      return Problem.CERTIFICATE_PURPOSE;
     }
-    return WITHOUT_ANSWER.contains(cause) ? Mistake.ORDERERS_UNREACHABLE : Mistake.ORDERERS_REFUSE;
+    return WITHOUT_ANSWER.contains(cause) ? Problem.ORDERERS_UNREACHABLE : Problem.ORDERERS_REFUSE;
   }
 
   /**

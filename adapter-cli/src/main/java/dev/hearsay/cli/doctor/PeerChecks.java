@@ -52,7 +52,7 @@ final class PeerChecks implements AutoCloseable {
 
   private final NodePreview node;
   private final InstantSource clock;
-  private final GrpcTransports transports = new GrpcTransports(1, SideBySide.AT_ONCE);
+  private final GrpcTransports transports = new GrpcTransports(1, ConcurrentChecks.AT_ONCE);
   private final GossipProbe probe;
   private final Map<Endpoint, Contact> contacts = new LinkedHashMap<>();
   private final Set<Endpoint> reported = new HashSet<>();
@@ -65,7 +65,7 @@ final class PeerChecks implements AutoCloseable {
    * @param findings what is wrong with the contact, unless the peer is the wrong one
    */
   private record Contact(@Nullable ParsedIdentity identity, List<Finding> findings) {
-    static Contact failed(Mistake mistake, String evidence) {
+    static Contact failed(Problem mistake, String evidence) {
       return new Contact(null, List.of(new Finding(mistake, evidence)));
     }
 
@@ -105,7 +105,7 @@ final class PeerChecks implements AutoCloseable {
   List<Finding> find() throws InterruptedException {
     List<Visit> visits = visits();
     List<Endpoint> addresses = visits.stream().map(Visit::endpoint).distinct().toList();
-    Iterator<Contact> results = SideBySide.ask(addresses, this::contact).iterator();
+    Iterator<Contact> results = ConcurrentChecks.ask(addresses, this::contact).iterator();
     addresses.forEach(endpoint -> contacts.put(endpoint, results.next()));
     visits.forEach(
         visit -> visit.check().accept(Objects.requireNonNull(contacts.get(visit.endpoint()))));
@@ -179,7 +179,7 @@ final class PeerChecks implements AutoCloseable {
             .filter(peer -> !node.crypto().pkiIdOf(peer.identity()).equals(Optional.of(self)));
     if (other.isPresent()) {
       add(
-          Mistake.OWN_ENDPOINT_UNREACHABLE,
+          Problem.OWN_ENDPOINT_UNREACHABLE,
           "something listens at %s, but at the node's endpoint %s answers another peer, of %s"
               .formatted(node.settings().listen(), endpoint, other.get().org()));
       return;
@@ -188,7 +188,7 @@ final class PeerChecks implements AutoCloseable {
       switch (finding.mistake()) {
         case PEER_UNREACHABLE, NO_GOSSIP_PEER ->
             add(
-                Mistake.OWN_ENDPOINT_UNREACHABLE,
+                Problem.OWN_ENDPOINT_UNREACHABLE,
                 "something listens at %s, but the node is not reachable at its endpoint %s"
                     .formatted(node.settings().listen(), finding.evidence()));
         case ENDPOINT_NOT_IN_CERTIFICATE, CERTIFICATE_ENDS, CLOCK_OFF -> {
@@ -203,7 +203,7 @@ final class PeerChecks implements AutoCloseable {
     Optional<OrgId> other = contact.otherThan(org());
     if (other.isPresent()) {
       add(
-          Mistake.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION,
+          Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION,
           "the bootstrap peer %s is of %s, and this node of %s"
               .formatted(endpoint, other.get(), org()));
     } else {
@@ -216,7 +216,7 @@ final class PeerChecks implements AutoCloseable {
     Optional<OrgId> other = contact.otherThan(declared);
     if (other.isPresent()) {
       add(
-          Mistake.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION,
+          Problem.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION,
           "channel %s names %s as anchor peer of %s, but it is of %s"
               .formatted(channel.channel(), endpoint, declared, other.get()));
     } else {
@@ -234,7 +234,7 @@ final class PeerChecks implements AutoCloseable {
     }
   }
 
-  private void add(Mistake mistake, String evidence) {
+  private void add(Problem mistake, String evidence) {
     findings.add(new Finding(mistake, evidence));
   }
 
@@ -264,7 +264,7 @@ final class PeerChecks implements AutoCloseable {
     return OTHER_CLIENT_CERTIFICATE.matcher(refusal).find()
         ? proxy(endpoint, org)
         : new Finding(
-            Mistake.OTHER_CONFIGURATION,
+            Problem.OTHER_CONFIGURATION,
             "%s of %s refuses this node: %s".formatted(endpoint, org, refusal));
   }
 
@@ -272,17 +272,17 @@ final class PeerChecks implements AutoCloseable {
     return switch (reason) {
       case TLS_BINDING_MISMATCH -> proxy(endpoint, org);
       case EXPIRED_IDENTITY ->
-          new Finding(Mistake.CERTIFICATE_ENDS, "%s of %s: %s".formatted(endpoint, org, detail));
+          new Finding(Problem.CERTIFICATE_ENDS, "%s of %s: %s".formatted(endpoint, org, detail));
       default ->
           new Finding(
-              Mistake.OTHER_CONFIGURATION,
+              Problem.OTHER_CONFIGURATION,
               "this node refuses %s of %s: %s, %s".formatted(endpoint, org, reason, detail));
     };
   }
 
   private static Finding proxy(Endpoint endpoint, String org) {
     return new Finding(
-        Mistake.TLS_ENDED_BY_PROXY,
+        Problem.TLS_ENDED_BY_PROXY,
         "at %s answers a peer of %s, but its TLS connection is another one than that of this node"
             .formatted(endpoint, org));
   }
@@ -295,10 +295,10 @@ final class PeerChecks implements AutoCloseable {
     }
     return NO_CLIENT_CERTIFICATE.matcher(detail).find()
         ? Contact.failed(
-            Mistake.TLS_ENDED_BY_PROXY,
+            Problem.TLS_ENDED_BY_PROXY,
             "this node presents a TLS certificate at %s, but the peer says that it gets none"
                 .formatted(endpoint))
-        : Contact.failed(Mistake.NO_GOSSIP_PEER, "%s: %s".formatted(endpoint, detail));
+        : Contact.failed(Problem.NO_GOSSIP_PEER, "%s: %s".formatted(endpoint, detail));
   }
 
   /** What is wrong with the certificate that this node presents; empty if nobody complains. */
@@ -306,14 +306,14 @@ final class PeerChecks implements AutoCloseable {
     if (TlsCertificate.isRefusedAsClient(node.settings().transport().security(), detail)) {
       return Optional.of(
           Contact.failed(
-              Mistake.CERTIFICATE_PURPOSE,
+              Problem.CERTIFICATE_PURPOSE,
               "%s refuses this node's TLS certificate, which is not for clients: %s"
                   .formatted(endpoint, detail)));
     }
     return detail.contains("does not accept this node's TLS certificate")
         ? Optional.of(
             Contact.failed(
-                Mistake.CLIENT_CERTIFICATE_REFUSED, "%s: %s".formatted(endpoint, detail)))
+                Problem.CLIENT_CERTIFICATE_REFUSED, "%s: %s".formatted(endpoint, detail)))
         : Optional.empty();
   }
 
@@ -330,14 +330,14 @@ final class PeerChecks implements AutoCloseable {
       try {
         socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), dialMillis());
       } catch (IOException | IllegalArgumentException closed) {
-        return Contact.failed(Mistake.PEER_UNREACHABLE, "%s: %s".formatted(endpoint, detail));
+        return Contact.failed(Problem.PEER_UNREACHABLE, "%s: %s".formatted(endpoint, detail));
       }
       if (!isSecured()) {
-        return Contact.failed(Mistake.NO_GOSSIP_PEER, "%s: %s".formatted(endpoint, detail));
+        return Contact.failed(Problem.NO_GOSSIP_PEER, "%s: %s".formatted(endpoint, detail));
       }
       server = TlsCertificate.presentedTo(socket, endpoint.host());
     } catch (IOException noTls) {
-      return Contact.failed(Mistake.NO_GOSSIP_PEER, "%s: %s".formatted(endpoint, detail));
+      return Contact.failed(Problem.NO_GOSSIP_PEER, "%s: %s".formatted(endpoint, detail));
     }
     return refusedTls(endpoint, server, detail);
   }
@@ -350,18 +350,18 @@ final class PeerChecks implements AutoCloseable {
     }
     if (clock.instant().isAfter(server.end())) {
       return Contact.failed(
-          Mistake.CERTIFICATE_ENDS,
+          Problem.CERTIFICATE_ENDS,
           "the TLS certificate of %s ended at %s: %s".formatted(endpoint, server.end(), server));
     }
     if (clock.instant().isBefore(server.begin())) {
       return Contact.failed(
-          Mistake.CLOCK_OFF,
+          Problem.CLOCK_OFF,
           "this machine's clock shows %s, but the TLS certificate of %s is valid from %s"
               .formatted(clock.instant(), endpoint, server.begin()));
     }
     if (!server.isForServers()) {
       return Contact.failed(
-          Mistake.CERTIFICATE_PURPOSE,
+          Problem.CERTIFICATE_PURPOSE,
           "the TLS certificate of %s is not for servers: %s".formatted(endpoint, server));
     }
     if (!server.isIssuedBy(node.tlsRoots())) {
@@ -379,13 +379,13 @@ final class PeerChecks implements AutoCloseable {
       case Answer.Handshake handshake -> identified(endpoint, handshake);
       case Answer.NoHandshake(String detail) -> silent(endpoint, detail);
       case Answer.NoConnection(String detail) ->
-          Contact.failed(Mistake.NO_GOSSIP_PEER, "%s: %s".formatted(endpoint, detail));
+          Contact.failed(Problem.NO_GOSSIP_PEER, "%s: %s".formatted(endpoint, detail));
     };
   }
 
   private static Contact otherHost(Endpoint endpoint, TlsCertificate server) {
     return Contact.failed(
-        Mistake.ENDPOINT_NOT_IN_CERTIFICATE,
+        Problem.ENDPOINT_NOT_IN_CERTIFICATE,
         "the TLS certificate at %s is for %s".formatted(endpoint, server.hosts()));
   }
 
@@ -405,7 +405,7 @@ final class PeerChecks implements AutoCloseable {
               List.of(
                   handshake.claim().tlsCertHash().equals(server.hash())
                       ? new Finding(
-                          Mistake.TLS_ROOTS_MISSING,
+                          Problem.TLS_ROOTS_MISSING,
                           "%s of %s has a TLS certificate of an authority that this node does not know: %s"
                               .formatted(endpoint, org, server))
                       : proxy(endpoint, org)));
@@ -420,7 +420,7 @@ final class PeerChecks implements AutoCloseable {
 
   private static Contact stranger(Endpoint endpoint, TlsCertificate server, String detail) {
     return Contact.failed(
-        Mistake.TLS_ENDED_BY_PROXY,
+        Problem.TLS_ENDED_BY_PROXY,
         ("the TLS certificate at %s is of no organization that this node knows (%s), and no peer"
                 + " says who it is: %s")
             .formatted(endpoint, server, detail));

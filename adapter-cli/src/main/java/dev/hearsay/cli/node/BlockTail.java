@@ -7,7 +7,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockDelivered;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.GossipMetrics;
 import java.util.Locale;
@@ -31,7 +31,7 @@ public final class BlockTail implements GossipMetrics, CommitListener {
 
   private final Consumer<String> lines;
   private final Lock lock = new ReentrantLock();
-  private final Map<BlockId, BlockDelivered> deliveries = Recent.map(MAX_PENDING);
+  private final Map<BlockId, BlockDelivered> deliveries = BoundedCollections.map(MAX_PENDING);
 
   private record BlockId(ChannelId channel, long number) {}
 

@@ -28,7 +28,7 @@ import java.util.List;
 public record NodeProfile(
     OrgId org,
     Path mspFolder,
-    List<OwnCertificate> certificates,
+    List<LocalCertificate> certificates,
     ListenAddress listen,
     NodeEndpoints endpoints,
     String transportName,

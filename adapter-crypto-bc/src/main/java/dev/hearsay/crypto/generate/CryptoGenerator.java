@@ -52,7 +52,7 @@ public final class CryptoGenerator {
 
   /** Whether a folder contains a generated network, or anything else. */
   public static boolean isFilled(Path folder) {
-    return NewFolder.hasContent(folder);
+    return StagedDirectory.hasContent(folder);
   }
 
   /**
@@ -72,7 +72,7 @@ public final class CryptoGenerator {
    */
   public GeneratedNetwork generate(GeneratorSettings settings, SignatureAlgorithm identities) {
     Keys keys = keysOfIdentities(identities);
-    try (NewFolder files = new NewFolder(settings.folder())) {
+    try (StagedDirectory files = new StagedDirectory(settings.folder())) {
       GeneratedNetwork network =
           network(
               settings,
@@ -159,7 +159,7 @@ public final class CryptoGenerator {
     private final List<String> furtherHosts;
     private final Keys identities;
     private final Keys tls = keys(KeyAlgorithm.P256);
-    private final NewFolder files;
+    private final StagedDirectory files;
     private final OrganizationPlan plan;
     private final Instant notBefore =
         clock.instant().minus(BACKDATED).truncatedTo(ChronoUnit.SECONDS);
@@ -167,7 +167,10 @@ public final class CryptoGenerator {
     private final Authorities authorities;
 
     OrganizationGenerator(
-        OrganizationFolder folder, List<String> furtherHosts, Keys identities, NewFolder files) {
+        OrganizationFolder folder,
+        List<String> furtherHosts,
+        Keys identities,
+        StagedDirectory files) {
       this.folder = folder;
       this.furtherHosts = furtherHosts;
       this.identities = identities;

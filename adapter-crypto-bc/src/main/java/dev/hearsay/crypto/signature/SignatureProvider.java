@@ -46,12 +46,12 @@ public final class SignatureProvider {
   private final Map<Scheme, Optional<CryptoLibrary>> selected;
 
   /** The newest first. */
-  private final List<OwnAlgorithm> own;
+  private final List<CustomAlgorithm> own;
 
   private SignatureProvider(
       List<CryptoLibrary> libraries,
       Map<Scheme, Optional<CryptoLibrary>> selected,
-      List<OwnAlgorithm> own) {
+      List<CustomAlgorithm> own) {
     this.libraries = libraries;
     this.selected = selected;
     this.own = own;
@@ -120,7 +120,7 @@ public final class SignatureProvider {
     if (Scheme.of(algorithm).isPresent()) {
       return this;
     }
-    OwnAlgorithm tested = OwnAlgorithm.test(algorithm, generatorFor(algorithm));
+    CustomAlgorithm tested = CustomAlgorithm.test(algorithm, generatorFor(algorithm));
     return new SignatureProvider(
         libraries, selected, Stream.concat(Stream.of(tested), own.stream()).toList());
   }
@@ -285,7 +285,7 @@ public final class SignatureProvider {
   private Optional<SupportedAlgorithm> supported(SubjectPublicKeyInfo info, HashFamily family) {
     return own.stream()
         .filter(added -> added.keys().equals(info.getAlgorithm()))
-        .map(OwnAlgorithm::supported)
+        .map(CustomAlgorithm::supported)
         .findFirst()
         .or(() -> scheme(info, family).flatMap(this::supported));
   }

@@ -2,7 +2,7 @@
 
 package dev.hearsay.http.report;
 
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,7 +21,7 @@ final class MemberHistory<K> {
   private static final int MAX_PEERS = 2_000;
   private static final int MAX_DECISIONS = 20;
 
-  private final Map<K, Deque<Decision>> decisions = Recent.map(MAX_PEERS);
+  private final Map<K, Deque<Decision>> decisions = BoundedCollections.map(MAX_PEERS);
 
   synchronized void add(K peer, Decision decision) {
     Deque<Decision> all = Objects.requireNonNullElseGet(decisions.remove(peer), ArrayDeque::new);

@@ -3,7 +3,7 @@
 package dev.hearsay.http.report;
 
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Rejection;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Map;
 final class RecentRejections {
   private static final int CAPACITY = 200;
 
-  private final Map<Cause, Repeated> entries = Recent.map(CAPACITY);
+  private final Map<Cause, Repeated> entries = BoundedCollections.map(CAPACITY);
 
   private record Cause(Rejection reason, String source) {}
 

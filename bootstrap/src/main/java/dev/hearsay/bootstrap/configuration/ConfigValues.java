@@ -20,7 +20,7 @@ final class ConfigValues {
 
   private final Path file;
   private final HomeDirectory home;
-  private final KeyCatalogue catalogue;
+  private final KeyCatalog catalogue;
   private final Map<String, ConfigEntry> entries;
 
   /** Keys and variables that are not in the catalogue. */
@@ -29,7 +29,7 @@ final class ConfigValues {
   private ConfigValues(
       Path file,
       HomeDirectory home,
-      KeyCatalogue catalogue,
+      KeyCatalog catalogue,
       Map<String, ConfigEntry> entries,
       List<String> ignored) {
     this.file = file;
@@ -52,16 +52,16 @@ final class ConfigValues {
   /** Like {@link #load}, for a file whose entries have been read. */
   static ConfigValues of(
       Path file, Map<String, ConfigEntry> inFile, Map<String, String> environment) {
-    KeyCatalogue catalogue = KeyCatalogue.ofFabric();
+    KeyCatalog catalogue = KeyCatalog.ofFabric();
     EnvironmentVariables variables = new EnvironmentVariables(environment, catalogue);
     Map<String, ConfigEntry> entries = new LinkedHashMap<>(inFile);
     entries.putAll(variables.entries());
-    List<KeyCatalogue.Unknown> unknownKeys =
+    List<KeyCatalog.Unknown> unknownKeys =
         entries.values().stream()
             .filter(entry -> !entry.isVariable())
             .flatMap(entry -> catalogue.unknown(entry.name()).stream())
             .toList();
-    List<KeyCatalogue.Unknown> unknownVariables = variables.unknown();
+    List<KeyCatalog.Unknown> unknownVariables = variables.unknown();
     List<String> errors = new ArrayList<>();
     errors.addAll(misspelt(file + ": unknown key", unknownKeys));
     errors.addAll(misspelt(EnvironmentVariables.SOURCE + ": unknown variable", unknownVariables));
@@ -70,14 +70,14 @@ final class ConfigValues {
     }
     List<String> ignored =
         Stream.concat(unknownKeys.stream(), unknownVariables.stream())
-            .map(KeyCatalogue.Unknown::name)
+            .map(KeyCatalog.Unknown::name)
             .toList();
     return new ConfigValues(file, new HomeDirectory(environment), catalogue, entries, ignored);
   }
 
-  private static List<String> misspelt(String what, List<KeyCatalogue.Unknown> unknown) {
+  private static List<String> misspelt(String what, List<KeyCatalog.Unknown> unknown) {
     return unknown.stream()
-        .filter(KeyCatalogue.Unknown::misspelt)
+        .filter(KeyCatalog.Unknown::misspelt)
         .map(name ->
             "%s %s, the nearest known one is %s".formatted(what, name.name(), name.nearest()))
         .toList();

@@ -15,9 +15,9 @@ final class EnvironmentVariables {
   static final String SOURCE = "environment";
 
   private final Map<String, String> variables;
-  private final KeyCatalogue catalogue;
+  private final KeyCatalog catalogue;
 
-  EnvironmentVariables(Map<String, String> variables, KeyCatalogue catalogue) {
+  EnvironmentVariables(Map<String, String> variables, KeyCatalog catalogue) {
     this.variables = variables;
     this.catalogue = catalogue;
   }
@@ -34,7 +34,7 @@ final class EnvironmentVariables {
   }
 
   /** The variables that look like settings but are none, sorted. */
-  List<KeyCatalogue.Unknown> unknown() {
+  List<KeyCatalog.Unknown> unknown() {
     return variables.keySet().stream()
         .filter(name -> name.startsWith(Key.PREFIX))
         .sorted()

@@ -106,7 +106,7 @@ public final class PeerSettingsReader {
   private static PrivateData privateData(ConfigValues values, ListenAddress listen, LocalMsp msp) {
     Path shared = values.resolve(values.get(PeerKeys.FILE_SYSTEM_PATH));
     return new PrivateData(
-        DataFolder.find(shared, listen.port(), msp.id(), msp.folder()),
+        DataDirectory.find(shared, listen.port(), msp.id(), msp.folder()),
         values.get(PeerKeys.TRANSIENT_STORE_BYTES),
         values.get(PeerKeys.TRANSIENT_STORE_RETENTION));
   }
@@ -126,7 +126,7 @@ public final class PeerSettingsReader {
         values.get(PeerKeys.MSP_ID),
         folder,
         keystore,
-        new HardwareSection(values).read(keystore, hasKey).orElse(null));
+        new HsmSection(values).read(keystore, hasKey).orElse(null));
   }
 
   private static boolean hasFile(Path folder) {

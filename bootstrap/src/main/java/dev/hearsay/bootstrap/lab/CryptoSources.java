@@ -3,7 +3,7 @@
 package dev.hearsay.bootstrap.lab;
 
 import com.google.inject.Module;
-import dev.hearsay.bootstrap.plugin.AdapterChoice;
+import dev.hearsay.bootstrap.plugin.AdapterCatalog;
 import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.bootstrap.plugin.Plugins;
 import dev.hearsay.bootstrap.wiring.CryptoAdapterModule;
@@ -19,8 +19,8 @@ import dev.hearsay.testkit.lab.network.NodeSlot;
 final class CryptoSources {
   private CryptoSources() {}
 
-  static AdapterChoice<CryptoProvider, CryptoSource> choice() {
-    return AdapterChoice.<CryptoProvider, CryptoSource>of(CryptoProvider.class, PluginCrypto::new)
+  static AdapterCatalog<CryptoProvider, CryptoSource> choice() {
+    return AdapterCatalog.<CryptoProvider, CryptoSource>of(CryptoProvider.class, PluginCrypto::new)
         .or(LabHost.BC, BcCryptoSource::new);
   }
 

@@ -3,9 +3,9 @@ package dev.hearsay.bootstrap.lab;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.bootstrap.log.LogLibrary;
-import dev.hearsay.bootstrap.plugin.AdapterChoice;
+import dev.hearsay.bootstrap.plugin.AdapterCatalog;
 import dev.hearsay.bootstrap.plugin.BlockStrategies;
-import dev.hearsay.bootstrap.plugin.NodeFiles;
+import dev.hearsay.bootstrap.plugin.PluginContext;
 import dev.hearsay.bootstrap.plugin.PluginMetrics;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.domain.election.ElectionTimer.Kind;
@@ -24,7 +24,7 @@ import java.util.Locale;
 public final class Lab implements LabHost {
   private static final int MAX_MESSAGE_BYTES = 100 << 20;
 
-  private static AdapterChoice<?, ?> choice(Kind kind) {
+  private static AdapterCatalog<?, ?> choice(Kind kind) {
     return switch (kind) {
       case TRANSPORT -> LinkSources.choice();
       case CRYPTO -> CryptoSources.choice();
@@ -72,7 +72,7 @@ public final class Lab implements LabHost {
 
   @Override
   public List<String> command(List<String> arguments) {
-    return OwnProgram.command(arguments);
+    return SelfInvocation.command(arguments);
   }
 
   @Override
@@ -86,7 +86,7 @@ public final class Lab implements LabHost {
     Path tls = member.tlsFolder();
     Path certificate = tls.resolve("server.crt");
     Path key = tls.resolve("server.key");
-    return new NodeFiles(
+    return new PluginContext(
         slot.org(),
         member.mspFolder(),
         member.mspFolder().resolve("keystore"),

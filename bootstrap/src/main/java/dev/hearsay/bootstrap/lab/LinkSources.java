@@ -3,7 +3,7 @@
 package dev.hearsay.bootstrap.lab;
 
 import com.google.inject.Module;
-import dev.hearsay.bootstrap.plugin.AdapterChoice;
+import dev.hearsay.bootstrap.plugin.AdapterCatalog;
 import dev.hearsay.bootstrap.plugin.Plugins;
 import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
 import dev.hearsay.domain.provider.TransportProvider;
@@ -19,8 +19,8 @@ import java.util.List;
 final class LinkSources {
   private LinkSources() {}
 
-  static AdapterChoice<TransportProvider, LinkSource> choice() {
-    return AdapterChoice.of(TransportProvider.class, LinkSources::ofPlugin)
+  static AdapterCatalog<TransportProvider, LinkSource> choice() {
+    return AdapterCatalog.of(TransportProvider.class, LinkSources::ofPlugin)
         .or(LabHost.GRPC, GrpcLinks::new)
         .or(LabHost.MEMORY, MemoryLinks::new);
   }

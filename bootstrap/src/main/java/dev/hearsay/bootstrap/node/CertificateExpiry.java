@@ -2,7 +2,7 @@
 
 package dev.hearsay.bootstrap.node;
 
-import dev.hearsay.cli.node.OwnCertificate;
+import dev.hearsay.cli.node.LocalCertificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -23,16 +23,16 @@ final class CertificateExpiry {
   private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
   private static final Duration ERROR_INTERVAL = Duration.ofHours(1);
 
-  private final Map<OwnCertificate.Use, Instant> nextReports =
-      new EnumMap<>(OwnCertificate.Use.class);
+  private final Map<LocalCertificate.Use, Instant> nextReports =
+      new EnumMap<>(LocalCertificate.Use.class);
 
-  private volatile List<OwnCertificate> certificates = List.of();
+  private volatile List<LocalCertificate> certificates = List.of();
 
   /** The node uses these certificates from now on. */
-  void replace(List<OwnCertificate> used, Instant now) {
+  void replace(List<LocalCertificate> used, Instant now) {
     certificates = List.copyOf(used);
     nextReports.clear();
-    for (OwnCertificate certificate : used) {
+    for (LocalCertificate certificate : used) {
       if (!certificate.isEndedAt(now)) {
         LOG.info(
             "the {} certificate in {} is valid until {}",
@@ -46,7 +46,7 @@ final class CertificateExpiry {
 
   /** Reports what is due. */
   void check(Instant now) {
-    for (OwnCertificate certificate : certificates) {
+    for (LocalCertificate certificate : certificates) {
       if (!now.isBefore(nextReports.getOrDefault(certificate.use(), certificate.noticeDate()))) {
         nextReports.put(certificate.use(), report(certificate, now));
       }
@@ -54,7 +54,7 @@ final class CertificateExpiry {
   }
 
   /** Returns when the next report is due. */
-  private static Instant report(OwnCertificate certificate, Instant now) {
+  private static Instant report(LocalCertificate certificate, Instant now) {
     if (certificate.isEndedAt(now)) {
       LOG.error(
           "the {} certificate in {} ended at {}: {}; renew it there, and the node uses it without a"
@@ -85,6 +85,6 @@ final class CertificateExpiry {
         .collect(
             Collectors.toMap(
                 certificate -> certificate.use().name().toLowerCase(Locale.ROOT),
-                OwnCertificate::end));
+                LocalCertificate::end));
   }
 }

@@ -4,7 +4,7 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
-import dev.hearsay.cli.node.OwnCertificate;
+import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspFolder;
 import dev.hearsay.crypto.x509.Certificate;
@@ -81,36 +81,37 @@ final class CredentialFiles {
   }
 
   /** The certificates of the node; those that cannot be read are missing. */
-  List<OwnCertificate> ownCertificates() {
-    List<OwnCertificate> found = new ArrayList<>();
+  List<LocalCertificate> ownCertificates() {
+    List<LocalCertificate> found = new ArrayList<>();
     mspFiles().stream()
         .filter(file -> file.startsWith(msp.folder().resolve("signcerts")))
         .flatMap(file ->
             Certificate.parsePem(PemFile.read(file))
-                .map(certificate -> own(OwnCertificate.Use.ENROLLMENT, file, certificate))
+                .map(certificate -> own(LocalCertificate.Use.ENROLLMENT, file, certificate))
                 .stream())
         .findFirst()
         .ifPresent(found::add);
     if (security instanceof MutualTls tls) {
       Path server = tls.server().certificate();
       Path client = tls.client().certificate();
-      forTls(OwnCertificate.Use.SERVER_TLS, server).ifPresent(found::add);
+      forTls(LocalCertificate.Use.SERVER_TLS, server).ifPresent(found::add);
       if (!client.equals(server)) {
-        forTls(OwnCertificate.Use.CLIENT_TLS, client).ifPresent(found::add);
+        forTls(LocalCertificate.Use.CLIENT_TLS, client).ifPresent(found::add);
       }
     }
     return found;
   }
 
   /** The first certificate in a file, which may begin with a key. */
-  private static Optional<OwnCertificate> forTls(OwnCertificate.Use use, Path file) {
+  private static Optional<LocalCertificate> forTls(LocalCertificate.Use use, Path file) {
     return PemFile.blocks(PemFile.read(file)).stream()
         .flatMap(block -> Certificate.parse(block.content()).stream())
         .findFirst()
         .map(certificate -> own(use, file, certificate));
   }
 
-  private static OwnCertificate own(OwnCertificate.Use use, Path file, Certificate certificate) {
-    return new OwnCertificate(use, file, certificate.notAfter());
+  private static LocalCertificate own(
+      LocalCertificate.Use use, Path file, Certificate certificate) {
+    return new LocalCertificate(use, file, certificate.notAfter());
   }
 }

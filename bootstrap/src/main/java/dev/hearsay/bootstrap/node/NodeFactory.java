@@ -19,7 +19,7 @@ import dev.hearsay.application.service.NodeRuntime;
 import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.application.startup.StartupPlan;
-import dev.hearsay.bootstrap.configuration.DataFolder;
+import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.wiring.AssembledNode;
 import dev.hearsay.bootstrap.wiring.Assembly;
@@ -60,7 +60,7 @@ final class NodeFactory implements AutoCloseable {
   private final Closer closer = new Closer();
   private final PeerSettings settings;
   private final NodeOptions options;
-  private final NodeAdapters adapters;
+  private final AdapterModules adapters;
   private final NodeRuntime runtime = closer.register(new NodeRuntime());
   private final List<Module> shared = new ArrayList<>();
   private final Module overrides;
@@ -93,7 +93,7 @@ final class NodeFactory implements AutoCloseable {
     shared.add(new ListenerModule(options.tails()));
     shared.add(new ListenerModule(List.of(observer, signing)));
     try {
-      this.adapters = new NodeAdapters(settings, options.stop(), closer);
+      this.adapters = new AdapterModules(settings, options.stop(), closer);
     } catch (RuntimeException | Error e) {
       closer.close();
       throw e;
@@ -110,7 +110,7 @@ final class NodeFactory implements AutoCloseable {
       return LedgerModule.inFile(options.blockLog(), "--block-log");
     }
     return keepsLedgers
-        ? LedgerModule.inDirectory(DataFolder.ledgers(settings.privateData().folder()))
+        ? LedgerModule.inDirectory(DataDirectory.ledgers(settings.privateData().folder()))
         : LedgerModule.none();
   }
 
@@ -186,7 +186,7 @@ final class NodeFactory implements AutoCloseable {
      *     used
      * @throws dev.hearsay.domain.port.CommException if the address cannot be used
      */
-    NodeInstance start(List<Seed> contacts) {
+    ActiveNode start(List<Seed> contacts) {
       Closer own = new Closer();
       try {
         boolean isFirst = !hasStarted;
@@ -202,12 +202,12 @@ final class NodeFactory implements AutoCloseable {
         GossipService service = node.service();
         contacts.forEach(service::connect);
         published.repeat(service);
-        NodeAdmin admin = new NodeAdmin(service, node.publisher(), channels, published);
+        AdminBackend admin = new AdminBackend(service, node.publisher(), channels, published);
         int port = transport.port().getAsInt();
         ChannelStatuses statuses =
             new ChannelStatuses(
                 assembled.self().pkiId(), channels, leaders(service, own), node::deliveries);
-        return new NodeInstance(service, assembled.self(), port, admin, statuses, own);
+        return new ActiveNode(service, assembled.self(), port, admin, statuses, own);
       } catch (RuntimeException | Error e) {
         own.close();
         throw e;

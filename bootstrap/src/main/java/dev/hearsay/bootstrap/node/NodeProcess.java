@@ -9,7 +9,7 @@ import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
-import dev.hearsay.bootstrap.configuration.DataFolder;
+import dev.hearsay.bootstrap.configuration.DataDirectory;
 import dev.hearsay.bootstrap.configuration.PeerSettings;
 import dev.hearsay.bootstrap.configuration.PeerSettings.LocalMsp;
 import dev.hearsay.bootstrap.log.LogLibrary;
@@ -67,13 +67,13 @@ public final class NodeProcess implements NodeLauncher.Launched {
       new ProcessInfo(
           ProgramVersion.of(NodeProcess.class),
           LogLibrary.isLogback() ? new LogbackLevels() : null);
-  private final CredentialWatch credentials;
+  private final CredentialWatcher credentials;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   /** Requests share it; the node is replaced while nobody else has it. */
   private final ReadWriteLock inUse = new ReentrantReadWriteLock(true);
 
-  private volatile NodeInstance node;
+  private volatile ActiveNode node;
 
   private NodeProcess(PeerSettings settings, NodeOptions options, List<Module> more) {
     this.settings = settings;
@@ -84,7 +84,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
           closer.register(
               new NodeFactory(settings, options, metrics, more, settings.keepsLedgers()));
       this.credentials =
-          new CredentialWatch(
+          new CredentialWatcher(
               new CredentialFiles(settings),
               Clock.systemUTC(),
               this::prepareReplacement,
@@ -95,7 +95,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
               settings.operations(),
               process,
               metrics,
-              () -> running().map(NodeInstance::service),
+              () -> running().map(ActiveNode::service),
               factory.signing()::problem)
           .ifPresent(closer::register);
       this.node = first.start(List.of());
@@ -131,7 +131,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
   private void claimData() {
     if (hasData) {
       LocalMsp msp = settings.msp();
-      DataFolder.claim(settings.privateData().folder(), msp.id(), msp.folder());
+      DataDirectory.claim(settings.privateData().folder(), msp.id(), msp.folder());
     }
   }
 
@@ -188,7 +188,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
       return withNode(admin -> admin.publish(channel, block));
     }
 
-    private <T> T withNode(Function<NodeAdmin, T> request) {
+    private <T> T withNode(Function<AdminBackend, T> request) {
       inUse.readLock().lock();
       try {
         return request.apply(node.admin());
@@ -232,7 +232,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
 
   // ---- state
 
-  private void watch(NodeInstance started) {
+  private void watch(ActiveNode started) {
     var ignored =
         started
             .service()
@@ -249,7 +249,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
   }
 
   /** The node, or the next one while it is replaced; empty until the first one is started. */
-  private Optional<NodeInstance> running() {
+  private Optional<ActiveNode> running() {
     inUse.readLock().lock();
     try {
       return Optional.ofNullable(node);

@@ -13,8 +13,8 @@ public final class BlockStrategies {
   private BlockStrategies() {}
 
   /** The adapters by name. */
-  public static AdapterChoice<StrategyProvider, StrategyProvider> choice() {
-    return AdapterChoice.<StrategyProvider, StrategyProvider>of(
+  public static AdapterCatalog<StrategyProvider, StrategyProvider> choice() {
+    return AdapterCatalog.<StrategyProvider, StrategyProvider>of(
             StrategyProvider.class, PluginStrategy::new)
         .or(
             PushSettings.strategies(),

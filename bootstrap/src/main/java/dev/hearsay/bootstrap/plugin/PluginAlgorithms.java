@@ -12,9 +12,9 @@ import java.util.List;
 /** The algorithms of identity keys, by name: those of Fabric, and those of {@link Plugins}. */
 public final class PluginAlgorithms implements SignatureAlgorithms {
 
-  private static AdapterChoice<SignatureAlgorithmProvider, SignatureAlgorithm> choice() {
-    AdapterChoice<SignatureAlgorithmProvider, SignatureAlgorithm> choice =
-        AdapterChoice.of(SignatureAlgorithmProvider.class, SignatureAlgorithmProvider::algorithm);
+  private static AdapterCatalog<SignatureAlgorithmProvider, SignatureAlgorithm> choice() {
+    AdapterCatalog<SignatureAlgorithmProvider, SignatureAlgorithm> choice =
+        AdapterCatalog.of(SignatureAlgorithmProvider.class, SignatureAlgorithmProvider::algorithm);
     for (KeyAlgorithm ofFabric : KeyAlgorithm.values()) {
       choice = choice.or(ofFabric.option(), ofFabric::algorithm);
     }

@@ -12,8 +12,8 @@ public final class PluginMetrics {
   private PluginMetrics() {}
 
   /** The adapters by name. */
-  public static AdapterChoice<MetricsProvider, MetricsProvider> choice() {
-    return AdapterChoice.of(MetricsProvider.class, provider -> provider);
+  public static AdapterCatalog<MetricsProvider, MetricsProvider> choice() {
+    return AdapterCatalog.of(MetricsProvider.class, provider -> provider);
   }
 
   /**

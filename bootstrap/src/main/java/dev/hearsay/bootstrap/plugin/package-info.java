@@ -2,7 +2,7 @@
 
 /**
  * Adapters from jars that were added to the program. {@link dev.hearsay.bootstrap.plugin.Plugins}
- * loads them, and {@link dev.hearsay.bootstrap.plugin.AdapterChoice} decides whether a name stands
+ * loads them, and {@link dev.hearsay.bootstrap.plugin.AdapterCatalog} decides whether a name stands
  * for one of them or for a built-in one.
  */
 @InternalApi

@@ -15,7 +15,7 @@ class ConfigurationKeysTest {
   @Test
   void everyPromisedKeyHasItsVariableAndItsDefault() throws IOException {
     SortedMap<String, String> keys = new TreeMap<>();
-    for (Key<?> key : KeyCatalogue.ofFabric().all()) {
+    for (Key<?> key : KeyCatalog.ofFabric().all()) {
       keys.put(key.path(), key.variable() + ", " + meaning(key));
     }
 

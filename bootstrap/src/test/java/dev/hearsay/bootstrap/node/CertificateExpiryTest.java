@@ -4,8 +4,8 @@ package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.cli.node.OwnCertificate;
-import dev.hearsay.cli.node.OwnCertificate.Use;
+import dev.hearsay.cli.node.LocalCertificate;
+import dev.hearsay.cli.node.LocalCertificate.Use;
 import dev.hearsay.fixtures.LogCapture;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class CertificateExpiryTest {
 
   private void replace(Instant end, Duration beforeEnd) {
     expiry.replace(
-        List.of(new OwnCertificate(Use.ENROLLMENT, Path.of("/msp/cert.pem"), end)),
+        List.of(new LocalCertificate(Use.ENROLLMENT, Path.of("/msp/cert.pem"), end)),
         END.minus(beforeEnd));
   }
 

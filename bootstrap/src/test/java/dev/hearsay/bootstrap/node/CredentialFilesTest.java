@@ -7,8 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
-import dev.hearsay.cli.node.OwnCertificate;
-import dev.hearsay.cli.node.OwnCertificate.Use;
+import dev.hearsay.cli.node.LocalCertificate;
+import dev.hearsay.cli.node.LocalCertificate.Use;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +82,7 @@ class CredentialFilesTest {
 
     assertThat(files.fingerprint()).isNotEqualTo(before);
     assertThat(files.ownCertificates())
-        .extracting(OwnCertificate::file)
+        .extracting(LocalCertificate::file)
         .startsWith(signcerts.resolve("cert.pem"));
   }
 
@@ -101,7 +101,7 @@ class CredentialFilesTest {
     Files.writeString(serverCertificate, key + Files.readString(serverCertificate));
 
     assertThat(files.ownCertificates())
-        .extracting(OwnCertificate::use)
+        .extracting(LocalCertificate::use)
         .containsExactly(Use.ENROLLMENT, Use.SERVER_TLS);
   }
 
@@ -113,7 +113,7 @@ class CredentialFilesTest {
       Files.write(serverCertificate, saved);
 
       assertThat(files.ownCertificates())
-          .extracting(OwnCertificate::use)
+          .extracting(LocalCertificate::use)
           .containsExactly(Use.ENROLLMENT, Use.SERVER_TLS);
     }
   }
@@ -126,7 +126,7 @@ class CredentialFilesTest {
         Base64.getMimeDecoder().decode(Files.readString(pem).replaceAll("-----.*-----", ""));
     Files.write(signcerts.resolve("a.der"), der);
 
-    assertThat(files.ownCertificates()).extracting(OwnCertificate::file).startsWith(pem);
+    assertThat(files.ownCertificates()).extracting(LocalCertificate::file).startsWith(pem);
   }
 
   @Test
@@ -138,7 +138,7 @@ class CredentialFilesTest {
         "peer.tls.clientKey.file", folder.peer(0).tlsFolder().resolve("server.key").toString());
 
     assertThat(files().ownCertificates())
-        .extracting(OwnCertificate::use)
+        .extracting(LocalCertificate::use)
         .containsExactly(Use.ENROLLMENT, Use.SERVER_TLS, Use.CLIENT_TLS);
   }
 }

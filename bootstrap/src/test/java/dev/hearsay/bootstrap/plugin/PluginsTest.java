@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.base.SetupException;
-import dev.hearsay.bootstrap.plugin.AdapterChoice.Chosen;
+import dev.hearsay.bootstrap.plugin.AdapterCatalog.Chosen;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.provider.MetricsProvider;
 import dev.hearsay.domain.provider.NamedProvider;
@@ -48,21 +48,21 @@ class PluginsTest {
   }
 
   private static MetricsProvider find(Plugins plugins, String name) {
-    return new AdapterChoice<>(plugins, MetricsProvider.class, provider -> provider)
+    return new AdapterCatalog<>(plugins, MetricsProvider.class, provider -> provider)
         .find("hearsay.metrics", name)
         .create();
   }
 
   /** A choice with one built-in adapter; each adapter is a text that says who offers it. */
-  private static <P extends NamedProvider> AdapterChoice<P, String> choice(
+  private static <P extends NamedProvider> AdapterCatalog<P, String> choice(
       Plugins plugins, Class<P> service, String builtIn) {
-    return new AdapterChoice<>(plugins, service, provider -> "plugin")
+    return new AdapterCatalog<>(plugins, service, provider -> "plugin")
         .or(builtIn, () -> "built in");
   }
 
-  private static NodeFiles node() {
+  private static PluginContext node() {
     Path none = Path.of("none");
-    return new NodeFiles(new OrgId("Org1MSP"), none, none, "localhost", 0, null, 1, none, 1);
+    return new PluginContext(new OrgId("Org1MSP"), none, none, "localhost", 0, null, 1, none, 1);
   }
 
   private static void assertFails(String complaint, Runnable action) {
@@ -104,7 +104,7 @@ class PluginsTest {
 
   @Test
   void adapterOfTheProgramWinsOverAPluginWithItsName() {
-    AdapterChoice<TransportProvider, String> choice =
+    AdapterCatalog<TransportProvider, String> choice =
         choice(plugins(""), TransportProvider.class, "tls-socket");
 
     assertThat(choice.names()).containsExactly("tls-socket");

@@ -103,14 +103,14 @@ class DoctorCommandTest {
   void findsAnEndpointThatIsNotInTheCertificate() {
     configuration().with("peer.gossip.externalEndpoint", "peer.elsewhere:7051");
 
-    examineWithoutChannel().assertFound(Mistake.ENDPOINT_NOT_IN_CERTIFICATE, "peer.elsewhere:7051");
+    examineWithoutChannel().assertFound(Problem.ENDPOINT_NOT_IN_CERTIFICATE, "peer.elsewhere:7051");
   }
 
   @Test
   void findsAnEmptyExternalEndpoint() {
     configuration().without("peer.gossip.externalEndpoint");
 
-    network.examine(channel).assertFound(Mistake.EXTERNAL_ENDPOINT_EMPTY, "mychannel");
+    network.examine(channel).assertFound(Problem.EXTERNAL_ENDPOINT_EMPTY, "mychannel");
   }
 
   @Test
@@ -119,7 +119,7 @@ class DoctorCommandTest {
         configuration()
             .channel("without-anchors", configuration().firstOrgInChannel(), network.otherOrg());
 
-    network.examine(without).assertFound(Mistake.ANCHOR_PEERS_MISSING, "Org2MSP");
+    network.examine(without).assertFound(Problem.ANCHOR_PEERS_MISSING, "Org2MSP");
   }
 
   @Test
@@ -135,39 +135,39 @@ class DoctorCommandTest {
             .channel(
                 "without-roots", configuration().firstOrgInChannel(network.second()), incomplete);
 
-    network.examine(without).assertFound(Mistake.TLS_ROOTS_MISSING, "Org2MSP");
+    network.examine(without).assertFound(Problem.TLS_ROOTS_MISSING, "Org2MSP");
   }
 
   @Test
   void findsThatTheTlsRootOfTheOwnOrganizationIsMissing() {
     configuration().without("peer.tls.rootcert.file");
 
-    examineWithoutChannel().assertFound(Mistake.TLS_ROOTS_MISSING, network.second().text());
+    examineWithoutChannel().assertFound(Problem.TLS_ROOTS_MISSING, network.second().text());
   }
 
   @Test
   void findsCertificatesThatEndSoon() {
     examineAfter(Duration.ofDays(3645))
-        .assertFoundOnly(Mistake.CERTIFICATE_ENDS, "enrollment certificate");
+        .assertFoundOnly(Problem.CERTIFICATE_ENDS, "enrollment certificate");
   }
 
   @Test
   void findsCertificatesThatHaveEnded() {
     examineAfter(Duration.ofDays(4000))
-        .assertFoundOnly(Mistake.CERTIFICATE_ENDS, "enrollment certificate");
+        .assertFoundOnly(Problem.CERTIFICATE_ENDS, "enrollment certificate");
   }
 
   @Test
   void findsAClockThatIsSlow() {
     examineAfter(Duration.ofDays(-1))
-        .assertFoundOnly(Mistake.CLOCK_OFF, "this machine's clock shows");
+        .assertFoundOnly(Problem.CLOCK_OFF, "this machine's clock shows");
   }
 
   @Test
   void findsKeepalivePingsThatPeersDoNotAllow() {
     configuration().with("peer.keepalive.client.interval", "10s");
 
-    examineWithoutChannel().assertFound(Mistake.KEEPALIVE_TOO_FREQUENT, "after 10 s");
+    examineWithoutChannel().assertFound(Problem.KEEPALIVE_TOO_FREQUENT, "after 10 s");
   }
 
   /** It is no mistake of the node, so scripts that look at the exit code go on. */
@@ -194,7 +194,7 @@ class DoctorCommandTest {
     String closed = "localhost:" + TestPorts.next();
     configuration().with("peer.gossip.bootstrap", closed);
 
-    examineWithoutChannel().assertFound(Mistake.PEER_UNREACHABLE, closed);
+    examineWithoutChannel().assertFound(Problem.PEER_UNREACHABLE, closed);
   }
 
   @Test
@@ -206,7 +206,7 @@ class DoctorCommandTest {
     network.whileFirstRuns(
         channel,
         event -> {},
-        () -> examineWithoutChannel().assertFound(Mistake.OWN_ENDPOINT_UNREACHABLE, closed));
+        () -> examineWithoutChannel().assertFound(Problem.OWN_ENDPOINT_UNREACHABLE, closed));
   }
 
   @Test
@@ -218,7 +218,7 @@ class DoctorCommandTest {
         event -> {},
         () ->
             examineWithoutChannel()
-                .assertFound(Mistake.OWN_ENDPOINT_UNREACHABLE, network.second().text()));
+                .assertFound(Problem.OWN_ENDPOINT_UNREACHABLE, network.second().text()));
   }
 
   @Test
@@ -227,7 +227,7 @@ class DoctorCommandTest {
 
     network
         .examine(channel)
-        .assertFound(Mistake.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "is of Org2MSP");
+        .assertFound(Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "is of Org2MSP");
   }
 
   @Test
@@ -235,7 +235,7 @@ class DoctorCommandTest {
     configuration().with("peer.gossip.bootstrap", network.other().text());
 
     examineWithoutChannel()
-        .assertFound(Mistake.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "is of Org2MSP");
+        .assertFound(Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "is of Org2MSP");
   }
 
   @Test
@@ -249,7 +249,7 @@ class DoctorCommandTest {
 
     network
         .examine(wrong)
-        .assertFound(Mistake.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION, "as anchor peer of Org2MSP");
+        .assertFound(Problem.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION, "as anchor peer of Org2MSP");
   }
 
   // ---- orderers
@@ -282,7 +282,7 @@ class DoctorCommandTest {
     try (StubOrderer orderer =
         StubOrderer.sending(configuration(), genesis(), firstBlock("Org1MSP", peer))) {
       assertFoundWhileTheNodeRuns(
-          Mistake.BLOCKS_REJECTED,
+          Problem.BLOCKS_REJECTED,
           orderer.address() + ": block 1: it is not signed as the channel demands");
     }
   }
@@ -293,11 +293,11 @@ class DoctorCommandTest {
     try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), genesis())) {
       network
           .examine(channel)
-          .assertFound(Mistake.BLOCKS_REJECTED, "block 1: it does not continue the node's ledger");
+          .assertFound(Problem.BLOCKS_REJECTED, "block 1: it does not continue the node's ledger");
     }
   }
 
-  private void assertFoundWhileTheNodeRuns(Mistake mistake, String evidence) {
+  private void assertFoundWhileTheNodeRuns(Problem mistake, String evidence) {
     network.whileFirstRuns(
         channel, event -> {}, () -> network.examine(channel).assertFound(mistake, evidence));
   }
@@ -327,7 +327,7 @@ class DoctorCommandTest {
 
     network
         .examine(channel)
-        .assertFound(Mistake.ORDERERS_UNREACHABLE, "channel mychannel: " + stopped.address());
+        .assertFound(Problem.ORDERERS_UNREACHABLE, "channel mychannel: " + stopped.address());
   }
 
   @ParameterizedTest
@@ -335,7 +335,7 @@ class DoctorCommandTest {
   void findsOrderersThatRefuseTheNode(int status, String evidence) {
     configuration().with("peer.gossip.orgLeader", "true");
     try (StubOrderer _ = StubOrderer.answering(configuration(), status)) {
-      network.examine(channel).assertFound(Mistake.ORDERERS_REFUSE, evidence);
+      network.examine(channel).assertFound(Problem.ORDERERS_REFUSE, evidence);
     }
   }
 
@@ -343,7 +343,7 @@ class DoctorCommandTest {
   void findsThatNobodyFetchesBlocks() {
     configuration().with("hearsay.adminAddress", "127.0.0.1:" + TestPorts.next());
     try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), ordered())) {
-      assertFoundWhileTheNodeRuns(Mistake.NOBODY_FETCHES_BLOCKS, "the orderers have block 1");
+      assertFoundWhileTheNodeRuns(Problem.NOBODY_FETCHES_BLOCKS, "the orderers have block 1");
     }
   }
 
@@ -375,7 +375,7 @@ class DoctorCommandTest {
     try (TlsProxy proxy = new TlsProxy(member, root, network.second(), presents)) {
       configuration().with("peer.gossip.bootstrap", proxy.endpoint().text());
 
-      examineWithoutChannel().assertFound(Mistake.TLS_ENDED_BY_PROXY, proxy.endpoint().text());
+      examineWithoutChannel().assertFound(Problem.TLS_ENDED_BY_PROXY, proxy.endpoint().text());
     }
   }
 }

@@ -25,7 +25,7 @@ class FileChecksTest {
 
     assertThat(checks.findings())
         .contains(
-            new Finding(Mistake.SECURITY_CHECK_MISSING, SecurityCheck.ADMIN_SIGNATURES.warning()))
+            new Finding(Problem.SECURITY_CHECK_MISSING, SecurityCheck.ADMIN_SIGNATURES.warning()))
         .noneMatch(finding -> finding.evidence().equals(SecurityCheck.HASH_CHAIN.warning()));
   }
 }

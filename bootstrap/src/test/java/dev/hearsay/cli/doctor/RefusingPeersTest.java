@@ -47,7 +47,7 @@ class RefusingPeersTest {
 
     network
         .examine(Clock.systemUTC())
-        .assertFound(Mistake.CLIENT_CERTIFICATE_REFUSED, network.second().text());
+        .assertFound(Problem.CLIENT_CERTIFICATE_REFUSED, network.second().text());
   }
 
   @Test
@@ -65,7 +65,7 @@ class RefusingPeersTest {
 
     network
         .examine(Clock.systemUTC())
-        .assertFound(Mistake.CERTIFICATE_PURPOSE, network.second() + " refuses");
+        .assertFound(Problem.CERTIFICATE_PURPOSE, network.second() + " refuses");
   }
 
   @Test
@@ -76,7 +76,7 @@ class RefusingPeersTest {
     network.folder().with("peer.gossip.orgLeader", "true");
 
     try (StubOrderer orderer = StubOrderer.demandingCertificates(network.folder())) {
-      network.examine(channel).assertFound(Mistake.CERTIFICATE_PURPOSE, orderer.address());
+      network.examine(channel).assertFound(Problem.CERTIFICATE_PURPOSE, orderer.address());
     }
   }
 
@@ -94,7 +94,7 @@ class RefusingPeersTest {
     network.startSecond(channel);
     renewFirst(KeyPurposeId.id_kp_clientAuth);
 
-    network.examine(channel).assertFound(Mistake.CERTIFICATE_PURPOSE, "not for servers");
+    network.examine(channel).assertFound(Problem.CERTIFICATE_PURPOSE, "not for servers");
   }
 
   @Test
@@ -105,7 +105,7 @@ class RefusingPeersTest {
 
     network
         .examine(Clock.systemUTC())
-        .assertFound(Mistake.CERTIFICATE_PURPOSE, "of " + network.second() + " is not for servers");
+        .assertFound(Problem.CERTIFICATE_PURPOSE, "of " + network.second() + " is not for servers");
   }
 
   private void renewFirst(KeyPurposeId purpose) {
@@ -117,7 +117,7 @@ class RefusingPeersTest {
   void findsAPeerWithoutTls() throws IOException {
     network.startSecond(ownChannel(), "enabled: false");
 
-    network.examine(Clock.systemUTC()).assertFound(Mistake.NO_GOSSIP_PEER, "does not use TLS");
+    network.examine(Clock.systemUTC()).assertFound(Problem.NO_GOSSIP_PEER, "does not use TLS");
   }
 
   @Test
@@ -125,7 +125,7 @@ class RefusingPeersTest {
     network.startSecond(ownChannel());
     network.folder().with("peer.tls.enabled", "false");
 
-    network.examine(Clock.systemUTC()).assertFound(Mistake.NO_GOSSIP_PEER, network.second().text());
+    network.examine(Clock.systemUTC()).assertFound(Problem.NO_GOSSIP_PEER, network.second().text());
   }
 
   @Test
@@ -135,7 +135,7 @@ class RefusingPeersTest {
 
     network
         .examine(network.channel("mychannel"))
-        .assertFound(Mistake.OTHER_CONFIGURATION, network.other() + " of Org2MSP refuses");
+        .assertFound(Problem.OTHER_CONFIGURATION, network.other() + " of Org2MSP refuses");
   }
 
   @Test
@@ -146,6 +146,6 @@ class RefusingPeersTest {
 
     network
         .examine(channel)
-        .assertFound(Mistake.OTHER_CONFIGURATION, "does not accept this node's certificate");
+        .assertFound(Problem.OTHER_CONFIGURATION, "does not accept this node's certificate");
   }
 }

@@ -172,13 +172,13 @@ final class TwoOrganizations implements AutoCloseable {
     }
 
     /** One mistake was found, with this evidence. */
-    void assertFound(Mistake mistake, String evidence) {
+    void assertFound(Problem mistake, String evidence) {
       assertThat(mistakes()).as(text).hasSize(1);
       assertFoundOnly(mistake, evidence);
     }
 
     /** Mistakes of one kind were found, one of them with this evidence. */
-    void assertFoundOnly(Mistake mistake, String evidence) {
+    void assertFoundOnly(Problem mistake, String evidence) {
       assertThat(mistakes()).as(text).isNotEmpty().containsOnly(mistake.key());
       assertThat(text).contains(evidence, mistake.consequence(), mistake.remedy());
       assertThat(exitCode).isEqualTo(1);

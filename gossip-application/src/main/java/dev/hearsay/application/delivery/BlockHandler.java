@@ -39,7 +39,7 @@ final class BlockHandler implements AutoCloseable {
   private Bytes lastHash = Bytes.EMPTY;
 
   private boolean hasUnforced;
-  private final PublishingPace pace;
+  private final PublishThrottle pace;
 
   BlockHandler(
       GossipService service,
@@ -50,7 +50,7 @@ final class BlockHandler implements AutoCloseable {
     this.crypto = crypto;
     this.ledger = ledger;
     this.gossipsBlocks = gossipsBlocks;
-    this.pace = new PublishingPace(service, ledger.channel());
+    this.pace = new PublishThrottle(service, ledger.channel());
   }
 
   ChannelId channel() {
@@ -142,9 +142,12 @@ final class BlockHandler implements AutoCloseable {
 
   /** Others may read what is stored while this waits. */
   private void awaitPeers(long number, boolean isOld) {
-    if (!isOld && !pace.isAnyBehind(number)) {
-      pace.caughtUp();
-      return;
+    if (!isOld) {
+      pace.readStatedHeights();
+      if (!pace.isAnyBehind(number)) {
+        pace.caughtUp();
+        return;
+      }
     }
     try {
       pace.awaitPeers(number, this::force);

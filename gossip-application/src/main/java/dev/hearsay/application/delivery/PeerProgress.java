@@ -38,7 +38,7 @@ final class PeerProgress {
     }
   }
 
-  boolean hasStoodStill(Duration duration, Now now) {
+  boolean isStalled(Duration duration, Now now) {
     return now.hasPassed(duration, grownNanos);
   }
 

@@ -72,7 +72,7 @@ public final class EventLog implements GossipMetrics {
   private final PeerNames names;
   private final RepeatFilter<Subject> repeats = new RepeatFilter<>(INTERVAL, MAX_SUBJECTS);
 
-  private final Absences absences = new Absences();
+  private final AbsentPeerTracker absences = new AbsentPeerTracker();
 
   /** Seeds of which the log says that the node is still trying to reach them. */
   private final Set<Endpoint> unavailableSeeds = ConcurrentHashMap.newKeySet();

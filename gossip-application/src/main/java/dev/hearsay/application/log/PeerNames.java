@@ -3,7 +3,7 @@
 package dev.hearsay.application.log;
 
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,7 +17,7 @@ final class PeerNames {
   private static final int CAPACITY = 10_000;
 
   private final Function<PkiId, Optional<String>> certificates;
-  private final Map<String, String> known = Recent.map(CAPACITY);
+  private final Map<String, String> known = BoundedCollections.map(CAPACITY);
 
   /**
    * Knows no peer yet.

@@ -3,8 +3,8 @@ package dev.hearsay.application.node;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.discovery.SelfDescription;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -222,8 +222,8 @@ public final class GossipNode implements DrivenNode {
   /**
    * The usage of all bounded queues and tables. Must not be called concurrently with {@link #step}.
    */
-  public List<Fill> fills() {
-    List<Fill> fills = new ArrayList<>(components.connections.fills());
+  public List<ResourceUsage> fills() {
+    List<ResourceUsage> fills = new ArrayList<>(components.connections.fills());
     fills.addAll(components.discovery.fills(now));
     fills.addAll(components.identities.fills());
     fills.addAll(components.push.fills());

@@ -5,8 +5,8 @@ import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.connection.Rejections;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
@@ -221,7 +221,7 @@ final class Subscribers {
   /**
    * The usage of the fullest subscriber. For blocks, only subscribers with a single channel count.
    */
-  List<Fill> fills() {
+  List<ResourceUsage> fills() {
     Load bound = maxUnreadBlocks.plus(inVerification).plus(new Load(1, 0));
     int blocks = 0;
     int others = 0;
@@ -231,8 +231,8 @@ final class Subscribers {
       others = Math.max(others, subscriber.others.items());
     }
     return List.of(
-        new Fill("unread blocks", blocks, bound.items()),
-        new Fill("other unread messages", others, settings.unreadMessages().items()));
+        new ResourceUsage("unread blocks", blocks, bound.items()),
+        new ResourceUsage("other unread messages", others, settings.unreadMessages().items()));
   }
 
   private boolean addUnread(Subscriber subscriber, Load more, Content content) {

@@ -8,9 +8,9 @@ import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.connection.Rejections;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.Queue;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.LinkId;
@@ -136,8 +136,8 @@ class SubscribersTest {
 
     assertThat(subscribers.fills())
         .containsExactly(
-            new Fill("unread blocks", 2, 4 + 4 + 3 + 3 + 1),
-            new Fill("other unread messages", 1, 4));
+            new ResourceUsage("unread blocks", 2, 4 + 4 + 3 + 3 + 1),
+            new ResourceUsage("other unread messages", 1, 4));
   }
 
   @Test

@@ -27,7 +27,7 @@ import java.util.Optional;
  *       the pull asks for nothing.
  *   <li>Nothing is requested that the {@link BlockGate} would reject.
  *   <li>Nothing is requested that is {@link InTransit}.
- *   <li>What {@link LostBlocks} finds that nobody has is given up.
+ *   <li>What {@link LostBlockDetector} finds that nobody has is given up.
  * </ul>
  *
  * <p>{@link ChannelBlocks} owns it, and tells it what happens to blocks, what peers claim, and
@@ -73,8 +73,8 @@ final class BlockFetcher {
   private final BlockGate gate;
   private final Receiver receiver;
   private final MissingBlocks missing;
-  private final LostBlocks lost;
-  private final LargePushes largePushes;
+  private final LostBlockDetector lost;
+  private final LargePushDetector largePushes;
   private final BlockRequests requests;
   private final StateTransfer stateTransfer;
   private final BlockPull blocks;
@@ -102,8 +102,8 @@ final class BlockFetcher {
         new MissingBlocks(
             delivered, pending, receiver::comesInParts, this::gapTimeout, services.timers());
     TransferPeers ranges = new TransferPeers(peers, services.randomness());
-    this.lost = new LostBlocks(delivered, peers, ranges, settings);
-    this.largePushes = new LargePushes(delivered);
+    this.lost = new LostBlockDetector(delivered, peers, ranges, settings);
+    this.largePushes = new LargePushDetector(delivered);
     this.requests = new BlockRequests(gate.lookAhead());
     this.stateTransfer =
         new StateTransfer(

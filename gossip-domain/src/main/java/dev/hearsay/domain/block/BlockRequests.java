@@ -2,7 +2,7 @@
 package dev.hearsay.domain.block;
 
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
@@ -51,10 +51,10 @@ final class BlockRequests {
   }
 
   private final LookAhead lookAhead;
-  private final TransferTime responseTime = new TransferTime();
-  private final Map<Question, Request> questions = Recent.map(REMEMBERED);
-  private final Map<Long, Request> latest = Recent.map(REMEMBERED);
-  private final Map<PkiId, Request> latestToPeer = Recent.map(REMEMBERED);
+  private final TransferTimeEstimate responseTime = new TransferTimeEstimate();
+  private final Map<Question, Request> questions = BoundedCollections.map(REMEMBERED);
+  private final Map<Long, Request> latest = BoundedCollections.map(REMEMBERED);
+  private final Map<PkiId, Request> latestToPeer = BoundedCollections.map(REMEMBERED);
 
   BlockRequests(LookAhead lookAhead) {
     this.lookAhead = lookAhead;

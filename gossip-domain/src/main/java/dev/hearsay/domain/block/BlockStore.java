@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Envelope;
@@ -128,10 +128,10 @@ final class BlockStore {
   }
 
   /** How full this is. A block may be kept twice as long as usual, no more. */
-  List<Fill> fills(Now now) {
+  List<ResourceUsage> fills(Now now) {
     return List.of(
-        new Fill("bytes of blocks at hand", window.bytes(), bounds.maxBytes()),
-        new Fill(
+        new ResourceUsage("bytes of blocks at hand", window.bytes(), bounds.maxBytes()),
+        new ResourceUsage(
             "age of a block at hand in ms",
             window.age(now).toMillis(),
             bounds.ttl().multipliedBy(2).toMillis()));

@@ -6,9 +6,9 @@ import dev.hearsay.domain.block.PendingBlocks.Copy;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Reachable;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
@@ -79,7 +79,7 @@ public final class ChannelBlocks {
   private final BlockFetcher fetcher;
   private final BlockPeers peers;
   private final BlockParts parts;
-  private final FurtherCopies furtherCopies = new FurtherCopies();
+  private final DuplicatePushDetector duplicatePushes = new DuplicatePushDetector();
   private boolean stopped;
   private long pushedBlocks;
 
@@ -239,7 +239,7 @@ public final class ChannelBlocks {
             reports.rejected(reason, from, number);
             pushedAgain(number, message.signed(), from, now);
             if (reason == Rejection.KNOWN_BLOCK) {
-              furtherCopies.add();
+              duplicatePushes.add();
               store
                   .get(number)
                   .ifPresent(valid ->
@@ -429,7 +429,7 @@ public final class ChannelBlocks {
     if (chain.displacesNext(number, link)) {
       withdrawFrom(number + 1, now);
     }
-    furtherCopies.nextBlock();
+    duplicatePushes.nextBlock();
     long from = delivered.height();
     givenUp(from, delivered.add(number), now);
     chain.add(number, link);
@@ -472,7 +472,7 @@ public final class ChannelBlocks {
 
   /** Whether peers push many copies of blocks that this node has already. */
   public boolean getsManyCopies() {
-    return furtherCopies.areMany();
+    return duplicatePushes.areMany();
   }
 
   /** The numbers of the blocks that are offered to others, ascending. */
@@ -501,7 +501,7 @@ public final class ChannelBlocks {
   }
 
   /** How full the store of blocks and the buffers for parts are. */
-  public List<Fill> fills(Now now) {
+  public List<ResourceUsage> fills(Now now) {
     return Stream.concat(store.fills(now).stream(), parts.fills().stream()).toList();
   }
 

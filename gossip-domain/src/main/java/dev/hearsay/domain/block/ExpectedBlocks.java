@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A block is expected when a peer says that it has it, or when a later one was verified. If no
- * push brings it within the {@link PushPatience}, a peer is asked for it, and the next one after
+ * push brings it within the {@link PushTimeout}, a peer is asked for it, and the next one after
  * twice that time. After {@value #MAX_ATTEMPTS} peers it is left to the pull. A block that is in
  * transit is not asked for.
  *
@@ -77,7 +77,7 @@ final class ExpectedBlocks {
   private final DeliveredBlocks delivered;
   private final PendingBlocks pending;
   private final BlockGate gate;
-  private final PushPatience pushTimeout;
+  private final PushTimeout pushTimeout;
 
   private final BlockFetcher.InTransit inTransit;
 
@@ -87,7 +87,7 @@ final class ExpectedBlocks {
       DeliveredBlocks delivered,
       PendingBlocks pending,
       BlockGate gate,
-      PushPatience pushTimeout,
+      PushTimeout pushTimeout,
       BlockFetcher.InTransit inTransit) {
     this.delivered = delivered;
     this.pending = pending;

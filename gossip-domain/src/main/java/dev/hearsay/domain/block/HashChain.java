@@ -5,7 +5,7 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class HashChain {
   private final TreeMap<Long, Bytes> previousHashes = new TreeMap<>(BlockNumbers.ORDER);
 
   /** The last delivered blocks, the oldest first. */
-  private final Map<Long, BlockLink> recent = Recent.map(MAX_RECENT);
+  private final Map<Long, BlockLink> recent = BoundedCollections.map(MAX_RECENT);
 
   HashChain(DeliveredBlocks delivered) {
     this.delivered = delivered;

@@ -10,7 +10,7 @@ import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Content.DataDigest;
@@ -66,11 +66,11 @@ final class LazyPush {
   private final DeliveredBlocks delivered;
   private final BlockPull pull;
   private final PullEngine engine;
-  private final PushPatience pushTimeout = new PushPatience();
+  private final PushTimeout pushTimeout = new PushTimeout();
   private final ExpectedBlocks expected;
 
   /** Blocks that were pulled and not pushed so far. */
-  private final Set<Long> onlyPulled = Recent.set(MAX_PULLED);
+  private final Set<Long> onlyPulled = BoundedCollections.set(MAX_PULLED);
 
   /** Whether no new block has come for a while. */
   private boolean isPause = true;

@@ -16,7 +16,7 @@ public final class LookAhead {
   /** The largest size of these blocks, unless a single one is larger. */
   public static final int MAX_BYTES = 16 * 1024 * 1024;
 
-  private final RecentSize size = new RecentSize();
+  private final BlockSizeEstimate size = new BlockSizeEstimate();
 
   LookAhead() {}
 

@@ -5,7 +5,7 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ final class RangeRequests {
   }
 
   private final List<Request> requests = new ArrayList<>();
-  private final Map<Long, Request> expired = Recent.map(MAX_EXPIRED);
+  private final Map<Long, Request> expired = BoundedCollections.map(MAX_EXPIRED);
 
   void add(Request request) {
     requests.add(request);

@@ -5,7 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Rejections;
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.ConnectionInfo;
@@ -166,7 +166,8 @@ public final class StateTransferResponder {
   }
 
   /** The number of waiting requests, and its limit. */
-  public Fill fill() {
-    return new Fill("requests for ranges of blocks that wait", waiting.size(), MAX_WAITING);
+  public ResourceUsage fill() {
+    return new ResourceUsage(
+        "requests for ranges of blocks that wait", waiting.size(), MAX_WAITING);
   }
 }

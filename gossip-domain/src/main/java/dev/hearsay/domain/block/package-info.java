@@ -10,7 +10,8 @@
  *       finds those of a fork, {@code BlockStore} keeps them for other peers, and {@code
  *       StateTransferResponder} returns ranges of them.
  *   <li><b>What it lacks:</b> {@code BlockFetcher}. {@code MissingBlocks} decides when a block is
- *       overdue, three ways fetch it, and {@code LostBlocks} decides when to stop waiting for it.
+ *       overdue, three ways fetch it, and {@code LostBlockDetector} decides when to stop waiting
+ *       for it.
  * </ul>
  *
  * <h2>Heights</h2>
@@ -34,7 +35,7 @@
  * <caption>The heights of a channel</caption>
  * <tr><th>height</th><th>what moves it</th><th>kept by</th></tr>
  * <tr><td>ledger</td><td>the embedder, also downwards; this is the one that the node publishes</td>
- * <td>{@code OwnStateInfo}</td></tr>
+ * <td>{@code LocalStateInfo}</td></tr>
  * <tr><td>floor</td><td>the ledger, or missing blocks are given up</td>
  * <td>{@code DeliveredBlocks.floor}</td></tr>
  * <tr><td>delivered</td><td>the lowest gap is closed</td><td>{@code DeliveredBlocks.height}</td></tr>
@@ -51,7 +52,7 @@
  * <h2>Fetching</h2>
  *
  * <p>A missing block is fetched in three ways, the quickest first. None requests a block that is in
- * transit: in a response ({@code BlockRequests}), in a slow push ({@code LargePushes}), or in
+ * transit: in a response ({@code BlockRequests}), in a slow push ({@code LargePushDetector}), or in
  * {@link dev.hearsay.domain.parts parts}. Each also remembers whom it has asked, because the
  * answers differ:
  *

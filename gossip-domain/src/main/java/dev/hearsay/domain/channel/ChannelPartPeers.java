@@ -20,11 +20,11 @@ import java.util.function.BiConsumer;
 /** The members of a channel's prefix tree whose heartbeats say that they accept parts of blocks. */
 final class ChannelPartPeers implements PartPeers {
 
-  private final Joining joining;
+  private final ChannelSession joining;
   private final ChannelNode node;
   private final ChannelPeers peers;
 
-  ChannelPartPeers(Joining joining, ChannelPeers peers) {
+  ChannelPartPeers(ChannelSession joining, ChannelPeers peers) {
     this.joining = joining;
     this.node = joining.node();
     this.peers = peers;

@@ -7,8 +7,8 @@ import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -146,7 +146,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
     ChannelId name = config.channel();
     GossipChannel channel =
         new GossipChannel(
-            new Joining(node, name, joinings),
+            new ChannelSession(node, name, joinings),
             config,
             earlier.map(GossipChannel::incarnation).orElse(0L),
             directory.macListenerFor(name),
@@ -349,8 +349,8 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /** How full the stores of all channels are. */
-  public List<Fill> fills(Now now) {
-    List<Fill> fills = new ArrayList<>(List.of(unjoined.fill()));
+  public List<ResourceUsage> fills(Now now) {
+    List<ResourceUsage> fills = new ArrayList<>(List.of(unjoined.fill()));
     directory.all().forEach(channel -> fills.addAll(channel.fills(now)));
     return fills;
   }

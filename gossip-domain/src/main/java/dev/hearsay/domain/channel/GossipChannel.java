@@ -7,8 +7,8 @@ import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.ChannelBlocks;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -44,14 +44,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class GossipChannel implements ChannelAudience {
 
-  private final Joining joining;
+  private final ChannelSession joining;
   private final ChannelNode node;
   private final Scheduler<ChannelTimer.Kind> timers;
   private final GossipMetrics metrics;
   private final Rejections rejections;
   private final ChannelOrgs orgs;
   private final StateInfoStore store;
-  private final OwnStateInfo own;
+  private final LocalStateInfo own;
   private final ChannelPeers peers;
   private final MembershipTracker tracker;
   private final ChannelBlocks blocks;
@@ -79,7 +79,7 @@ final class GossipChannel implements ChannelAudience {
    * @param blockMemory limits the blocks that all channels store
    */
   GossipChannel(
-      Joining joining,
+      ChannelSession joining,
       ChannelConfig config,
       long earlier,
       StateInfoStore.MacListener macListener,
@@ -93,7 +93,7 @@ final class GossipChannel implements ChannelAudience {
     this.config = config;
     orgs = new ChannelOrgs(node.identities());
     store = new StateInfoStore(node.limits(), node.self().org(), macListener);
-    own = new OwnStateInfo(joining, earlier, now);
+    own = new LocalStateInfo(joining, earlier, now);
     peers = new ChannelPeers(node, store);
     tracker = new MembershipTracker(id(), metrics);
     blocks = newBlocks(blockMemory);
@@ -243,7 +243,7 @@ final class GossipChannel implements ChannelAudience {
         blocks.receivePushed(message, now);
       }
       case Content.Pull ignored -> {
-        if (mayPullBlocks(message)) {
+        if (admitPull(message)) {
           blocks.receivePull(message, now);
         }
       }
@@ -253,14 +253,15 @@ final class GossipChannel implements ChannelAudience {
   }
 
   /**
-   * Whether a peer may pull blocks, or offer them: if it is of the own organization, and may read
-   * the channel, which {@link StateInfoAdmission} has found out when it accepted its StateInfo.
+   * Admits a message that pulls or offers blocks, or reports its rejection and returns false. The
+   * sender must be in the local organization and may read the channel, which {@link
+   * StateInfoAdmission} verified when it accepted the sender's StateInfo.
    *
    * <p>Ranges of blocks are for readers of all organizations, also before their StateInfo is known:
    * {@link dev.hearsay.domain.block.StateTransferResponder} evaluates the readers policy on their
    * handshake.
    */
-  private boolean mayPullBlocks(ReceivedMessage message) {
+  private boolean admitPull(ReceivedMessage message) {
     ValidatedIdentity peer = message.from().peer();
     if (!node.isOwn(peer.org())) {
       rejections.add(Rejection.NOT_OWN_ORGANIZATION, message.from(), "pulls blocks");
@@ -428,8 +429,8 @@ final class GossipChannel implements ChannelAudience {
     return current;
   }
 
-  List<Fill> fills(Now now) {
-    List<Fill> fills = new ArrayList<>(blocks.fills(now));
+  List<ResourceUsage> fills(Now now) {
+    List<ResourceUsage> fills = new ArrayList<>(blocks.fills(now));
     fills.add(store.fill());
     return fills;
   }

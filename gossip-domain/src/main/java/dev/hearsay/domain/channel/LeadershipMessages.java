@@ -26,12 +26,12 @@ import java.util.Optional;
  */
 final class LeadershipMessages {
 
-  private final Joining joining;
+  private final ChannelSession joining;
   private final ChannelNode node;
   private final Rejections rejections;
   private final MessageStore<PkiId, SignedMessage> newest;
 
-  LeadershipMessages(Joining joining) {
+  LeadershipMessages(ChannelSession joining) {
     this.joining = joining;
     this.node = joining.node();
     this.rejections = joining.rejections().about("leadership ");

@@ -33,7 +33,7 @@ import java.util.Optional;
  */
 final class StateInfoAdmission {
 
-  private final Joining joining;
+  private final ChannelSession joining;
   private final ChannelNode node;
   private final Messenger messenger;
   private final MessageCodec codec;
@@ -41,15 +41,15 @@ final class StateInfoAdmission {
   private final ChannelId channel;
   private final ChannelOrgs orgs;
   private final StateInfoStore store;
-  private final OwnStateInfo own;
+  private final LocalStateInfo own;
   private final StateInfoPublisher publisher;
   private final ChannelBlocks blocks;
 
   StateInfoAdmission(
-      Joining joining,
+      ChannelSession joining,
       ChannelOrgs orgs,
       StateInfoStore store,
-      OwnStateInfo own,
+      LocalStateInfo own,
       StateInfoPublisher publisher,
       ChannelBlocks blocks) {
     this.joining = joining;

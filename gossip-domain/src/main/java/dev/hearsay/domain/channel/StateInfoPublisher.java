@@ -35,7 +35,7 @@ final class StateInfoPublisher {
   private final Scheduler<ChannelTimer.Kind> timers;
   private final Randomness randomness;
   private final GossipMetrics metrics;
-  private final OwnStateInfo own;
+  private final LocalStateInfo own;
   private final StateInfoStore store;
 
   /** The change that is to be published as soon as it is signed; 0 for none. */
@@ -52,7 +52,7 @@ final class StateInfoPublisher {
   private boolean hasPublished;
   private long publishedNanos;
 
-  StateInfoPublisher(Joining joining, OwnStateInfo own, StateInfoStore store) {
+  StateInfoPublisher(ChannelSession joining, LocalStateInfo own, StateInfoStore store) {
     this.node = joining.node();
     this.settings = node.settings().announcement();
     NodeServices<ChannelTimer.Kind> services = joining.services().fork("announcer");

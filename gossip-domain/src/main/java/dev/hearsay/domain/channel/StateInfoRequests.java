@@ -46,7 +46,8 @@ final class StateInfoRequests {
   /**
    * @param mac the MAC by which this node names the channel
    */
-  StateInfoRequests(Joining joining, ChannelOrgs orgs, Bytes mac, StateInfoResponder responder) {
+  StateInfoRequests(
+      ChannelSession joining, ChannelOrgs orgs, Bytes mac, StateInfoResponder responder) {
     this.node = joining.node();
     this.orgs = orgs;
     this.responder = responder;

@@ -23,7 +23,7 @@ import java.util.SequencedSet;
  */
 final class StateInfoRevalidation {
 
-  private final Joining joining;
+  private final ChannelSession joining;
   private final ChannelNode node;
   private final Rejections rejections;
   private final StateInfoStore store;
@@ -31,7 +31,7 @@ final class StateInfoRevalidation {
   private long round;
   private int running;
 
-  StateInfoRevalidation(Joining joining, StateInfoStore store) {
+  StateInfoRevalidation(ChannelSession joining, StateInfoStore store) {
     this.joining = joining;
     this.node = joining.node();
     this.rejections = joining.rejections().about("by the new configuration, ");

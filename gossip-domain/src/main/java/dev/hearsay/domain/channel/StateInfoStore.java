@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
@@ -113,8 +113,8 @@ final class StateInfoStore {
     return others.get(author);
   }
 
-  Fill fill() {
-    return new Fill("state infos", others.size(), maxEntries);
+  ResourceUsage fill() {
+    return new ResourceUsage("state infos", others.size(), maxEntries);
   }
 
   /** Adds the StateInfo of another peer. */

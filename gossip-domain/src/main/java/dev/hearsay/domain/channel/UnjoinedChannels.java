@@ -3,7 +3,7 @@ package dev.hearsay.domain.channel;
 
 import dev.hearsay.domain.connection.Messenger;
 import dev.hearsay.domain.connection.Rejections;
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -74,8 +74,8 @@ final class UnjoinedChannels {
     throw new IllegalArgumentException("not a state info: " + message);
   }
 
-  Fill fill() {
-    return new Fill("state infos of unknown channels", newest.size(), bounds.maxEntries());
+  ResourceUsage fill() {
+    return new ResourceUsage("state infos of unknown channels", newest.size(), bounds.maxEntries());
   }
 
   /**

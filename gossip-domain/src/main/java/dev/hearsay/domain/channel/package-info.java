@@ -14,13 +14,14 @@
  *   <li>{@code StateInfoAdmission} checks the StateInfos of other peers, {@code StateInfoStore}
  *       keeps them; {@code StateInfoRequests} asks for them, {@code StateInfoResponder} answers
  *       such requests.
- *   <li>{@code StateInfoPublisher} publishes {@code OwnStateInfo}.
+ *   <li>{@code StateInfoPublisher} publishes {@code LocalStateInfo}.
  *   <li>{@link dev.hearsay.domain.block.ChannelBlocks} handles the blocks.
  *   <li>{@code LeadershipMessages} keeps the messages of the leader election.
  * </ul>
  *
  * <p>These classes get the {@link dev.hearsay.domain.channel.ChannelNode} with what channels use of
- * their node, or the {@code Joining} that they belong to, and keep in fields what they need of it.
+ * their node, or the {@code ChannelSession} that they belong to, and keep in fields what they need
+ * of it.
  *
  * <p>Other packages read a {@link dev.hearsay.domain.channel.ChannelView}. {@link
  * dev.hearsay.domain.routing.ChannelAudience} tells to which peers this node may push a message.

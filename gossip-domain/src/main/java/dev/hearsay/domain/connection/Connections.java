@@ -2,7 +2,7 @@
 package dev.hearsay.domain.connection;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -49,9 +49,9 @@ public final class Connections {
   private final Dialer dialer;
   private final MessageSender sender;
   private final EndpointProbes probes;
-  private final LinkClosing closing;
+  private final LinkCloser closing;
   private final MessageReceiver receiver;
-  private final LinkOpening opening;
+  private final LinkOpener opening;
   private final Handshakes handshakes;
   private boolean stopped;
 
@@ -71,9 +71,9 @@ public final class Connections {
     dialer = new Dialer(context, acks);
     sender = new MessageSender(context, dialer, acks);
     probes = new EndpointProbes(context, dialer);
-    closing = new LinkClosing(context, dialer, probes, sender);
+    closing = new LinkCloser(context, dialer, probes, sender);
     receiver = new MessageReceiver(context, acks, closing);
-    opening = new LinkOpening(context, dialer, probes, sender, receiver, closing);
+    opening = new LinkOpener(context, dialer, probes, sender, receiver, closing);
     handshakes = new Handshakes(context, opening, closing);
   }
 
@@ -252,13 +252,14 @@ public final class Connections {
   }
 
   /** How much of each limit is used. */
-  public List<Fill> fills() {
+  public List<ResourceUsage> fills() {
     LinkTable links = context.links();
     ConnectionSettings settings = context.settings();
     return List.of(
-        new Fill(
+        new ResourceUsage(
             "pending handshakes", links.pendingHandshakes(), settings.links().pendingHandshakes()),
-        new Fill("messages in a send queue", links.longestQueue(), settings.lanes().messages()),
+        new ResourceUsage(
+            "messages in a send queue", links.longestQueue(), settings.lanes().messages()),
         acks.fill());
   }
 

@@ -13,7 +13,7 @@ import dev.hearsay.domain.handshake.HandshakeVerifier;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.ValidatedIdentity;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content.ConnEstablish;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
@@ -32,8 +32,8 @@ import java.util.Set;
 
 /**
  * Exchanges handshakes on new links: sends this node's own, reads one message from the peer and
- * verifies it. An accepted link goes on to {@link LinkOpening}, a rejected one to {@link
- * LinkClosing}.
+ * verifies it. An accepted link goes on to {@link LinkOpener}, a rejected one to {@link
+ * LinkCloser}.
  *
  * <p>Signing and verifying run off the node loop. The own handshake is signed once for each {@link
  * HandshakeKey} and then reused. Until the peer is known, a link costs one message of limited size
@@ -44,15 +44,15 @@ final class Handshakes {
   private static final int MAX_SIGNED = 16;
 
   private final ConnectionContext context;
-  private final LinkOpening opening;
-  private final LinkClosing closing;
+  private final LinkOpener opening;
+  private final LinkCloser closing;
   private final MessageSigner signer;
   private final HandshakeVerifier verifier;
-  private final Map<HandshakeKey, Envelope> signed = Recent.map(MAX_SIGNED);
+  private final Map<HandshakeKey, Envelope> signed = BoundedCollections.map(MAX_SIGNED);
   private final Set<HandshakeKey> beingSigned = new LinkedHashSet<>();
   private long trustVersion;
 
-  Handshakes(ConnectionContext context, LinkOpening opening, LinkClosing closing) {
+  Handshakes(ConnectionContext context, LinkOpener opening, LinkCloser closing) {
     this.context = context;
     this.opening = opening;
     this.closing = closing;

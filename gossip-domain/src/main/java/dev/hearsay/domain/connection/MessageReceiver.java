@@ -21,9 +21,9 @@ final class MessageReceiver {
 
   private final ConnectionContext context;
   private final PendingAcks acks;
-  private final LinkClosing closing;
+  private final LinkCloser closing;
 
-  MessageReceiver(ConnectionContext context, PendingAcks acks, LinkClosing closing) {
+  MessageReceiver(ConnectionContext context, PendingAcks acks, LinkCloser closing) {
     this.context = context;
     this.acks = acks;
     this.closing = closing;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A peer: its open links, the messages that wait for it, and the state of its dials.
  *
- * <p>Owned by the {@link LinkTable}. {@link LinkOpening} and {@link LinkClosing} change its links,
+ * <p>Owned by the {@link LinkTable}. {@link LinkOpener} and {@link LinkCloser} change its links,
  * the {@link Dialer} changes the rest.
  */
 final class Peer {

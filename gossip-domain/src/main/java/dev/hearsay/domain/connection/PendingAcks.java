@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.connection;
 
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.Now;
 import java.util.LinkedHashMap;
@@ -29,8 +29,8 @@ final class PendingAcks {
     return tokens.size() >= limit;
   }
 
-  Fill fill() {
-    return new Fill("pending acknowledgements", tokens.size(), limit);
+  ResourceUsage fill() {
+    return new ResourceUsage("pending acknowledgements", tokens.size(), limit);
   }
 
   boolean contains(long nonce, PkiId peer) {

@@ -17,7 +17,7 @@
  * message in:   Comm -> Connections -> MessageReceiver -> ConnectionListener
  *                            |  first message on a link
  *                            v
- *                        Handshakes -> LinkOpening or LinkClosing
+ *                        Handshakes -> LinkOpener or LinkCloser
  *
  * link:  Dialling -> AwaitingHandshake -> VerifyingHandshake -> HandshakeDecided -> Open -> Closing
  * </pre>

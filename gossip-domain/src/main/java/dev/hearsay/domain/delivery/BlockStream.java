@@ -55,8 +55,8 @@ public final class BlockStream {
   private final boolean isStatic;
   private final DeliveryOwner owner;
   private final DeliveryPorts ports;
-  private final OrdererChoice choice;
-  private final HeaderWatch headers;
+  private final OrdererSelector choice;
+  private final CensorshipMonitor headers;
   private final Map<DeliveryEnd, Long> ends = new EnumMap<>(DeliveryEnd.class);
   private OrderingService orderers = OrderingService.NONE;
   private @Nullable Source source;
@@ -143,8 +143,8 @@ public final class BlockStream {
     this.isStatic = isStatic;
     this.owner = owner;
     this.ports = ports;
-    this.choice = new OrdererChoice(settings, ports.randomness());
-    this.headers = new HeaderWatch(channel, owner, ports);
+    this.choice = new OrdererSelector(settings, ports.randomness());
+    this.headers = new CensorshipMonitor(channel, owner, ports);
     this.lastBlock = now.wall();
     this.servedNanos = now.elapsedNanos();
     proceed(now);

@@ -70,7 +70,7 @@ final class AliveHandler {
   private final Rejections rejections;
   private final MemberLifecycle lifecycle;
   private final MembershipTable table;
-  private final OwnAlive own;
+  private final HeartbeatPublisher own;
   private final OtherIncarnation other;
   private final MembershipSync sync;
   private final MembershipResponder responder;
@@ -78,7 +78,7 @@ final class AliveHandler {
   AliveHandler(
       DiscoveryNode node,
       MemberLifecycle lifecycle,
-      OwnAlive own,
+      HeartbeatPublisher own,
       OtherIncarnation other,
       MembershipSync sync,
       MembershipResponder responder) {

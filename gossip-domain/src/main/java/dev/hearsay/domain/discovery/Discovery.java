@@ -2,8 +2,8 @@
 package dev.hearsay.domain.discovery;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
@@ -39,7 +39,7 @@ public final class Discovery implements MembershipView {
   private final DiscoveryNode node;
   private final MemberLifecycle lifecycle;
   private final MembershipTable table;
-  private final OwnAlive own;
+  private final HeartbeatPublisher own;
   private final OtherIncarnation other;
   private final MembershipSync sync;
   private final AliveHandler aliveHandler;
@@ -60,7 +60,7 @@ public final class Discovery implements MembershipView {
     this.node = node;
     lifecycle = new MemberLifecycle(node);
     table = lifecycle.table();
-    own = new OwnAlive(node, table, created);
+    own = new HeartbeatPublisher(node, table, created);
     MembershipFingerprints fingerprints = new MembershipFingerprints(node, table);
     sync = new MembershipSync(node, table, own, fingerprints);
     MembershipResponder responder = new MembershipResponder(node, table, own, fingerprints);
@@ -290,8 +290,8 @@ public final class Discovery implements MembershipView {
   }
 
   /** How full the tables are. */
-  public List<Fill> fills(Now now) {
-    List<Fill> fills = new ArrayList<>(lifecycle.fills(now));
+  public List<ResourceUsage> fills(Now now) {
+    List<ResourceUsage> fills = new ArrayList<>(lifecycle.fills(now));
     fills.add(sync.fill());
     return fills;
   }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.discovery;
 
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.AliveCause;
 import dev.hearsay.domain.event.GossipEvent.DeathCause;
 import dev.hearsay.domain.event.GossipEvent.ForgetCause;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Envelope;
@@ -271,7 +271,7 @@ final class MemberLifecycle {
    * How full the tables are. A silent member may be kept for twice the usual time, not longer; time
    * in which this process was paused does not count.
    */
-  List<Fill> fills(Now now) {
+  List<ResourceUsage> fills(Now now) {
     DiscoveryLimits limits = node.limits();
     long longestSilent =
         table.dead().stream()
@@ -281,10 +281,11 @@ final class MemberLifecycle {
             .orElse(0);
     long countable = Math.min(longestSilent, sweepPauses.timeSincePause(now).toMillis());
     return List.of(
-        new Fill("members of an organization", table.largestSize(), limits.maxMembersPerOrg()),
-        new Fill("reported dead", table.reported(), limits.maxReportedDead()),
-        new Fill("tombstones", table.forgottenSize(), limits.maxTombstones()),
-        new Fill(
+        new ResourceUsage(
+            "members of an organization", table.largestSize(), limits.maxMembersPerOrg()),
+        new ResourceUsage("reported dead", table.reported(), limits.maxReportedDead()),
+        new ResourceUsage("tombstones", table.forgottenSize(), limits.maxTombstones()),
+        new ResourceUsage(
             "silence of a dead member in ms",
             countable,
             settings.memoryOfSilent().multipliedBy(2).toMillis()));

@@ -40,7 +40,7 @@ final class MembershipResponder {
 
   private final DiscoveryNode node;
   private final MembershipTable table;
-  private final OwnAlive own;
+  private final HeartbeatPublisher own;
   private final MembershipFingerprints fingerprints;
   private final RateLimiter<PkiId> rateLimiter;
   private final Map<OrgId, Lists> lists = new HashMap<>();
@@ -49,7 +49,7 @@ final class MembershipResponder {
   MembershipResponder(
       DiscoveryNode node,
       MembershipTable table,
-      OwnAlive own,
+      HeartbeatPublisher own,
       MembershipFingerprints fingerprints) {
     this.node = node;
     this.table = table;

@@ -2,7 +2,7 @@
 package dev.hearsay.domain.discovery;
 
 import dev.hearsay.domain.connection.PeerAddress;
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
@@ -39,7 +39,7 @@ final class MembershipSync {
   private final DiscoveryNode node;
   private final DiscoverySettings settings;
   private final MembershipTable table;
-  private final OwnAlive own;
+  private final HeartbeatPublisher own;
   private final MembershipFingerprints fingerprints;
   private final OpenRequests<Request> requests;
   private final BiConsumer<SignedMessage, Now> sendRequests = this::sendRequests;
@@ -48,7 +48,7 @@ final class MembershipSync {
   MembershipSync(
       DiscoveryNode node,
       MembershipTable table,
-      OwnAlive own,
+      HeartbeatPublisher own,
       MembershipFingerprints fingerprints) {
     this.node = node;
     this.settings = node.settings();
@@ -190,7 +190,7 @@ final class MembershipSync {
   }
 
   /** How many requests wait for a response. */
-  Fill fill() {
-    return new Fill("membership questions", requests.size(), node.limits().maxQuestions());
+  ResourceUsage fill() {
+    return new ResourceUsage("membership questions", requests.size(), node.limits().maxQuestions());
   }
 }

@@ -29,7 +29,7 @@ final class OtherIncarnation {
   private static final int MAX_TRUSTED = 8;
 
   private final DiscoveryNode node;
-  private final OwnAlive own;
+  private final HeartbeatPublisher own;
   private @Nullable PeerTime newest;
   private int raises;
 
@@ -38,7 +38,7 @@ final class OtherIncarnation {
 
   private boolean heard;
 
-  OtherIncarnation(DiscoveryNode node, OwnAlive own) {
+  OtherIncarnation(DiscoveryNode node, HeartbeatPublisher own) {
     this.node = node;
     this.own = own;
   }

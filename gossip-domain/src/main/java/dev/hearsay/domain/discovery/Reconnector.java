@@ -25,7 +25,7 @@ final class Reconnector {
 
   private final DiscoveryNode node;
   private final MembershipTable table;
-  private final OwnAlive own;
+  private final HeartbeatPublisher own;
   private final MembershipSync sync;
 
   /** Members that wait for their probe in this round, by endpoint. */
@@ -36,7 +36,8 @@ final class Reconnector {
 
   private PkiId lastProbed = PkiId.NONE;
 
-  Reconnector(DiscoveryNode node, MembershipTable table, OwnAlive own, MembershipSync sync) {
+  Reconnector(
+      DiscoveryNode node, MembershipTable table, HeartbeatPublisher own, MembershipSync sync) {
     this.node = node;
     this.table = table;
     this.own = own;

@@ -63,12 +63,13 @@ final class SeedConnector {
 
   private final DiscoveryNode node;
   private final MembershipTable table;
-  private final OwnAlive own;
+  private final HeartbeatPublisher own;
   private final MembershipSync sync;
   private final List<Endpoint> ownEndpoints;
   private final Map<Endpoint, State> states = new LinkedHashMap<>();
 
-  SeedConnector(DiscoveryNode node, MembershipTable table, OwnAlive own, MembershipSync sync) {
+  SeedConnector(
+      DiscoveryNode node, MembershipTable table, HeartbeatPublisher own, MembershipSync sync) {
     this.node = node;
     this.table = table;
     this.own = own;

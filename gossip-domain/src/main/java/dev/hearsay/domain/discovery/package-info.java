@@ -10,8 +10,8 @@
  *       and relays them.
  *   <li>{@code MemberLifecycle} decides when a member is alive, dead or forgotten; {@code
  *       MembershipTable} stores the result.
- *   <li>{@code OwnAlive} sends the heartbeats of this node; {@code OtherIncarnation} knows of other
- *       processes with its identity.
+ *   <li>{@code HeartbeatPublisher} sends the heartbeats of this node; {@code OtherIncarnation}
+ *       knows of other processes with its identity.
  *   <li>{@code MembershipSync} asks other nodes for their members, {@code MembershipResponder}
  *       answers such requests.
  *   <li>{@link dev.hearsay.domain.discovery.DisclosurePolicy} has the rules who may learn of whom,

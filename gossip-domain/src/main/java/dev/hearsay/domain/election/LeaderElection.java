@@ -52,7 +52,7 @@ public final class LeaderElection {
   private final ElectionPeers peers;
   private final Listener listener;
   private final Scheduler<ElectionTimer> scheduler;
-  private final SilentLeaders silent = new SilentLeaders();
+  private final SilentLeaderDetector silent = new SilentLeaderDetector();
 
   private State state = State.STARTING;
   private long waits;

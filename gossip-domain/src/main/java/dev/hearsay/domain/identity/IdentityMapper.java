@@ -2,9 +2,9 @@
 package dev.hearsay.domain.identity;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.PurgeCause;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
@@ -224,9 +224,9 @@ public final class IdentityMapper implements IdentityStore {
   }
 
   /** How full the table is. */
-  public List<Fill> fills() {
+  public List<ResourceUsage> fills() {
     return List.of(
-        new Fill("identities", table.others(), settings.maxIdentities()),
-        new Fill("bytes of identities", table.otherBytes(), settings.maxTotalBytes()));
+        new ResourceUsage("identities", table.others(), settings.maxIdentities()),
+        new ResourceUsage("bytes of identities", table.otherBytes(), settings.maxTotalBytes()));
   }
 }

@@ -2,7 +2,7 @@
 package dev.hearsay.domain.identity;
 
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.Map;
@@ -21,7 +21,7 @@ final class IdentityProviders {
   private final Duration retention;
 
   /** When each peer sent such a message last, in that order. */
-  private final Map<PkiId, Long> sentNanos = Recent.map(MAX_PROVIDERS);
+  private final Map<PkiId, Long> sentNanos = BoundedCollections.map(MAX_PROVIDERS);
 
   IdentityProviders(Duration pullInterval) {
     this.retention = pullInterval.multipliedBy(2);

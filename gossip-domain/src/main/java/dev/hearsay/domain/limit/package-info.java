@@ -2,7 +2,7 @@
 
 /**
  * Limits: {@link dev.hearsay.domain.limit.Require} checks the settings that state them, and {@link
- * dev.hearsay.domain.limit.Recent} creates collections that keep to one.
+ * dev.hearsay.domain.limit.BoundedCollections} creates collections that keep to one.
  *
  * <p>Any package may use this one, which uses no other.
  */

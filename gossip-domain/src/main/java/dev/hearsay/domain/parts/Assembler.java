@@ -4,10 +4,10 @@ package dev.hearsay.domain.parts;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.domain.connection.Reachable;
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.msgstore.FairShares;
@@ -57,12 +57,12 @@ final class Assembler {
       new FairShares<>(MAX_OPEN, MAX_OPEN_PER_SOURCE, MAX_ANNOUNCEMENT_BYTES);
 
   /** Kept to forward parts that are dealt again, and to recognize late parts. */
-  private final Map<Manifest, PartialBlock> finished = Recent.map(MAX_FINISHED);
+  private final Map<Manifest, PartialBlock> finished = BoundedCollections.map(MAX_FINISHED);
 
   /** Recently completed blocks. Another source keeps yielding while they are being verified. */
-  private final Map<Long, PartialBlock> completed = Recent.map(MAX_FINISHED);
+  private final Map<Long, PartialBlock> completed = BoundedCollections.map(MAX_FINISHED);
 
-  private final Set<Manifest> unneeded = Recent.set(MAX_FINISHED);
+  private final Set<Manifest> unneeded = BoundedCollections.set(MAX_FINISHED);
   private long bytes;
 
   Assembler(
@@ -263,7 +263,7 @@ final class Assembler {
         .filter(each -> isReliable(each) && !each.hasExpired(now));
   }
 
-  Fill fill() {
-    return new Fill("bytes of parts of blocks", bytes, maxBytes);
+  ResourceUsage fill() {
+    return new ResourceUsage("bytes of parts of blocks", bytes, maxBytes);
   }
 }

@@ -3,10 +3,10 @@ package dev.hearsay.domain.parts;
 
 import dev.hearsay.domain.connection.NodeServices;
 import dev.hearsay.domain.connection.Reachable;
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.ReceivedMessage;
 import dev.hearsay.domain.message.Rejection;
@@ -62,13 +62,13 @@ public final class BlockParts {
   private final Reputation reputation = new Reputation();
   private final Assembler assembler;
   private final Dealer dealer;
-  private final Authenticator authenticator;
+  private final PartAuthenticator authenticator;
 
   /** The blocks that this node has offered or assembled. */
-  private final Set<Long> split = Recent.set(REMEMBERED);
+  private final Set<Long> split = BoundedCollections.set(REMEMBERED);
 
   /** The valid blocks that other sources have spread. */
-  private final Set<Long> assembled = Recent.set(REMEMBERED);
+  private final Set<Long> assembled = BoundedCollections.set(REMEMBERED);
 
   private boolean isTicking;
 
@@ -96,7 +96,7 @@ public final class BlockParts {
             reputation,
             Math.max(maxBufferedBytes, maxBlockBytes));
     this.dealer = new Dealer(services, assembler, maxBufferedBytes, this::pushWhole);
-    this.authenticator = new Authenticator(services, assembler, this::announced);
+    this.authenticator = new PartAuthenticator(services, assembler, this::announced);
   }
 
   private boolean isQueued(long number) {
@@ -228,7 +228,7 @@ public final class BlockParts {
   }
 
   /** How full the queue and the buffer are. */
-  public List<Fill> fills() {
+  public List<ResourceUsage> fills() {
     return List.of(dealer.fill(), assembler.fill());
   }
 }

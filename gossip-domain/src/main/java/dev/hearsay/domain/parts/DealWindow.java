@@ -43,7 +43,7 @@ final class DealWindow {
 
   private final PartServices services;
   private final long maxBytes;
-  private final RelayChoice relayChoice = new RelayChoice();
+  private final RelaySelector relayChoice = new RelaySelector();
   private final List<Started> started = new ArrayList<>();
 
   /** When any part was last sent, or any block acknowledged. */

@@ -2,8 +2,8 @@
 package dev.hearsay.domain.parts;
 
 import dev.hearsay.domain.connection.Reachable;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Rejection;
@@ -258,7 +258,7 @@ final class Dealer {
             .sum();
   }
 
-  Fill fill() {
-    return new Fill("blocks to be split", queue.size(), MAX_QUEUED);
+  ResourceUsage fill() {
+    return new ResourceUsage("blocks to be split", queue.size(), MAX_QUEUED);
   }
 }

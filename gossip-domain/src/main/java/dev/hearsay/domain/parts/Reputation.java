@@ -2,7 +2,7 @@
 package dev.hearsay.domain.parts;
 
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class Reputation {
 
   private record Offenses(int count, long lastNanos) {}
 
-  private final Map<PkiId, Offenses> sources = Recent.map(MAX_SOURCES);
+  private final Map<PkiId, Offenses> sources = BoundedCollections.map(MAX_SOURCES);
 
   void leftIncomplete(PkiId source, Now now) {
     Offenses before = sources.get(source);

@@ -20,10 +20,10 @@
  *   <li>What is sent: {@code Layout}, {@code Manifest} with {@code MerkleTree}, and {@code
  *       PartMessage}.
  *   <li>The source: {@code Deal} sends and repairs one block. {@code Dealer} and {@code DealWindow}
- *       decide when, and {@code RelayChoice} through whom.
+ *       decide when, and {@code RelaySelector} through whom.
  *   <li>A member: {@code PartialBlock} collects and forwards one block, and {@code Deadlines} says
- *       when parts are late. {@code Assembler} limits all blocks, {@code Authenticator} checks what
- *       arrives, and {@code Reputation} remembers bad sources.
+ *       when parts are late. {@code Assembler} limits all blocks, {@code PartAuthenticator} checks
+ *       what arrives, and {@code Reputation} remembers bad sources.
  *   <li>Plumbing: {@link dev.hearsay.domain.parts.BlockParts} connects both sides to the channel.
  *       {@code PartPeers} and {@code PartServices} are what they need from it, and {@code
  *       PartCodec} is the wire format.

@@ -7,7 +7,7 @@ import static java.util.Comparator.comparing;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content.PrivatePayload;
 import dev.hearsay.domain.port.TransientStore.Lifetime;
 import dev.hearsay.domain.port.TransientStore.Outcome;
@@ -44,7 +44,7 @@ public final class TransientData {
    * Where the last transactions are of which nothing is here. An endorser can be slower than all
    * others, and send its data when the transaction is in a block already.
    */
-  private final Map<String, Place> recent = Recent.map(MAX_RECENT);
+  private final Map<String, Place> recent = BoundedCollections.map(MAX_RECENT);
 
   /**
    * Continues with the content of the tables.

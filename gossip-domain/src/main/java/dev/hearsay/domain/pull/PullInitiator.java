@@ -7,7 +7,7 @@ import dev.hearsay.domain.connection.Reachable;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.ConnectionInfo;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
@@ -43,7 +43,7 @@ final class PullInitiator {
   private final Randomness randomness;
   private final Rejections rejections;
   private final EarlyRounds earlyRounds;
-  private final Set<Exchange> exchanges = Recent.set(REMEMBERED_EXCHANGES);
+  private final Set<Exchange> exchanges = BoundedCollections.set(REMEMBERED_EXCHANGES);
   private @Nullable PullRound round;
   private @Nullable PullRound endedEarly;
   private long rounds;

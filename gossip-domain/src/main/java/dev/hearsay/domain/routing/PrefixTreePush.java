@@ -5,7 +5,7 @@ import dev.hearsay.domain.discovery.NetworkMember;
 import dev.hearsay.domain.emitter.EmitterSettings;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.PkiId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.port.Randomness;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public final class PrefixTreePush implements DisseminationStrategy {
   private final boolean splits;
 
   /** The last blocks that peers have pushed here. */
-  private final Set<BlockId> pushed = Recent.set(MAX_REMEMBERED);
+  private final Set<BlockId> pushed = BoundedCollections.set(MAX_REMEMBERED);
 
   /** The strategy of one node. Pushing is off if it is off in the settings of the node. */
   public PrefixTreePush(PushingNode node) {

@@ -8,9 +8,9 @@ import dev.hearsay.domain.discovery.DisclosurePolicy;
 import dev.hearsay.domain.discovery.MembershipView;
 import dev.hearsay.domain.emitter.BatchingEmitter;
 import dev.hearsay.domain.emitter.EmitterSettings;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockPushed;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.BlockId;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -281,11 +281,11 @@ public final class PushGossip {
   }
 
   /** How full the buffers are. */
-  public List<Fill> fills() {
+  public List<ResourceUsage> fills() {
     int max = settings.emitter().maxPending();
     return List.of(
-        new Fill("blocks to be pushed", blocks.size(), max),
-        new Fill("heartbeats to be pushed", heartbeats.size(), max),
-        new Fill("messages to be pushed", others.size(), max));
+        new ResourceUsage("blocks to be pushed", blocks.size(), max),
+        new ResourceUsage("heartbeats to be pushed", heartbeats.size(), max),
+        new ResourceUsage("messages to be pushed", others.size(), max));
   }
 }

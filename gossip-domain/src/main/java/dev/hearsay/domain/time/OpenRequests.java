@@ -2,7 +2,7 @@
 package dev.hearsay.domain.time;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Map;
@@ -30,7 +30,7 @@ public final class OpenRequests<K> {
    */
   public OpenRequests(Duration lifetime, int maxKeys) {
     this.lifetime = lifetime;
-    this.byKey = Recent.map(maxKeys);
+    this.byKey = BoundedCollections.map(maxKeys);
   }
 
   /** A request is sent. */

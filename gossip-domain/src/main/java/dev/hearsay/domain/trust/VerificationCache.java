@@ -3,7 +3,7 @@ package dev.hearsay.domain.trust;
 
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.limit.Require;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Secret;
@@ -48,7 +48,7 @@ final class VerificationCache {
   /** An empty cache. */
   VerificationCache(int maxAuthors) {
     Require.positive("maxAuthors", maxAuthors);
-    this.entries = Recent.map(maxAuthors);
+    this.entries = BoundedCollections.map(maxAuthors);
   }
 
   /** Keeps a verified message; without a secret in it, the last verified one stays. */

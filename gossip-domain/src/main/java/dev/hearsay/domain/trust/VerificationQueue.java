@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.trust;
 
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Envelope;
@@ -222,7 +222,7 @@ public abstract class VerificationQueue<C extends Check, V> {
   }
 
   /** The number of running checks, and its limit. */
-  public Fill fill() {
-    return new Fill(content, running.size(), maxChecks);
+  public ResourceUsage fill() {
+    return new ResourceUsage(content, running.size(), maxChecks);
   }
 }

@@ -69,7 +69,7 @@ final class ChannelDirectoryTest {
   private void add(ChannelId name) {
     directory.put(
         new GossipChannel(
-            new Joining(fixture.node, name, 1),
+            new ChannelSession(fixture.node, name, 1),
             ChannelMessages.config(name, 1, TestIdentities.ORG1),
             0,
             directory.macListenerFor(name),

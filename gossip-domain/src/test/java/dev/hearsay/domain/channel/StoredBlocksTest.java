@@ -5,7 +5,7 @@ import static dev.hearsay.domain.channel.ChannelFixture.CHANNEL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.block.BlockRange;
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Content;
@@ -90,7 +90,7 @@ final class StoredBlocksTest {
   private List<Long> storedBytes() {
     return fixture.state.fills(fixture.time.now()).stream()
         .filter(fill -> fill.name().equals("bytes of blocks at hand"))
-        .map(Fill::used)
+        .map(ResourceUsage::used)
         .toList();
   }
 }

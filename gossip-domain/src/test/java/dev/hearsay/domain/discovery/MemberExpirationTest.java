@@ -4,11 +4,11 @@ package dev.hearsay.domain.discovery;
 import static dev.hearsay.domain.testing.TestIdentities.ORG1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent.DeathCause;
 import dev.hearsay.domain.event.GossipEvent.ForgetCause;
 import dev.hearsay.domain.event.GossipEvent.MemberDead;
 import dev.hearsay.domain.event.GossipEvent.MemberForgotten;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
@@ -130,7 +130,7 @@ class MemberExpirationTest {
 
     assertThat(node.dead()).containsExactly("peer", "seed");
     assertThat(node.discovery.fills(node.now()))
-        .contains(new Fill("silence of a dead member in ms", 30_000, 1_000_000));
+        .contains(new ResourceUsage("silence of a dead member in ms", 30_000, 1_000_000));
   }
 
   /** Expired members cannot be removed while the process is paused. */
@@ -140,10 +140,10 @@ class MemberExpirationTest {
     node.advanceSeconds(30);
 
     node.time.pause(Duration.ofMinutes(20));
-    assertThat(node.discovery.fills(node.now())).allMatch(Fill::isWithinBound);
+    assertThat(node.discovery.fills(node.now())).allMatch(ResourceUsage::isWithinBound);
     node.advance(TICK);
     assertThat(node.dead()).containsExactly("peer");
-    assertThat(node.discovery.fills(node.now())).allMatch(Fill::isWithinBound);
+    assertThat(node.discovery.fills(node.now())).allMatch(ResourceUsage::isWithinBound);
   }
 
   @Test

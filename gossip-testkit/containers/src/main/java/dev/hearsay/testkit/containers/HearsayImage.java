@@ -51,9 +51,9 @@ public final class HearsayImage {
       "\"-cp\", \"/opt/hearsay/hearsay.jar\", \"dev.hearsay.bootstrap.TrainingRun\"";
   private static final String VERSION = "\"-jar\", \"/opt/hearsay/hearsay.jar\", \"--version\"";
 
-  private final ProgramJars program;
+  private final HearsayJars program;
 
-  private HearsayImage(ProgramJars program) {
+  private HearsayImage(HearsayJars program) {
     this.program = program;
   }
 
@@ -68,7 +68,7 @@ public final class HearsayImage {
    */
   public static synchronized String local() {
     DockerClient engine = ContainerEngine.client();
-    HearsayImage image = new HearsayImage(ProgramJars.find(HearsayImage.class.getClassLoader()));
+    HearsayImage image = new HearsayImage(HearsayJars.find(HearsayImage.class.getClassLoader()));
     try {
       String name = REPOSITORY + ":" + image.tag();
       if (!exists(engine, name)) {

@@ -62,7 +62,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     this.serving = serving;
     this.ownPorts = Stream.concat(Stream.of(METRICS_PORT), Stream.of(ports)).toList();
     setExposedPorts(List.of());
-    waitingFor(new LogLineWait(serving).withStartupTimeout(NodeWait.TIMEOUT));
+    waitingFor(new LogLineWaitStrategy(serving).withStartupTimeout(NodeWait.TIMEOUT));
   }
 
   /** Sets the name and the organization that the node has in a network. */

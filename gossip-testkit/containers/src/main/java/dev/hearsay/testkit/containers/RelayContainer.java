@@ -36,7 +36,7 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     withCreateContainerCmdModifier(create -> create.withEntrypoint(command));
     withCopyFileToContainer(MountableFile.forHostPath(classesOfThisModule()), CLASSES);
     withExposedPorts(Relay.OUTER_PORT, RelayedNode.ORDERER.port());
-    waitingFor(new LogLineWait(Relay.READY).withStartupTimeout(NodeWait.TIMEOUT));
+    waitingFor(new LogLineWaitStrategy(Relay.READY).withStartupTimeout(NodeWait.TIMEOUT));
   }
 
   /** The folder or jar with the classes of this module. */

@@ -241,8 +241,9 @@ final class RunningNetwork implements AutoCloseable {
   }
 
   private void showLog(String name, GenericContainer<?> container) {
-    container.getLogConsumers().removeIf(NamedLog.class::isInstance);
-    settings.logConsumers.forEach(each -> container.withLogConsumer(new NamedLog(name, each)));
+    container.getLogConsumers().removeIf(PrefixedLogConsumer.class::isInstance);
+    settings.logConsumers.forEach(
+        each -> container.withLogConsumer(new PrefixedLogConsumer(name, each)));
   }
 
   /** Adds a member on the machine of the test. */

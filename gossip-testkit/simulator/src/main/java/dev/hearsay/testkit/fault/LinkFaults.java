@@ -2,6 +2,7 @@
 package dev.hearsay.testkit.fault;
 
 import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.testkit.condition.Blackhole;
 import dev.hearsay.testkit.condition.Corruption;
 import dev.hearsay.testkit.condition.Delay;
 import dev.hearsay.testkit.condition.Duplication;
@@ -10,7 +11,6 @@ import dev.hearsay.testkit.condition.Loss;
 import dev.hearsay.testkit.condition.Probability;
 import dev.hearsay.testkit.condition.Reordering;
 import dev.hearsay.testkit.condition.Reset;
-import dev.hearsay.testkit.condition.Silence;
 import dev.hearsay.testkit.condition.Throttle;
 import dev.hearsay.testkit.condition.Truncation;
 import dev.hearsay.testkit.memory.ForgottenLinks;
@@ -94,8 +94,8 @@ final class LinkFaults {
   private static FaultAction.Undo oneWay(FaultContext context, Fault fault) {
     ImposedConditions conditions = new ImposedConditions(context, fault);
     return conditions.randomness().nextInt(2) == 0
-        ? conditions.outbound(ignored -> new Silence())
-        : conditions.inbound(ignored -> new Silence());
+        ? conditions.outbound(ignored -> new Blackhole())
+        : conditions.inbound(ignored -> new Blackhole());
   }
 
   private static FaultAction.Undo halfOpen(FaultContext context, Fault fault) {

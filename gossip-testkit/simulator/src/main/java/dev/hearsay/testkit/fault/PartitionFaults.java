@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
-import dev.hearsay.testkit.condition.Silence;
+import dev.hearsay.testkit.condition.Blackhole;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,8 @@ final class PartitionFaults {
         FaultKind.PARTITION,
         (context, fault) -> separate(context, fault, fault.nodes()),
         FaultKind.ONE_WAY_PARTITION,
-        (context, fault) -> new ImposedConditions(context, fault).inbound(ignored -> new Silence()),
+        (context, fault) ->
+            new ImposedConditions(context, fault).inbound(ignored -> new Blackhole()),
         FaultKind.BRIDGE_PARTITION,
         (context, fault) ->
             separate(context, fault, fault.nodes().subList(1, fault.nodes().size())));

@@ -6,7 +6,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockDelivered;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
 import dev.hearsay.domain.id.LinkId;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
@@ -67,7 +67,7 @@ final class DropsAreCounted implements Invariant {
     private long pending;
 
     /** The manifests of which parts were received, and how many may still become a block. */
-    private final Set<Envelope> manifests = Recent.set(MAX_MANIFESTS);
+    private final Set<Envelope> manifests = BoundedCollections.set(MAX_MANIFESTS);
 
     private long mayAssemble;
 

@@ -3,7 +3,7 @@ package dev.hearsay.testkit.invariant;
 
 import dev.hearsay.application.node.Input;
 import dev.hearsay.domain.event.GossipEvent;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Rejection;
@@ -54,7 +54,7 @@ final class ResponsesAreSolicited implements Invariant {
   }
 
   private Set<Long> openRequests(SimulatedNode node) {
-    return open.computeIfAbsent(node.name(), ignored -> Recent.set(MAX_OPEN));
+    return open.computeIfAbsent(node.name(), ignored -> BoundedCollections.set(MAX_OPEN));
   }
 
   @Override

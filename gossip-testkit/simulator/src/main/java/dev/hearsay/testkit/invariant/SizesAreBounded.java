@@ -2,7 +2,7 @@
 package dev.hearsay.testkit.invariant;
 
 import dev.hearsay.application.node.Input;
-import dev.hearsay.domain.event.Fill;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.util.HashSet;
 import java.util.Set;
@@ -43,7 +43,7 @@ final class SizesAreBounded implements Invariant {
     node.fills().forEach(fill -> check(node.name(), fill));
   }
 
-  void check(String node, Fill fill) {
+  void check(String node, ResourceUsage fill) {
     if (!fill.isWithinBound()) {
       reporter.report(
           this, node + " has " + fill.used() + " " + fill.name() + ", not " + fill.bound(), node);

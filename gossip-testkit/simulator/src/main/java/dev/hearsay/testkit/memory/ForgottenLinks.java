@@ -9,9 +9,9 @@ import java.util.List;
 public final class ForgottenLinks {
 
   private final MemoryNetwork network;
-  private final List<MemorySide> sides;
+  private final List<MemoryLinkEnd> sides;
 
-  ForgottenLinks(MemoryNetwork network, List<MemorySide> sides) {
+  ForgottenLinks(MemoryNetwork network, List<MemoryLinkEnd> sides) {
     this.network = network;
     this.sides = sides;
   }
@@ -23,6 +23,6 @@ public final class ForgottenLinks {
 
   /** From now on a message on such a link is answered by a reset. A second call has no effect. */
   public void heal() {
-    network.exclusively(() -> sides.forEach(MemorySide::unmute));
+    network.exclusively(() -> sides.forEach(MemoryLinkEnd::unmute));
   }
 }

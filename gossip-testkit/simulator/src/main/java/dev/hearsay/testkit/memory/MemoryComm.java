@@ -27,7 +27,7 @@ public final class MemoryComm implements Comm {
   private final MemoryNetwork network;
   private final String name;
   private final List<Endpoint> endpoints;
-  private final Map<LinkId, MemorySide> links = new TreeMap<>();
+  private final Map<LinkId, MemoryLinkEnd> links = new TreeMap<>();
   private @Nullable CommListener listener;
   private boolean closed;
   private long inboundLinks;
@@ -67,7 +67,7 @@ public final class MemoryComm implements Comm {
         throw new IllegalArgumentException("link " + link + " is not a fresh outbound link");
       }
       if (isRunning()) {
-        MemorySide side = new MemorySide(this, link, network.windowBytes());
+        MemoryLinkEnd side = new MemoryLinkEnd(this, link, network.windowBytes());
         links.put(link, side);
         network.dial(side, endpoint);
       }
@@ -85,7 +85,7 @@ public final class MemoryComm implements Comm {
   @Override
   public boolean write(LinkId link, Envelope envelope) {
     return network.exclusively(() -> {
-      MemorySide side = links.get(link);
+      MemoryLinkEnd side = links.get(link);
       return side != null && side.write(envelope);
     });
   }
@@ -101,9 +101,9 @@ public final class MemoryComm implements Comm {
   }
 
   /** Does nothing for a link that is down already. */
-  private void withLink(LinkId link, Consumer<MemorySide> action) {
+  private void withLink(LinkId link, Consumer<MemoryLinkEnd> action) {
     network.exclusively(() -> {
-      MemorySide side = links.get(link);
+      MemoryLinkEnd side = links.get(link);
       if (side != null) {
         action.accept(side);
       }
@@ -134,7 +134,7 @@ public final class MemoryComm implements Comm {
   /** The links to which something can be written now. */
   public List<LinkId> openLinks() {
     return network.exclusively(
-        () -> links.values().stream().filter(MemorySide::isUp).map(MemorySide::id).toList());
+        () -> links.values().stream().filter(MemoryLinkEnd::isUp).map(MemoryLinkEnd::id).toList());
   }
 
   // ---- used under the network's lock
@@ -148,9 +148,10 @@ public final class MemoryComm implements Comm {
   }
 
   /** This node's side of a link that another node opens. */
-  MemorySide accept() {
+  MemoryLinkEnd accept() {
     inboundLinks++;
-    MemorySide side = new MemorySide(this, LinkId.inbound(inboundLinks), network.windowBytes());
+    MemoryLinkEnd side =
+        new MemoryLinkEnd(this, LinkId.inbound(inboundLinks), network.windowBytes());
     links.put(side.id(), side);
     return side;
   }
@@ -182,7 +183,7 @@ public final class MemoryComm implements Comm {
   }
 
   /** The sides of all links with the node called {@code other}, ordered by link. */
-  List<MemorySide> sidesTo(String other) {
+  List<MemoryLinkEnd> sidesTo(String other) {
     return links.values().stream()
         .filter(side -> side.farName().filter(other::equals).isPresent())
         .toList();

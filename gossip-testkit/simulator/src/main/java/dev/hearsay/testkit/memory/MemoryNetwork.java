@@ -188,7 +188,7 @@ public final class MemoryNetwork {
    */
   public ForgottenLinks forgetLinks(String forgetter, String believer) {
     return exclusively(() -> {
-      List<MemorySide> sides = sides(forgetter, believer);
+      List<MemoryLinkEnd> sides = sides(forgetter, believer);
       sides.forEach(side -> side.loseSilently("link forgotten"));
       return new ForgottenLinks(this, sides);
     });
@@ -324,7 +324,7 @@ public final class MemoryNetwork {
     running.remove(node.name(), node);
   }
 
-  void dial(MemorySide dialler, Endpoint endpoint) {
+  void dial(MemoryLinkEnd dialler, Endpoint endpoint) {
     deliver(
         signal(dialler.ownerName(), nameAt(endpoint)),
         () -> {
@@ -334,7 +334,7 @@ public final class MemoryNetwork {
         });
   }
 
-  private void accept(MemorySide dialler, Endpoint endpoint) {
+  private void accept(MemoryLinkEnd dialler, Endpoint endpoint) {
     String from = dialler.ownerName();
     String obstacle = obstacle(from, endpoint);
     MemoryComm target = serving.get(endpoint);
@@ -359,12 +359,12 @@ public final class MemoryNetwork {
     return succeeds;
   }
 
-  private void connect(MemorySide dialler, MemoryComm target, Endpoint endpoint) {
+  private void connect(MemoryLinkEnd dialler, MemoryComm target, Endpoint endpoint) {
     String from = dialler.ownerName();
     boolean secured = certificates.speaksTls(from);
     Bytes diallerHash = certificates.shownByClient(from);
     Bytes targetHash = certificates.shownByServer(target.name());
-    MemorySide.connect(
+    MemoryLinkEnd.connect(
         dialler,
         new LinkInfo(secured, diallerHash, targetHash, endpoint.text()),
         target.accept(),
@@ -418,12 +418,12 @@ public final class MemoryNetwork {
   }
 
   private int breakLinks(String one, String other, String detail) {
-    List<MemorySide> sides = sides(one, other);
+    List<MemoryLinkEnd> sides = sides(one, other);
     sides.forEach(side -> side.breakOff(detail));
     return sides.size();
   }
 
-  private List<MemorySide> sides(String one, String other) {
+  private List<MemoryLinkEnd> sides(String one, String other) {
     MemoryComm node = running.get(one);
     return node == null ? List.of() : node.sidesTo(other);
   }

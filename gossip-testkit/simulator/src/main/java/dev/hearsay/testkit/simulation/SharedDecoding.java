@@ -2,7 +2,7 @@
 package dev.hearsay.testkit.simulation;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.limit.Recent;
+import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.Envelope;
@@ -31,7 +31,8 @@ final class SharedDecoding implements MessageCodec {
   private final MessageCodec codec;
   private final Map<Envelope, Decoded<SignedMessage>> messages;
   private final Map<Bytes, Decoded<Secret>> secrets;
-  private final Map<Envelope, Decoded<SignedMessage>> blocks = Recent.map(REMEMBERED_BLOCKS);
+  private final Map<Envelope, Decoded<SignedMessage>> blocks =
+      BoundedCollections.map(REMEMBERED_BLOCKS);
 
   SharedDecoding(MessageCodec codec) {
     this(codec, REMEMBERED);
@@ -39,8 +40,8 @@ final class SharedDecoding implements MessageCodec {
 
   SharedDecoding(MessageCodec codec, int remembered) {
     this.codec = codec;
-    this.messages = Recent.map(remembered);
-    this.secrets = Recent.map(remembered);
+    this.messages = BoundedCollections.map(remembered);
+    this.secrets = BoundedCollections.map(remembered);
   }
 
   @Override

@@ -11,8 +11,8 @@ import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.SelfDescription;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -324,7 +324,7 @@ public final class SimulatedNode {
    *
    * @throws IllegalStateException if the node does not run
    */
-  public List<Fill> fills() {
+  public List<ResourceUsage> fills() {
     return running().fills();
   }
 

@@ -73,8 +73,8 @@ class CombinedConditionsTest extends LinkFixture {
   @Test
   void liftingAConditionLeavesEqualOnesInForce() {
     connect();
-    Imposed one = fromAlice(new Silence());
-    Imposed other = fromAlice(new Silence());
+    Imposed one = fromAlice(new Blackhole());
+    Imposed other = fromAlice(new Blackhole());
 
     one.lift();
     one.lift();

@@ -60,7 +60,7 @@ class LinkBreakTest extends LinkFixture {
   @Test
   void silenceLosesMessagesWithoutAReport() {
     connect();
-    fromAlice(new Silence());
+    fromAlice(new Blackhole());
 
     write(SENT);
 
@@ -72,7 +72,7 @@ class LinkBreakTest extends LinkFixture {
   @Test
   void silenceInOneDirectionDoesNotAffectTheOther() {
     connect();
-    fromAlice(new Silence());
+    fromAlice(new Blackhole());
 
     bob.writeAll(OF_BOB, SENT);
     run();
@@ -82,7 +82,7 @@ class LinkBreakTest extends LinkFixture {
 
   @Test
   void dialsTimeOutIfEitherDirectionIsSilent() {
-    fromAlice(new Silence());
+    fromAlice(new Blackhole());
 
     alice.comm().dial(OF_ALICE, bob.endpoint());
     bob.comm().dial(SECOND, alice.endpoint());
@@ -96,7 +96,7 @@ class LinkBreakTest extends LinkFixture {
 
   @Test
   void acceptedLinkFailsWhenItsDiallerTimesOut() {
-    fromBob(new Silence());
+    fromBob(new Blackhole());
 
     alice.comm().dial(OF_ALICE, bob.endpoint());
     run();
@@ -107,7 +107,7 @@ class LinkBreakTest extends LinkFixture {
 
   @Test
   void pingsTimeOutIfEitherDirectionIsSilent() {
-    fromAlice(new Silence());
+    fromAlice(new Blackhole());
 
     alice.comm().ping(1, bob.endpoint());
     bob.comm().ping(2, alice.endpoint());
@@ -124,7 +124,7 @@ class LinkBreakTest extends LinkFixture {
   @Test
   void writerLearnsOfALinkThatWasClosedInSilenceAfterwards() {
     connect();
-    Imposed silence = fromBob(new Silence());
+    Imposed silence = fromBob(new Blackhole());
     bob.comm().abort(OF_BOB, "no more");
     run();
     assertThat(ends(alice)).isEmpty();
@@ -138,7 +138,7 @@ class LinkBreakTest extends LinkFixture {
   @Test
   void writerInSilenceIsNotStalledForever() {
     connect();
-    Imposed silence = fromBob(new Silence());
+    Imposed silence = fromBob(new Blackhole());
     alice.writeAll(OF_ALICE, envelopes(5_000));
 
     run();

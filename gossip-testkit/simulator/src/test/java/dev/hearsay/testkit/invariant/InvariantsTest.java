@@ -9,10 +9,10 @@ import dev.hearsay.application.node.Input;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.block.BlockEvent;
 import dev.hearsay.domain.block.BlockRange;
-import dev.hearsay.domain.event.Fill;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.DeathCause;
 import dev.hearsay.domain.event.GossipEvent.MemberDead;
+import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -108,10 +108,10 @@ class InvariantsTest {
   void tableLargerThanItsBoundIsAViolation() {
     SizesAreBounded invariant = new SizesAreBounded(fixture.reporter());
 
-    invariant.check("node", new Fill("links", 7, 7));
+    invariant.check("node", new ResourceUsage("links", 7, 7));
     fixture.assertNoViolation();
 
-    invariant.check("node", new Fill("links", 8, 7));
+    invariant.check("node", new ResourceUsage("links", 8, 7));
     fixture.assertOneViolation(invariant);
   }
 

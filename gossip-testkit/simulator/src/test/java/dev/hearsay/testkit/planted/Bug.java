@@ -65,7 +65,7 @@ enum Bug {
 
   /** All alive messages of a node have the same sequence number. */
   SEQUENCE_NOT_INCREASED(
-      "domain.discovery.OwnAlive", "sign", withoutAdding(), "alive timestamps grow"),
+      "domain.discovery.HeartbeatPublisher", "sign", withoutAdding(), "alive timestamps grow"),
 
   /** Delivered blocks are not remembered. */
   BLOCK_DELIVERED_TWICE(
@@ -123,14 +123,14 @@ enum Bug {
 
   /** Changes of the StateInfo are not published. */
   STATE_INFO_NOT_PUBLISHED(
-      "domain.channel.OwnStateInfo",
+      "domain.channel.LocalStateInfo",
       "isDirty",
       toAnswer(false),
       "every expected block is delivered",
       4),
 
   /** New ledger heights are ignored. */
-  HEIGHT_NOT_PUBLISHED("domain.channel.OwnStateInfo", "update", toAnswer(false), "heights agree"),
+  HEIGHT_NOT_PUBLISHED("domain.channel.LocalStateInfo", "update", toAnswer(false), "heights agree"),
 
   /** Blocks are not verified. */
   BLOCK_NOT_VERIFIED(

@@ -40,7 +40,7 @@ public final class NodeCompiler {
     tool.setAssertionsRemoved(true);
     tool.generate();
 
-    List<String> missing = MissingParts.describe(tool.getProblemProvider().getSevereProblems());
+    List<String> missing = MissingJdkApis.describe(tool.getProblemProvider().getSevereProblems());
     missing.forEach(System.err::println);
     if (!missing.isEmpty()) {
       System.exit(1);

@@ -3,7 +3,7 @@
 package dev.hearsay.testkit.lab.network;
 
 import dev.hearsay.cli.generate.OrganizationFiles;
-import dev.hearsay.cli.support.TemporaryFolder;
+import dev.hearsay.cli.support.TemporaryDirectory;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.crypto.block.MadeBlock;
 import dev.hearsay.crypto.generate.CryptoGenerator;
@@ -44,12 +44,12 @@ final class CryptoMaterial implements AutoCloseable {
   /** Permits all kinds of keys. */
   private static final ChannelLevel LEVEL = ChannelLevel.V3_0;
 
-  private final TemporaryFolder folder;
+  private final TemporaryDirectory folder;
   private final GeneratedNetwork network;
   private final SignatureProvider signatures;
 
   private CryptoMaterial(
-      TemporaryFolder folder, GeneratedNetwork network, SignatureProvider signatures) {
+      TemporaryDirectory folder, GeneratedNetwork network, SignatureProvider signatures) {
     this.folder = folder;
     this.network = network;
     this.signatures = signatures;
@@ -62,7 +62,7 @@ final class CryptoMaterial implements AutoCloseable {
    * @throws UncheckedIOException if the folder cannot be created
    */
   static CryptoMaterial generate(NetworkPlan plan, SignatureAlgorithm keys) {
-    TemporaryFolder folder = TemporaryFolder.create();
+    TemporaryDirectory folder = TemporaryDirectory.create();
     try {
       List<OrganizationPlan> organizations =
           IntStream.range(0, plan.organizations().size())

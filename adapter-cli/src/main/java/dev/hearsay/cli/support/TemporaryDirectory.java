@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.support;
+
+import dev.hearsay.application.base.SetupException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/**
+ * A new folder that is deleted on close, with its content.
+ *
+ * @param path where it is
+ */
+public record TemporaryDirectory(Path path) implements AutoCloseable {
+  /**
+   * Creates one.
+   *
+   * @throws SetupException if it cannot be created
+   */
+  public static TemporaryDirectory create() {
+    try {
+      return new TemporaryDirectory(Files.createTempDirectory("hearsay-"));
+    } catch (IOException e) {
+      throw new SetupException(
+          "this command needs a folder for temporary files, and cannot create one (%s): name another place by the Java option -Djava.io.tmpdir"
+              .formatted(e.getMessage()),
+          e);
+    }
+  }
+
+  @Override
+  public void close() {
+    try (Stream<Path> files = Files.walk(path)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

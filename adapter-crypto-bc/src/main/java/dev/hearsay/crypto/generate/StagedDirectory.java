@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.crypto.generate;
+
+import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.domain.id.Bytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyPair;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A folder whose files appear when all of them are written.
+ *
+ * <p>They are written to a hidden folder inside, which only its owner may read, and are then moved.
+ * Of several writers one succeeds. One that is killed leaves its hidden folder behind, which does
+ * not count as content.
+ */
+final class StagedDirectory implements AutoCloseable {
+
+  private static final String HIDDEN = ".incomplete-";
+
+  private final Path target;
+  private final Path hidden;
+
+  /**
+   * Creates the folder if it is missing.
+   *
+   * @throws CryptoConfigurationException if it has content or cannot be written
+   */
+  StagedDirectory(Path target) {
+    this.target = target;
+    if (Files.exists(target) && (!Files.isDirectory(target) || hasContent(target))) {
+      throw exists();
+    }
+    try {
+      Files.createDirectories(target);
+      this.hidden = Files.createTempDirectory(target, HIDDEN);
+    } catch (IOException e) {
+      throw unwritable(target, e);
+    }
+  }
+
+  /** Whether a folder exists and contains more than what killed writers have left. */
+  static boolean hasContent(Path folder) {
+    if (!Files.isDirectory(folder)) {
+      return false;
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.anyMatch(file -> !file.getFileName().toString().startsWith(HIDDEN));
+    } catch (IOException e) {
+      throw unwritable(folder, e);
+    }
+  }
+
+  /** Writes a file. */
+  void write(Path file, Bytes content) {
+    create(file, content);
+  }
+
+  /** Only the owner of the file may read it, if the file system supports permissions. */
+  void writePrivateKey(Path file, KeyPair keys) {
+    FileAttribute<?>[] permissions =
+        file.getFileSystem().supportedFileAttributeViews().contains("posix")
+            ? new FileAttribute<?>[] {
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+            }
+            : new FileAttribute<?>[0];
+    create(file, KeyPairs.privatePem(keys), permissions);
+  }
+
+  private void create(Path file, Bytes content, FileAttribute<?>... permissions) {
+    Path now = hidden.resolve(target.relativize(file));
+    try {
+      Files.createDirectories(now.getParent());
+      Files.createFile(now, permissions);
+      Files.write(now, content.toArray());
+    } catch (IOException e) {
+      throw unwritable(file, e);
+    }
+  }
+
+  /**
+   * Moves everything to its place.
+   *
+   * @throws CryptoConfigurationException if another writer was faster
+   */
+  void publish() {
+    if (hasContent(target)) {
+      throw exists();
+    }
+    try (Stream<Path> files = Files.list(hidden)) {
+      for (Path file : files.sorted().toList()) {
+        Files.move(file, target.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+      }
+    } catch (IOException e) {
+      throw hasContent(target) ? exists() : unwritable(target, e);
+    }
+  }
+
+  /** Removes what was not moved. */
+  @Override
+  public void close() {
+    try (Stream<Path> files = Files.walk(hidden)) {
+      List<Path> innermostFirst = files.sorted(Comparator.reverseOrder()).toList();
+      for (Path file : innermostFirst) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException | UncheckedIOException e) {
+      // it stays behind as if this process had been killed
+    }
+  }
+
+  private CryptoConfigurationException exists() {
+    return new CryptoConfigurationException(
+        target.toString(),
+        "it exists already, and nothing is overwritten",
+        "name another folder, or remove it");
+  }
+
+  private static CryptoConfigurationException unwritable(Path file, IOException e) {
+    return new CryptoConfigurationException(
+        file.toString(),
+        "cannot be written (" + e.getClass().getSimpleName() + ")",
+        "check the permissions of the folder, and the free space");
+  }
+}

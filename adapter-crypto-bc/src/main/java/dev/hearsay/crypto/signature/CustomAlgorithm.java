@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.crypto.signature;
+
+import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PeerIdentity;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.wire.HashFunction;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.Provider;
+import java.security.SecureRandom;
+import java.security.interfaces.ECKey;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+
+/**
+ * An algorithm that Fabric does not have.
+ *
+ * @param keys how certificates name its keys
+ * @param signatures how certificates name its signatures
+ * @param hash the hash function of PKI-IDs and blocks
+ */
+record CustomAlgorithm(
+    SupportedAlgorithm supported,
+    AlgorithmIdentifier keys,
+    ASN1ObjectIdentifier signatures,
+    HashFunction hash) {
+
+  private static final Bytes MESSAGE = Bytes.utf8("a message");
+  private static final Bytes OTHER_MESSAGE = Bytes.utf8("another message");
+
+  /**
+   * Generates a key, signs and verifies with it, and so finds out how certificates name all this.
+   *
+   * @throws CryptoConfigurationException if the library cannot do it
+   */
+  static CustomAlgorithm test(SignatureAlgorithm algorithm, Provider provider) {
+    CryptoLibrary library = new CryptoLibrary(provider.getName(), () -> provider, () -> provider);
+    try {
+      KeyPair pair = algorithm.newKeys(provider, new SecureRandom());
+      Bytes signature = library.sign(algorithm, pair.getPrivate(), MESSAGE);
+      if (signature.length() > PeerIdentity.MAX_SIGNATURE_BYTES) {
+        throw new CryptoConfigurationException(
+            "signature algorithm '" + algorithm + "'",
+            "its signatures have "
+                + signature.length()
+                + " bytes; the limit is "
+                + PeerIdentity.MAX_SIGNATURE_BYTES,
+            "use an algorithm with smaller signatures");
+      }
+      if (!library.verify(algorithm, pair.getPublic(), signature, MESSAGE)
+          || library.verify(algorithm, pair.getPublic(), signature, OTHER_MESSAGE)) {
+        throw new IllegalArgumentException(
+            provider.getName() + " cannot tell good signatures from bad ones");
+      }
+      return new CustomAlgorithm(
+          new SupportedAlgorithm(algorithm, form(algorithm, pair, signature), library),
+          SubjectPublicKeyInfo.getInstance(pair.getPublic().getEncoded()).getAlgorithm(),
+          algorithm.inCertificates().getAlgorithm(),
+          hash(algorithm, provider));
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      throw new CryptoConfigurationException(
+          "signature algorithm '" + algorithm + "'",
+          String.valueOf(e.getMessage()),
+          "describe it with the names that " + provider.getName() + " documents");
+    }
+  }
+
+  private static HashFunction hash(SignatureAlgorithm algorithm, Provider provider) {
+    if (algorithm.hash().equals("SHA-256")) {
+      return HashFunction.SHA256;
+    }
+    HashFunction function = HashFunction.of(algorithm.hash(), provider);
+    int length = function.hash().length();
+    if (length != PkiId.LENGTH) {
+      throw new IllegalArgumentException(
+          "hashes of %s have %s bytes, and PKI-IDs %s"
+              .formatted(algorithm.hash(), length, PkiId.LENGTH));
+    }
+    return function;
+  }
+
+  private static SignatureForm form(SignatureAlgorithm algorithm, KeyPair pair, Bytes signature) {
+    if (!(pair.getPublic() instanceof ECKey key) || EcdsaSignature.parse(signature).isEmpty()) {
+      return new SignatureForm.Raw();
+    }
+    return algorithm.hasLowS()
+        ? new SignatureForm.LowS(key.getParams().getOrder())
+        : new SignatureForm.Numbers();
+  }
+}

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.grpc;
+
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Connection;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecorator;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2LocalFlowController;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Enlarges the HTTP/2 receive windows that limit the throughput. A sender waits once it has sent as
+ * much as the window of a stream, until the receiver has told it, a round trip later, that this was
+ * read.
+ *
+ * <p>A window doubles, up to 8 MiB, if as much as it holds arrives within a few round trips. It
+ * does not while the node itself leaves data unread.
+ *
+ * <p>Windows are memory that remote nodes can use, so what all of them have grown by is limited.
+ * gRPC's own growth has no such limit, and applies to all streams of a connection. Thread-safe.
+ */
+final class ReceiveWindowTuner {
+
+  private static final int LARGEST = 8 * 1024 * 1024;
+
+  /** Differs from the pings of gRPC. */
+  private static final long PING = 0x6865617273617931L;
+
+  /**
+   * A window is large enough if it takes longer than this number of round trips to fill it. One
+   * that is too small takes two, since gRPC returns it in halves.
+   */
+  private static final int ROUND_TRIPS = 3;
+
+  private final long limit;
+  private final LongSupplier nanoTime;
+  private final AtomicLong granted = new AtomicLong();
+
+  /**
+   * Windows that can grow.
+   *
+   * @param limit how many bytes all windows together may grow by
+   * @param nanoTime the clock, in nanoseconds
+   */
+  ReceiveWindowTuner(long limit, LongSupplier nanoTime) {
+    this.limit = limit;
+    this.nanoTime = nanoTime;
+  }
+
+  /** How many bytes all windows of open streams together have grown by. */
+  long granted() {
+    return granted.get();
+  }
+
+  private boolean reserve(int bytes) {
+    if (granted.addAndGet(bytes) <= limit) {
+      return true;
+    }
+    granted.addAndGet(-bytes);
+    return false;
+  }
+
+  /** Lets the windows of a new connection grow. */
+  void watch(Channel connection) {
+    connection.pipeline().addFirst(new Installer());
+  }
+
+  /** Waits until gRPC has added its handler of HTTP/2, which it does after the TLS handshake. */
+  private final class Installer extends ChannelInboundHandlerAdapter {
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      context.fireChannelRead(bytes);
+      Http2ConnectionHandler http2 = context.pipeline().get(Http2ConnectionHandler.class);
+      if (http2 != null && !context.isRemoved()) {
+        context.pipeline().remove(this);
+        http2.decoder().frameListener(new Meter(http2));
+      }
+    }
+  }
+
+  /** Measures one stream of a connection at a time, on the event loop of the connection. */
+  private final class Meter extends Http2FrameListenerDecorator {
+
+    private final Http2ConnectionHandler http2;
+    private final Http2Connection.PropertyKey growth;
+    private int measured;
+    private int received;
+    private long begun;
+    private boolean pinged;
+    private long pingedAt;
+
+    /** The shortest one in nanoseconds; -1 before the first. */
+    private long roundTrip = -1;
+
+    Meter(Http2ConnectionHandler http2) {
+      super(http2.decoder().frameListener());
+      this.http2 = http2;
+      this.growth = http2.connection().newKey();
+      http2
+          .connection()
+          .addListener(
+              new Http2ConnectionAdapter() {
+                @Override
+                public void onStreamClosed(Http2Stream stream) {
+                  release(stream);
+                }
+              });
+    }
+
+    @Override
+    public int onDataRead(
+        ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean last)
+        throws Http2Exception {
+      int length = data.readableBytes() + padding;
+      int consumed = super.onDataRead(context, id, data, padding, last);
+      Http2Stream stream = http2.connection().stream(id);
+      if (stream != null && !last) {
+        measure(context, stream, length);
+      }
+      return consumed;
+    }
+
+    private void measure(ChannelHandlerContext context, Http2Stream stream, int length)
+        throws Http2Exception {
+      if (received == 0 || stream.id() != measured) {
+        measured = stream.id();
+        received = 0;
+        begun = nanoTime.getAsLong();
+      }
+      received += length;
+      int window = windows().initialWindowSize(stream);
+      boolean half = received >= window / 2 && received - length < window / 2;
+      if (half && !pinged) {
+        ping(context);
+      }
+      if (received >= window) {
+        boolean waiting = nanoTime.getAsLong() - begun <= ROUND_TRIPS * roundTrip;
+        if (waiting && windows().unconsumedBytes(stream) <= window / 2) {
+          enlarge(stream, window);
+        }
+        received = 0;
+      }
+    }
+
+    /** Fabric's servers permit any number of pings as long as they send data between them. */
+    private void ping(ChannelHandlerContext context) {
+      pinged = true;
+      pingedAt = nanoTime.getAsLong();
+      var ignored = http2.encoder().writePing(context, false, PING, context.newPromise());
+    }
+
+    @Override
+    public void onPingAckRead(ChannelHandlerContext context, long data) throws Http2Exception {
+      if (data == PING && pinged) {
+        pinged = false;
+        long latest = nanoTime.getAsLong() - pingedAt;
+        roundTrip = roundTrip < 0 ? latest : Math.min(roundTrip, latest);
+      } else {
+        super.onPingAckRead(context, data);
+      }
+    }
+
+    /** Doubles a window, and lets the connection have as much, if the limits permit it. */
+    private void enlarge(Http2Stream stream, int window) throws Http2Exception {
+      if (window > 0 && window <= LARGEST / 2 && reserve(window)) {
+        stream.setProperty(growth, grown(stream) + window);
+        windows().incrementWindowSize(stream, window);
+        Http2Stream all = http2.connection().connectionStream();
+        int missing = 2 * window - windows().initialWindowSize(all);
+        if (missing > 0) {
+          windows().incrementWindowSize(all, missing);
+        }
+      }
+    }
+
+    private void release(Http2Stream stream) {
+      granted.addAndGet(-grown(stream));
+      stream.removeProperty(growth);
+    }
+
+    private int grown(Http2Stream stream) {
+      Integer bytes = stream.getProperty(growth);
+      return bytes == null ? 0 : bytes;
+    }
+
+    private Http2LocalFlowController windows() {
+      return http2.connection().local().flowController();
+    }
+  }
+}

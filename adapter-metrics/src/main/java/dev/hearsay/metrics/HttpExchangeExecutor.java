@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.metrics;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs the exchanges of an HTTP server, each from the first byte of its request to the last one of
+ * its response, in a virtual thread of its own. So a slow client delays nobody else.
+ *
+ * <p>An exchange is interrupted if it exceeds the time limit, and the oldest one if there are more
+ * than {@link #MAX_EXCHANGES}. This closes its connection, because the server reads and writes with
+ * interruptible channels.
+ */
+final class HttpExchangeExecutor implements Executor {
+
+  /** How many exchanges run at once. One needs up to 100 KB for its buffers. */
+  static final int MAX_EXCHANGES = 100;
+
+  private final Duration timeLimit;
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1, Thread.ofVirtual().name("http-timer").factory());
+
+  /** The running exchanges with their time limits, the oldest first; guarded by this object. */
+  private final Map<Thread, Future<?>> running = new LinkedHashMap<>();
+
+  private boolean closed;
+
+  HttpExchangeExecutor(Duration timeLimit) {
+    this.timeLimit = timeLimit;
+    timer.setRemoveOnCancelPolicy(true);
+  }
+
+  /** Starts an exchange. If these threads are closed, the server closes the connection instead. */
+  @Override
+  public synchronized void execute(Runnable exchange) {
+    if (closed) {
+      throw new RejectedExecutionException("the server is closed");
+    }
+    if (running.size() >= MAX_EXCHANGES) {
+      interruptOldest();
+    }
+    Thread thread = Thread.ofVirtual().name("http-exchange").unstarted(() -> run(exchange));
+    running.put(
+        thread, timer.schedule(thread::interrupt, timeLimit.toMillis(), TimeUnit.MILLISECONDS));
+    thread.start();
+  }
+
+  private void run(Runnable exchange) {
+    try {
+      exchange.run();
+    } finally {
+      ended(Thread.currentThread());
+    }
+  }
+
+  private synchronized void ended(Thread thread) {
+    Future<?> limit = running.remove(thread);
+    if (limit != null) {
+      limit.cancel(false);
+    }
+  }
+
+  private void interruptOldest() {
+    Iterator<Map.Entry<Thread, Future<?>>> oldestFirst = running.entrySet().iterator();
+    Map.Entry<Thread, Future<?>> oldest = oldestFirst.next();
+    oldestFirst.remove();
+    oldest.getValue().cancel(false);
+    oldest.getKey().interrupt();
+  }
+
+  /** Starts no more exchanges, and interrupts those that do not end within {@code patience}. */
+  void close(Duration patience) {
+    List<Thread> last = stop();
+    Instant end = Instant.now().plus(patience);
+    try {
+      for (Thread thread : last) {
+        thread.join(Duration.between(Instant.now(), end));
+      }
+    } catch (InterruptedException hurry) {
+      Thread.currentThread().interrupt();
+    }
+    last.forEach(Thread::interrupt);
+    timer.shutdownNow();
+  }
+
+  private synchronized List<Thread> stop() {
+    closed = true;
+    return List.copyOf(running.keySet());
+  }
+}

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.configuration;
+
+import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.application.ledger.DurableFiles;
+import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.ledger.BlockLogDirectory;
+import dev.hearsay.ledger.NumberedFile;
+import dev.hearsay.wire.der.PemFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Where a node keeps its blocks and private data. The nodes of a machine often share the configured
+ * folder, so each has one of its own in there. It is named after the port at which the node was
+ * when it was created. A file in it says whose it is, so the node finds it at another port, too. If
+ * the node has another name than before, it finds it by the port.
+ */
+public final class DataDirectory {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final String PREFIX = "hearsay-";
+  private static final String OWNER = "owner";
+  private static final int MAX_OWNER_BYTES = 4_096;
+
+  private DataDirectory() {}
+
+  /** Where the block logs are in the folder of a node. */
+  public static Path ledgers(Path folder) {
+    return folder.resolve("ledgers");
+  }
+
+  /**
+   * Finds the folder of a node, which may not exist yet. Changes nothing.
+   *
+   * @param shared the configured folder
+   * @param port that of the node
+   * @param msp the MSP folder of the node
+   */
+  public static Path find(Path shared, int port, String mspId, Path msp) {
+    Path named = shared.resolve(PREFIX + port);
+    Optional<String> node = nameOf(mspId, msp);
+    if (node.isEmpty()) {
+      return named;
+    }
+    List<Path> folders = foldersIn(shared);
+    return folders.stream()
+        .filter(folder -> ownerOf(folder).filter(node.get()::equalsIgnoreCase).isPresent())
+        .findFirst()
+        .or(() ->
+            ownerOf(named).isEmpty() ? Optional.of(named) : ofEarlierName(mspId, named, folders))
+        .orElseGet(() -> NumberedFile.unused(named, "-", 2));
+  }
+
+  /**
+   * The folder that a node at the same port has left, if it is the only one. Its private data are
+   * for peers of the same organization.
+   */
+  private static Optional<Path> ofEarlierName(String mspId, Path named, List<Path> folders) {
+    String prefix = named.getFileName().toString();
+    List<Path> left =
+        folders.stream()
+            .filter(folder -> folder.getFileName().toString().startsWith(prefix))
+            .filter(folder ->
+                folder.getFileName().toString().substring(prefix.length()).matches("(-\\d+)?"))
+            .filter(folder -> ownerOf(folder).filter(owner -> isOf(mspId, owner)).isPresent())
+            .filter(folder -> !blockLogs(folder).isEmpty() && !isInUse(folder))
+            .toList();
+    return left.size() == 1 ? Optional.of(left.getFirst()) : Optional.empty();
+  }
+
+  private static boolean isOf(String mspId, String owner) {
+    String start = mspId + " ";
+    return owner.regionMatches(true, 0, start, 0, start.length());
+  }
+
+  /** Whether a node that runs has its blocks there. */
+  private static boolean isInUse(Path folder) {
+    return blockLogs(folder).stream().anyMatch(BlockLog::isInUse);
+  }
+
+  private static List<Path> blockLogs(Path folder) {
+    try (Stream<Path> files = Files.list(ledgers(folder))) {
+      return files
+          .filter(file -> file.getFileName().toString().endsWith(BlockLogDirectory.SUFFIX))
+          .toList();
+    } catch (IOException | UncheckedIOException none) {
+      return List.of();
+    }
+  }
+
+  private static List<Path> foldersIn(Path shared) {
+    try (Stream<Path> files = Files.list(shared)) {
+      return files
+          .filter(file -> file.getFileName().toString().startsWith(PREFIX))
+          .filter(Files::isDirectory)
+          .sorted()
+          .toList();
+    } catch (IOException | UncheckedIOException none) {
+      return List.of();
+    }
+  }
+
+  /** Organization and name of a node; empty if nobody owns the folder, or its file is damaged. */
+  private static Optional<String> ownerOf(Path folder) {
+    if (!Files.isRegularFile(folder.resolve(OWNER))) {
+      return Optional.empty(); // opening a pipe would block
+    }
+    try (InputStream file = Files.newInputStream(folder.resolve(OWNER))) {
+      String owner = new String(file.readNBytes(MAX_OWNER_BYTES), StandardCharsets.UTF_8).strip();
+      boolean isText =
+          owner.chars().noneMatch(each -> Character.isISOControl(each) || each == 0xFFFD);
+      return isText && owner.indexOf(' ') > 0 ? Optional.of(owner) : Optional.empty();
+    } catch (IOException nobody) {
+      return Optional.empty();
+    }
+  }
+
+  /** The name in the certificate, which stays when the certificate is renewed. */
+  private static Optional<String> nameOf(String mspId, Path msp) {
+    try (Stream<Path> files = Files.list(msp.resolve("signcerts"))) {
+      return files
+          .sorted()
+          .flatMap(file -> Certificate.parsePem(PemFile.read(file)).stream())
+          .map(Certificate::commonName)
+          .filter(name -> !name.isEmpty())
+          .findFirst()
+          .map(name -> mspId + " " + name);
+    } catch (IOException | UncheckedIOException unreadable) {
+      return Optional.empty(); // the node does not start, and says why
+    }
+  }
+
+  /**
+   * Creates the folder of a node unless it exists, and notes whose it is.
+   *
+   * @param folder what {@link #find} has found
+   * @param msp the MSP folder of the node
+   */
+  public static void claim(Path folder, String mspId, Path msp) {
+    Optional<String> node = nameOf(mspId, msp);
+    Optional<String> owner = ownerOf(folder);
+    if (node.isEmpty() || owner.equals(node)) {
+      return;
+    }
+    if (Files.notExists(folder)) {
+      tellOfOthers(folder);
+    } else if (owner.isPresent() && !owner.get().equalsIgnoreCase(node.get())) {
+      LOG.info(
+          "the node goes on with the blocks and private data in {}, which {} has stored at this"
+              + " port: if that is another node, give each its own peer.fileSystemPath",
+          folder,
+          owner.get());
+    }
+    try {
+      DurableFiles.createFolders(folder);
+      Path unfinished = folder.resolve(OWNER + ".part");
+      Files.writeString(unfinished, node.get());
+      DurableFiles.force(unfinished);
+      Files.move(unfinished, folder.resolve(OWNER), StandardCopyOption.REPLACE_EXISTING);
+      DurableFiles.forceName(folder.resolve(OWNER));
+    } catch (IOException unwritable) {
+      // whoever wants to store something there reports it
+    }
+  }
+
+  private static void tellOfOthers(Path folder) {
+    List<Path> others =
+        foldersIn(folder.resolveSibling("")).stream().filter(other -> !isInUse(other)).toList();
+    if (!others.isEmpty()) {
+      LOG.info("the node has stored nothing in {} yet", folder);
+      LOG.info(
+          "if the node had another name, organization or port before, its data are in one of {}:"
+              + " stop the node, put that folder in the place of the new one, and remove the file"
+              + " '{}' there",
+          others,
+          OWNER);
+    }
+  }
+}

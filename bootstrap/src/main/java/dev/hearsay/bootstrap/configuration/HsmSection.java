@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.configuration;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.pkcs11.TokenSettings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads where a private key is in an HSM: {@code peer.BCCSP.PKCS11}. */
+final class HsmSection {
+  private final ConfigValues values;
+
+  HsmSection(ConfigValues values) {
+    this.values = values;
+  }
+
+  /**
+   * Reads the settings.
+   *
+   * @param keystore the folder for keys in files
+   * @param hasFile whether there is one, which counts if no library is named
+   * @return empty if the key is in a file
+   * @throws SetupException if a setting is missing or malformed
+   */
+  Optional<HardwareModule> read(Path keystore, boolean hasFile) {
+    boolean isNamed = values.get(PeerKeys.KEY_PROVIDER).equals("PKCS11");
+    if (!isNamed || (hasFile && values.get(PeerKeys.TOKEN_LIBRARY).isEmpty())) {
+      return Optional.empty();
+    }
+    TokenSettings token =
+        new TokenSettings(
+            library(
+                required(
+                    PeerKeys.TOKEN_LIBRARY,
+                    "name its PKCS #11 library, or put the key in a file in " + keystore)),
+            required(PeerKeys.TOKEN_LABEL, "write the label of its token"),
+            required(PeerKeys.TOKEN_PIN, "set the variable " + PeerKeys.TOKEN_PIN.variable()));
+    List<KeyId> ids = values.get(PeerKeys.TOKEN_KEY_IDS);
+    String other = values.get(PeerKeys.TOKEN_KEY_ID);
+    return Optional.of(new HardwareModule(token, ski -> id(ski, ids, other)));
+  }
+
+  /** A name without a folder is one that the system looks up. */
+  private String library(String name) {
+    return name.contains("/") ? values.resolve(name).toString() : name;
+  }
+
+  private String required(Key<String> key, String remedy) {
+    String value = values.get(key);
+    if (value.isEmpty()) {
+      throw values.invalid(
+          key,
+          "the private key is in a hardware security module, as peer.BCCSP.Default says",
+          remedy);
+    }
+    return value;
+  }
+
+  /** The ID of a key in the token, as Fabric determines it. */
+  private static Bytes id(Bytes ski, List<KeyId> ids, String other) {
+    return ids.stream()
+        .filter(each -> each.ski().equals(ski.toHex()))
+        .map(KeyId::id)
+        .findFirst()
+        .or(() -> Optional.of(other).filter(id -> !id.isEmpty()))
+        .map(Bytes::utf8)
+        .orElse(ski);
+  }
+}

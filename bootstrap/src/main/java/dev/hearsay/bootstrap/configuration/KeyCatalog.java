@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.configuration;
+
+import dev.hearsay.cli.support.Nearest;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The known keys: those of {@link PeerKeys}, and those of Fabric that are accepted but ignored, so
+ * that a file written for Fabric can be used unchanged.
+ */
+final class KeyCatalog {
+  /** In this section, which belongs to this program alone, every unknown key is an error. */
+  private static final String OWN = "hearsay.";
+
+  /** An unknown key is an error if at most so many letters separate it from a known one. */
+  private static final int MISSPELT_LETTERS = 2;
+
+  /** Keys and sections that configure other parts of a Fabric peer. */
+  private static final List<String> FOREIGN =
+      List.of(
+          "peer.adminService.",
+          "peer.authentication.",
+          "peer.BCCSP.",
+          "peer.chaincodeAddress.",
+          "peer.chaincodeListenAddress.",
+          "peer.client.",
+          "peer.connectiontimeout.",
+          "peer.discovery.",
+          "peer.events.",
+          "peer.gateway.",
+          "peer.gomaxprocs.",
+          "peer.handlers.",
+          "peer.id.",
+          "peer.limits.",
+          "peer.localMspType.",
+          "peer.networkId.",
+          "peer.profile.",
+          "peer.validatorPoolSize.",
+          "chaincode.",
+          "ledger.",
+          "vm.");
+
+  private static final List<String> UNUSED =
+      List.of(
+          "peer.tls.serverhostoverride",
+          "metrics.enabled",
+          "metrics.reporter",
+          "metrics.interval",
+          "metrics.statsdReporter.address",
+          "metrics.statsdReporter.flushInterval",
+          "metrics.statsdReporter.flushBytes",
+          "metrics.promReporter.listenAddress",
+          "metrics.statsd.network",
+          "metrics.statsd.address",
+          "metrics.statsd.writeInterval",
+          "metrics.statsd.prefix",
+          "peer.gossip.stateInfoRetentionInterval",
+          "peer.gossip.skipBlockVerification",
+          "peer.gossip.nonBlockingCommitMode",
+          "peer.gossip.pvtData.pullRetryThreshold",
+          "peer.gossip.pvtData.pushAckTimeout",
+          "peer.gossip.pvtData.btlPullMargin",
+          "peer.gossip.pvtData.reconcileBatchSize",
+          "peer.gossip.pvtData.reconcileSleepInterval",
+          "peer.gossip.pvtData.reconciliationEnabled",
+          "peer.gossip.pvtData.skipPullingInvalidTransactionsDuringCommit",
+          "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.requiredPeerCount",
+          "peer.gossip.pvtData.implicitCollectionDisseminationPolicy.maxPeerCount",
+          "peer.gossip.state.enabled",
+          "peer.gossip.state.checkInterval",
+          "peer.gossip.state.responseTimeout",
+          "peer.gossip.state.batchSize",
+          "peer.gossip.state.blockBufferSize",
+          "peer.gossip.state.maxRetries",
+          "peer.gossip.state.channelSize",
+          "peer.deliveryclient.policy");
+
+  private final Map<String, Key<?>> byFoldedPath = new LinkedHashMap<>();
+
+  private KeyCatalog(Stream<Key<?>> keys) {
+    keys.forEach(key -> byFoldedPath.put(key.folded(), key));
+  }
+
+  /** The keys of Fabric 1.0 to 3.1. */
+  static KeyCatalog ofFabric() {
+    return new KeyCatalog(Stream.concat(PeerKeys.all().stream(), UNUSED.stream().map(Key::unused)));
+  }
+
+  /** The key with this path, in upper or lower case. */
+  Optional<Key<?>> find(String path) {
+    return Optional.ofNullable(byFoldedPath.get(Key.fold(path)));
+  }
+
+  /** All keys, those in use first. */
+  List<Key<?>> all() {
+    return List.copyOf(byFoldedPath.values());
+  }
+
+  /**
+   * A name that no program reads.
+   *
+   * @param name the key or variable
+   * @param nearest the most similar known name; empty unless the name is misspelled
+   * @param misspelt whether it is probably meant to be that one
+   */
+  record Unknown(String name, String nearest, boolean misspelt) {}
+
+  /** What is known of a key that a file contains; empty if a Fabric peer or this program has it. */
+  Optional<Unknown> unknown(String path) {
+    return find(path).isPresent() || FOREIGN.stream().anyMatch(section -> isIn(section, path, "."))
+        ? Optional.empty()
+        : Optional.of(unknown(path, OWN, all().stream().map(Key::path).toList()));
+  }
+
+  /** Like {@link #unknown} for a variable whose name begins like those of keys. */
+  Optional<Unknown> unknownVariable(String name) {
+    List<String> known = all().stream().map(Key::variable).toList();
+    return known.contains(name)
+            || FOREIGN.stream().anyMatch(section -> isIn(Key.variable(section), name, "_"))
+        ? Optional.empty()
+        : Optional.of(unknown(name, Key.variable(OWN), known));
+  }
+
+  private static Unknown unknown(String name, String own, List<String> known) {
+    if (isIn(own, name, "")) {
+      return new Unknown(
+          name, Nearest.to(name, known.stream().filter(key -> isIn(own, key, "")).toList()), true);
+    }
+    Optional<String> meant = Nearest.within(MISSPELT_LETTERS, name, known);
+    return new Unknown(name, meant.orElse(""), meant.isPresent());
+  }
+
+  /** Whether {@code name} is in a section or is that section, which ends with a separator. */
+  private static boolean isIn(String section, String name, String separator) {
+    return name.regionMatches(true, 0, section, 0, section.length())
+        || (name.length() < section.length() && section.equalsIgnoreCase(name + separator));
+  }
+}

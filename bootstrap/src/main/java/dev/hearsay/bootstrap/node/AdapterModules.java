@@ -1,0 +1,269 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.node;
+
+import com.google.common.base.Suppliers;
+import com.google.inject.Module;
+import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.privatedata.InMemoryTransientStore;
+import dev.hearsay.application.service.HeapLimits;
+import dev.hearsay.bootstrap.configuration.PeerSettings;
+import dev.hearsay.bootstrap.configuration.PeerSettings.AdapterNames;
+import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
+import dev.hearsay.bootstrap.plugin.AdapterCatalog;
+import dev.hearsay.bootstrap.plugin.AdapterCatalog.Chosen;
+import dev.hearsay.bootstrap.plugin.BlockStrategies;
+import dev.hearsay.bootstrap.plugin.PluginContext;
+import dev.hearsay.bootstrap.plugin.PluginMetrics;
+import dev.hearsay.bootstrap.plugin.Plugins;
+import dev.hearsay.bootstrap.wiring.BcCryptoModule;
+import dev.hearsay.bootstrap.wiring.CryptoAdapterModule;
+import dev.hearsay.bootstrap.wiring.GrpcOrdererModule;
+import dev.hearsay.bootstrap.wiring.GrpcTransportModule;
+import dev.hearsay.bootstrap.wiring.PrivateDataModule;
+import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
+import dev.hearsay.crypto.BcCrypto;
+import dev.hearsay.crypto.CryptoSettings;
+import dev.hearsay.crypto.signature.ProviderPreference;
+import dev.hearsay.crypto.signature.SignatureProvider;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.TransientStore;
+import dev.hearsay.domain.provider.ConfiguredNode;
+import dev.hearsay.domain.provider.CryptoProvider;
+import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.domain.provider.TransientStoreProvider;
+import dev.hearsay.domain.provider.TransportProvider;
+import dev.hearsay.domain.routing.StrategyProvider;
+import dev.hearsay.grpc.GrpcSettings;
+import dev.hearsay.grpc.GrpcTransports;
+import dev.hearsay.grpc.Listen;
+import dev.hearsay.grpc.TransportSecurity;
+import dev.hearsay.grpc.TransportSecurity.ClientAuth;
+import dev.hearsay.mvstore.MvTransientStore;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates the adapters of a process's nodes that the configuration names: those of this program, or
+ * those of plugins.
+ */
+final class AdapterModules {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  private final PeerSettings settings;
+  private final CompletableFuture<?> stop;
+  private final GrpcTransports transports;
+  private final IntFunction<Module> transport;
+  private final Chosen<Module> crypto;
+  private final Supplier<TransientStore> transientStore;
+  private final List<GossipMetrics> metrics;
+  private final StrategyProvider strategies;
+
+  /**
+   * Finds the adapters, and creates those for metrics.
+   *
+   * @param stop ends the wait for keys, which is long if an HSM does not respond
+   * @param closer closes what the nodes share
+   * @throws SetupException if there is no adapter with a configured name, or it cannot be loaded
+   */
+  AdapterModules(PeerSettings settings, CompletableFuture<?> stop, Closer closer) {
+    this.settings = settings;
+    this.stop = stop;
+    this.transports = closer.register(new GrpcTransports());
+    AdapterNames names = settings.adapters();
+    this.transport = findTransport(names.transport()).create();
+    this.crypto = findCrypto(names.crypto());
+    Chosen<TransientStore> store = findTransientStore(names.transientStore());
+    this.transientStore = Suppliers.memoize(() -> closer.register(store.create()));
+    this.strategies = BlockStrategies.find("hearsay.dissemination", names.dissemination());
+    this.metrics = names.metrics().stream().map(name -> openMetrics(name, closer)).toList();
+  }
+
+  private ConfiguredNode node() {
+    return node(settings.listen().port());
+  }
+
+  private ConfiguredNode node(int port) {
+    PeerSettings.PrivateData privateData = settings.privateData();
+    return new PluginContext(
+        new OrgId(settings.msp().id()),
+        settings.msp().folder(),
+        settings.msp().keystore(),
+        settings.listen().host(),
+        port,
+        credentials(),
+        largestMessage(),
+        privateData.folder(),
+        privateData.maxBytes());
+  }
+
+  private @Nullable TlsCredentials credentials() {
+    return settings.transport().security() instanceof TransportSecurity.MutualTls tls
+        ? new TlsCredentials(
+            tls.server().certificate(),
+            tls.server().key(),
+            tls.client().certificate(),
+            tls.client().key(),
+            roots(tls))
+        : null;
+  }
+
+  private static List<Path> roots(TransportSecurity.MutualTls tls) {
+    return tls.clientAuth() instanceof ClientAuth.Required(List<Path> clientRoots)
+        ? Stream.concat(tls.roots().stream(), clientRoots.stream()).distinct().toList()
+        : tls.roots();
+  }
+
+  /** The configured limit for received messages, or a lower one if the heap requires it. */
+  private int largestMessage() {
+    return HeapLimits.ofThisProcess()
+        .largestMessage(settings.transport().limits().sizes().receive());
+  }
+
+  // ---- transport
+
+  /**
+   * The module for the transport of a new node.
+   *
+   * @param port where it will serve; 0 for any free port
+   */
+  Module transport(int port) {
+    return transport.apply(port);
+  }
+
+  private Chosen<IntFunction<Module>> findTransport(String name) {
+    return AdapterCatalog.of(TransportProvider.class, this::transportOf)
+        .or(AdapterNames.DEFAULTS.transport(), () -> this::grpcTransport)
+        .find("hearsay.transport", name);
+  }
+
+  private IntFunction<Module> transportOf(TransportProvider plugin) {
+    return port -> new TransportAdapterModule(Plugins.create(plugin, node(port)));
+  }
+
+  private Module grpcTransport(int port) {
+    return new GrpcTransportModule(grpc(port), transports);
+  }
+
+  /** The module for the orderer client, which uses gRPC whatever the transport to peers is. */
+  Module orderers() {
+    return new GrpcOrdererModule(settings.ordererTransport(), transports);
+  }
+
+  private GrpcSettings grpc(int port) {
+    GrpcSettings configured = settings.transport();
+    return new GrpcSettings(
+        new Listen.OwnServer(settings.listen().host(), port),
+        configured.security(),
+        configured.timeouts(),
+        configured.keepalive(),
+        configured.limits().withReceive(largestMessage()));
+  }
+
+  /** Creates the strategy by which each node pushes blocks. */
+  StrategyProvider strategies() {
+    return strategies;
+  }
+
+  // ---- cryptography
+
+  /**
+   * Begins to read the keys and certificates of a new node.
+   *
+   * @return binds its cryptography, or fails with the exception that names the file
+   */
+  Module newCrypto() {
+    return crypto.create();
+  }
+
+  private Chosen<Module> findCrypto(String name) {
+    Chosen<Module> chosen =
+        AdapterCatalog.of(CryptoProvider.class, this::cryptoOf)
+            .or(AdapterNames.DEFAULTS.crypto(), () -> new BcCryptoModule(bouncyCastle()))
+            .find("hearsay.crypto", name);
+    if (!chosen.isBuiltIn() && settings.msp().module() != null) {
+      throw new SetupException(
+          "hearsay.crypto: '%s' reads its key from a file, not from the hardware module in peer.BCCSP; use bc, or a key in a file"
+              .formatted(name));
+    }
+    return chosen;
+  }
+
+  private Module cryptoOf(CryptoProvider plugin) {
+    return new CryptoAdapterModule(Plugins.create(plugin, node()));
+  }
+
+  /**
+   * Opens the node's keys and certificates on another thread: the crypto libraries take as long to
+   * load as everything else before the first use.
+   */
+  private Supplier<BcCrypto> bouncyCastle() {
+    ProviderPreference preference =
+        ProviderPreference.parse("hearsay.signatureProvider", settings.signatureProvider());
+    CryptoSettings own = CryptoSettings.of(settings.msp().folder(), settings.msp().id());
+    CompletableFuture<BcCrypto> opened =
+        CompletableFuture.supplyAsync(() -> open(own, SignatureProvider.select(preference)));
+    return () -> {
+      try {
+        CompletableFuture.anyOf(opened, stop).join();
+        opened.cancel(/* mayInterruptIfRunning= */ false); // no effect if the keys are open
+        return opened.join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof RuntimeException thrown ? thrown : e;
+      }
+    };
+  }
+
+  private BcCrypto open(CryptoSettings own, SignatureProvider provider) {
+    HardwareModule module = settings.msp().module();
+    return module == null
+        ? BcCrypto.open(own, settings.msp().keystore(), provider, Instant.now())
+        : BcCrypto.open(own, new HsmKeys(module), provider, Instant.now());
+  }
+
+  // ---- metrics and private data
+
+  /** Further listeners to the events of all nodes. */
+  List<GossipMetrics> metrics() {
+    return metrics;
+  }
+
+  private GossipMetrics openMetrics(String name, Closer closer) {
+    return PluginMetrics.open(PluginMetrics.find("hearsay.metrics", name), node(), closer);
+  }
+
+  /** The module for private data. All nodes share one store, which is opened on first use. */
+  Module privateData() {
+    return new PrivateDataModule(transientStore::get, settings.privateData().maxBlockRetention());
+  }
+
+  /** If the file cannot be used, this logs a warning, and all data is refused until it can. */
+  private static TransientStore openFile(PeerSettings.PrivateData settings) {
+    return MvTransientStore.open(
+        settings.folder().resolve("transientstore.mv"),
+        settings.maxBytes(),
+        failure ->
+            LOG.warn(
+                "{}; until then this node refuses private data, and endorsements that need it for"
+                    + " them fail; peer.fileSystemPath names the folder",
+                failure));
+  }
+
+  private Chosen<TransientStore> findTransientStore(String name) {
+    PeerSettings.PrivateData data = settings.privateData();
+    return AdapterCatalog.of(TransientStoreProvider.class, plugin -> Plugins.create(plugin, node()))
+        .or(AdapterNames.DEFAULTS.transientStore(), () -> openFile(data))
+        .or("memory", () -> new InMemoryTransientStore(data.maxBytes()))
+        .find("hearsay.transientStore", name);
+  }
+}

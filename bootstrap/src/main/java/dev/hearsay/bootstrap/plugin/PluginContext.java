@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.plugin;
+
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.provider.ConfiguredNode;
+import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.wire.ProtobufCodec;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node of this program, as plugins see it.
+ *
+ * @param credentials null without TLS
+ */
+public record PluginContext(
+    OrgId org,
+    Path mspFolder,
+    Path keystore,
+    String listenHost,
+    int listenPort,
+    @Nullable TlsCredentials credentials,
+    int maxMessageBytes,
+    Path dataFolder,
+    long maxPrivateDataBytes)
+    implements ConfiguredNode {
+
+  @Override
+  public Optional<TlsCredentials> tls() {
+    return Optional.ofNullable(credentials);
+  }
+
+  @Override
+  public MessageCodec codec() {
+    return new ProtobufCodec();
+  }
+
+  @Override
+  public InstantSource clock() {
+    return InstantSource.system();
+  }
+}

@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.TestPorts;
+import dev.hearsay.cli.client.AdminClient;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.ledger.ChannelFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The blocks that a node stores although no block log is named. */
+@Timeout(300)
+@Tag("slow")
+class DefaultLedgerTest {
+  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  @TempDir private Path temporary;
+  private final Endpoint admin = Endpoint.of("127.0.0.1", TestPorts.next());
+  private NodeFolder folder;
+  private Path data;
+
+  @BeforeEach
+  void generateKeys() {
+    data = temporary.resolve("data");
+    folder = new NodeFolder(temporary);
+    folder.with("hearsay.adminAddress", admin.text()).with("peer.fileSystemPath", data.toString());
+  }
+
+  private CommandInThread node(String... more) {
+    String config = folder.write("core.yaml").toString();
+    List<String> arguments = new ArrayList<>(List.of("node", "--config", config));
+    arguments.addAll(List.of("--channel", folder.channel("mychannel")));
+    arguments.addAll(List.of(more));
+    CommandInThread node = new CommandInThread(arguments.toArray(String[]::new));
+    node.awaitOutput("serving at");
+    return node;
+  }
+
+  private void publish(int blocks) {
+    CommandResult result = publishing(blocks);
+    assertThat(result.exitCode()).as(result.text()).isZero();
+  }
+
+  private CommandResult publishing(int blocks) {
+    return CommandResult.of(
+        "publish",
+        "--channel",
+        "mychannel",
+        "--orderer",
+        folder.ordererOrganization().toString(),
+        "--blocks",
+        String.valueOf(blocks),
+        "--admin",
+        admin.text());
+  }
+
+  private long height() throws InterruptedException {
+    try (AdminClient client = new AdminClient(admin)) {
+      return client.ledger(CHANNEL).height();
+    }
+  }
+
+  /** The block logs, without their indexes. */
+  private List<Path> stored() throws IOException {
+    if (!Files.exists(data)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.walk(data)) {
+      return files
+          .filter(file -> file.getFileName().toString().matches(".*[.]blocks([.]old-\\d+)?"))
+          .toList();
+    }
+  }
+
+  @Test
+  @Tag("smoke")
+  void nodeContinuesAtItsHeightAfterARestart() throws Exception {
+    try (CommandInThread _ = node()) {
+      publish(3);
+    }
+    try (CommandInThread _ = node()) {
+      assertThat(height()).isEqualTo(4);
+      publish(1);
+      assertThat(height()).isEqualTo(5);
+    }
+    assertThat(stored()).hasSize(1);
+  }
+
+  @Test
+  void nothingIsStoredIfItIsOff() throws Exception {
+    folder.with("hearsay.ledger", "off");
+    try (CommandInThread _ = node()) {
+      publish(1);
+    }
+    assertThat(stored()).isEmpty();
+  }
+
+  @Test
+  void blocksOfAnOlderNetworkArePutAside() throws Exception {
+    try (CommandInThread _ = node()) {
+      publish(2);
+    }
+    Path old = stored().getFirst();
+    byte[] before = Files.readAllBytes(old);
+    String address = folder.value("peer.listenAddress");
+    temporary = Files.createDirectory(temporary.resolve("again"));
+    folder = new NodeFolder(temporary);
+    folder.with("hearsay.adminAddress", admin.text()).with("peer.fileSystemPath", data.toString());
+    folder.with("peer.listenAddress", address);
+
+    try (LogCapture log = new LogCapture("hearsay.node");
+        CommandInThread _ = node()) {
+      assertThat(height()).isEqualTo(1);
+      publish(1);
+      assertThat(log.contains("holds blocks of another network", 1)).isTrue();
+    }
+
+    assertThat(stored()).hasSize(2);
+    assertThat(old.resolveSibling(old.getFileName() + ".old-1")).hasBinaryContent(before);
+  }
+
+  /** Starts a node beside a file that it cannot use as its ledger, and publishes a block. */
+  private void assertPutAside(Path unusable, String reason) throws Exception {
+    try (LogCapture log = new LogCapture("hearsay.node");
+        CommandInThread _ = node()) {
+      assertThat(height()).isEqualTo(1);
+      publish(1);
+
+      assertThat(log.contains(reason, 1)).as(log.lines().toString()).isTrue();
+    }
+    assertThat(unusable.resolveSibling(unusable.getFileName() + ".old-1")).exists();
+  }
+
+  /** Where the node keeps the blocks of the channel. */
+  private Path ledger() throws Exception {
+    try (CommandInThread _ = node()) {
+      assertThat(height()).isEqualTo(1);
+    }
+    return stored().getFirst();
+  }
+
+  @Test
+  void ledgerOfANewerVersionIsPutAside() throws Exception {
+    Path ledger = ledger();
+    Files.writeString(ledger, "HRSYLOG2");
+
+    assertPutAside(ledger, "it was written by a newer version of this program");
+  }
+
+  @Test
+  void ledgerOfAnotherChannelIsPutAside() throws Exception {
+    Path ledger = ledger();
+    ChannelFile other = folder.channels("other").getFirst();
+    Files.delete(ledger);
+    try (BlockLog blocks = BlockLog.open(ledger, 0)) {
+      blocks.append(0, other.block());
+    }
+
+    assertPutAside(ledger, "the file holds blocks of channel 'other', not of 'mychannel'");
+  }
+
+  @Test
+  void ledgerOfAnOlderNetworkWithoutBlocksIsPutAside() throws Exception {
+    Path ledger = ledger();
+    NodeFolder old = new NodeFolder(Files.createDirectory(temporary.resolve("old")));
+    ChannelFile genesis = old.channels("mychannel").getFirst();
+    Files.delete(ledger);
+    try (BlockLog blocks = BlockLog.open(ledger, 0)) {
+      blocks.append(0, genesis.block());
+    }
+
+    assertPutAside(ledger, "holds blocks of another network");
+  }
+
+  @Test
+  void ledgerThatCannotBeOpenedIsLeftAlone() throws Exception {
+    Path ledger = ledger();
+    Files.delete(ledger);
+    Files.createDirectory(ledger);
+
+    try (LogCapture log = new LogCapture("hearsay.node");
+        CommandInThread _ = node()) {
+      publish(1);
+
+      assertThat(height()).isEqualTo(2);
+      String line = "are not stored before the node starts again: hearsay.ledger: cannot open";
+      assertThat(log.contains(line, 1)).isTrue();
+    }
+    assertThat(stored()).containsExactly(ledger);
+  }
+
+  @Test
+  void ledgerThatAnotherNodeUsesIsLeftToIt() throws Exception {
+    Path ledger = ledger();
+    try (BlockLog _ = BlockLog.open(ledger, 0);
+        LogCapture log = new LogCapture("hearsay.node");
+        CommandInThread _ = node()) {
+      publish(1);
+
+      assertThat(height()).isEqualTo(2);
+      assertThat(log.contains("another node does that in the same folder", 1)).isTrue();
+    }
+    assertThat(stored()).containsExactly(ledger);
+  }
+
+  /** The process may write no larger files for a while, which is like a full disk. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void channelStandsStillWhileItsBlocksCannotBeStored() throws Exception {
+    folder.with("peer.gossip.orgLeader", "true"); // at whose orderer nobody answers
+    try (LogCapture log = new LogCapture("hearsay.node");
+        LogCapture delivery = new LogCapture("dev.hearsay.application.delivery");
+        CommandInThread node = node()) {
+      await().atMost(TIMEOUT).until(() -> delivery.contains("sends no blocks", 1));
+      publish(2);
+      Path ledger = stored().getFirst();
+      limitFiles(String.valueOf(Files.size(ledger) + 100));
+      try {
+        assertThat(publishing(1).text()).contains("cannot append to block log " + ledger);
+        await().atMost(TIMEOUT).until(() -> log.contains("'mychannel' stands still until", 1));
+      } finally {
+        limitFiles("unlimited");
+      }
+      await().atMost(TIMEOUT).until(() -> log.contains("'mychannel' goes on", 1));
+      await().atMost(TIMEOUT).until(() -> delivery.contains("sends no blocks", 2));
+
+      publish(2);
+      assertThat(height()).isEqualTo(6);
+      assertThat(node.err()).isEmpty();
+    }
+    try (CommandInThread _ = node()) {
+      assertThat(height()).isEqualTo(6);
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void nodeWithABlockLogOfTheUserEndsIfItCannotStoreABlock() throws Exception {
+    Path log = temporary.resolve("blocks.log");
+    try (CommandInThread node = node("--block-log", log.toString())) {
+      publish(30);
+      limitFiles(String.valueOf(Files.size(log) + 100));
+      try {
+        publishing(1);
+        assertThat(node.awaitEnd()).isEqualTo(1);
+      } finally {
+        limitFiles("unlimited");
+      }
+      assertThat(node.err()).contains("the node has stopped: cannot append to block log " + log);
+    }
+  }
+
+  /** Sets the limit that can be raised again. */
+  private static void limitFiles(String bytes) throws Exception {
+    String process = String.valueOf(ProcessHandle.current().pid());
+    Process limit =
+        new ProcessBuilder("prlimit", "--pid", process, "--fsize=" + bytes + ":")
+            .inheritIO()
+            .start();
+    assertThat(limit.waitFor()).isZero();
+  }
+
+  @Test
+  void nodeWithoutAFolderCountsItsBlocks() throws Exception {
+    Files.writeString(data, "a file");
+
+    try (LogCapture log = new LogCapture("hearsay.node");
+        CommandInThread _ = node()) {
+      publish(1);
+      assertThat(height()).isEqualTo(2);
+      assertThat(log.contains("so blocks are not stored", 1)).isTrue();
+    }
+  }
+}

@@ -1,0 +1,306 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hearsay.application.service.Await;
+import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.TestPorts;
+import dev.hearsay.bootstrap.configuration.PeerSettings.HardwareModule;
+import dev.hearsay.bootstrap.embed.EmbeddedNode;
+import dev.hearsay.bootstrap.embed.NodeBuilder;
+import dev.hearsay.bootstrap.plugin.PluginJar;
+import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
+import dev.hearsay.crypto.msp.PrivateKeySource.Found;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.pkcs11.SoftHsm;
+import dev.hearsay.pkcs11.TokenKey;
+import dev.hearsay.pkcs11.TokenSettings;
+import dev.hearsay.pkcs11.WithSoftHsm;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nodes whose private key is in an HSM. */
+@Timeout(300)
+@WithSoftHsm
+@Tag("slow")
+class HsmKeysTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  @TempDir private Path temporary;
+  private NodeFolder folder;
+
+  @BeforeEach
+  void configure() {
+    folder =
+        new NodeFolder(temporary)
+            .with("peer.gossip.aliveTimeInterval", "200ms")
+            .with("peer.gossip.aliveExpirationTimeout", "2s")
+            .with("peer.BCCSP.Default", "PKCS11")
+            .with("peer.BCCSP.PKCS11.Library", SoftHsm.library())
+            .with("peer.BCCSP.PKCS11.Label", SoftHsm.TOKEN)
+            .with("peer.BCCSP.PKCS11.Pin", SoftHsm.PIN);
+  }
+
+  @Test
+  void nodeReportsThatItsHsmIsDisconnectedAndRecovers() throws Exception {
+    SoftHsm.moveKey(folder.peer(0).mspFolder());
+    SoftHsm.moveKey(folder.peer(1).mspFolder());
+    String channel = folder.channel("mychannel");
+    int port = TestPorts.next();
+    folder.with("metrics.address", "127.0.0.1:" + port);
+    CopyOnWriteArrayList<String> failures = new CopyOnWriteArrayList<>();
+    try (LogCapture log = new LogCapture("hearsay.node");
+        NodeProcess first =
+            StartedNode.of(
+                folder.write("core.yaml"),
+                channel,
+                event -> {
+                  if (event instanceof GossipEvent.SigningFailed(String detail)) {
+                    failures.add(detail);
+                  }
+                })) {
+      String address = folder.value("peer.gossip.endpoint");
+      folder
+          .configureSecondPeer()
+          .with("peer.gossip.bootstrap", address)
+          .without("metrics.address");
+      try (NodeProcess second = StartedNode.of(folder.write("second.yaml"), channel)) {
+        await().atMost(TIMEOUT).until(() -> knows(second));
+
+        assertThat(health(port)).startsWith("200 ");
+
+        SoftHsm.setConnected(false);
+        try {
+          await().atMost(TIMEOUT).until(() -> !failures.isEmpty() && !knows(second));
+          assertThat(health(port)).startsWith("503 ").contains("cannot sign");
+          assertThat(ScrapedMetrics.of(port).value("gossip_signing_failures_total")).isPositive();
+        } finally {
+          SoftHsm.setConnected(true);
+        }
+
+        await().atMost(TIMEOUT).until(() -> knows(second) && knows(first));
+        await().atMost(TIMEOUT).until(() -> health(port).startsWith("200 "));
+        assertThat(failures.getFirst()).startsWith("signing failed: ").doesNotContain(SoftHsm.PIN);
+        assertThat(log.contains("ERROR cannot sign with the own key: signing failed: ", 1))
+            .isTrue();
+        assertThat(log.contains(SoftHsm.PIN, 1)).isFalse();
+      }
+    }
+  }
+
+  private static String health(int port) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/healthz")).build();
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
+      return response.statusCode() + " " + response.body();
+    }
+  }
+
+  private static boolean knows(NodeProcess node) {
+    return node.service().peers().size() == 1;
+  }
+
+  /** A leader without peers signs nothing but its requests to orderers. */
+  @Test
+  void requestToAnOrdererThatCannotBeSignedIsReported() throws Exception {
+    SoftHsm.moveKey(folder.peer(0).mspFolder());
+    int port = TestPorts.next();
+    folder
+        .with("metrics.address", "127.0.0.1:" + port)
+        .with("peer.gossip.orgLeader", "true")
+        .with(
+            "peer.deliveryclient.addressOverrides",
+            "[{from: 'orderer0.orderer:7050', to: '127.0.0.1:" + TestPorts.next() + "'}]");
+    try (LogCapture log = new LogCapture("dev.hearsay.application.delivery");
+        NodeProcess _ = StartedNode.of(folder.write("core.yaml"), folder.channel("mychannel"))) {
+      // Wait for the signatures of the start, so that the failure below is not one of theirs.
+      await().atMost(TIMEOUT).until(() -> log.contains("sends no blocks", 1));
+      SoftHsm.setConnected(false);
+      try {
+        await().atMost(TIMEOUT).until(() -> health(port).startsWith("503 "));
+      } finally {
+        SoftHsm.setConnected(true);
+      }
+
+      await().atMost(TIMEOUT).until(() -> health(port).startsWith("200 "));
+    }
+  }
+
+  @Test
+  void renewedCertificateHasItsKeyInTheModule() throws Exception {
+    Path msp = folder.peer(0).mspFolder();
+    SoftHsm.moveKey(msp);
+    try (NodeProcess node =
+        StartedNode.of(folder.write("core.yaml"), folder.channel("mychannel"))) {
+      PkiId former = node.service().selfMembershipInfo().pkiId();
+
+      RenewedFiles.renewIdentity(folder.peer(0), folder.firstOrg());
+      SoftHsm.moveKey(msp);
+      Await.result(node.renew(), TIMEOUT);
+
+      assertThat(node.service().selfMembershipInfo().pkiId()).isNotEqualTo(former);
+    }
+  }
+
+  @Test
+  void renewalThatFailedBecauseTheHsmWasUnavailableIsRetried() {
+    Bytes id = Bytes.hex(SoftHsm.moveKey(folder.peer(0).mspFolder()));
+    TokenSettings token = new TokenSettings(SoftHsm.library(), SoftHsm.TOKEN, SoftHsm.PIN);
+    HsmKeys keys = new HsmKeys(new HardwareModule(token, ski -> ski));
+    List<Found> taken = new ArrayList<>();
+    CredentialRenewal renewal =
+        new CredentialRenewal(
+            Bytes.utf8("old"),
+            () -> Bytes.utf8("new"),
+            () -> {
+              Found key = keys.find(id);
+              return () -> taken.add(key);
+            });
+    SoftHsm.setConnected(false);
+    try {
+      renewal.look();
+      renewal.look();
+    } finally {
+      SoftHsm.setConnected(true);
+    }
+    assertThat(taken).isEmpty();
+
+    for (int look = 0; look < CredentialRenewal.PATIENCE; look++) {
+      renewal.look();
+    }
+
+    assertThat(taken).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node", "check", "doctor"})
+  void unavailableHsmIsNotAnInvalidConfiguration(String command) {
+    SoftHsm.moveKey(folder.peer(0).mspFolder());
+    String configuration = folder.write("core.yaml").toString();
+    SoftHsm.setConnected(false);
+    try {
+      CommandResult result = CommandResult.of(command, "--config", configuration);
+
+      assertThat(result.exitCode()).isEqualTo(1);
+      assertThat(result.err().lines())
+          .singleElement()
+          .asString()
+          .startsWith("hearsay: ")
+          .contains("check the HSM")
+          .doesNotContain(SoftHsm.PIN);
+    } finally {
+      SoftHsm.setConnected(true);
+    }
+  }
+
+  /** SoftHSM blocks in {@code C_Initialize} while its configuration file is an empty pipe. */
+  @Test
+  @SuppressWarnings("try") // the pipe only has to stay open
+  void nodeCanBeStoppedWhileItsHsmBlocksTheStart() throws Exception {
+    Path pipe = temporary.resolve("softhsm2.conf");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    ProcessBuilder command =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                PluginJar.programClassPath(),
+                Main.class.getName(),
+                "node",
+                "--config",
+                folder.write("core.yaml").toString())
+            .redirectErrorStream(true)
+            .redirectOutput(temporary.resolve("out").toFile());
+    command.environment().put("SOFTHSM2_CONF", pipe.toString());
+    Process node = command.start();
+    try (OutputStream ignored = openOnceItIsRead(pipe)) {
+      node.destroy();
+
+      assertThat(node.waitFor()).as(Files.readString(temporary.resolve("out"))).isZero();
+    } finally {
+      node.destroyForcibly();
+    }
+  }
+
+  private static OutputStream openOnceItIsRead(Path pipe) throws Exception {
+    FutureTask<OutputStream> opening = new FutureTask<>(() -> Files.newOutputStream(pipe));
+    Thread.ofPlatform().daemon().start(opening);
+    return opening.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  @Test
+  @Tag("smoke")
+  void embeddedNodeUsesAKeyThatNobodyCanRead() {
+    Member member = folder.peer(0);
+    String id = SoftHsm.moveKey(member.mspFolder());
+    TokenSettings token = new TokenSettings(SoftHsm.library(), SoftHsm.TOKEN, SoftHsm.PIN);
+    TokenKey key = TokenKey.open(token, Bytes.hex(id));
+
+    try (EmbeddedNode first =
+            embedded(member).privateKey(key, TokenKey.provider()).endpoint("localhost:0").start();
+        EmbeddedNode second =
+            embedded(folder.peer(1)).endpoint("localhost:0").bootstrap(first.endpoint()).start()) {
+      await().atMost(TIMEOUT).until(() -> second.service().peers().size() == 1);
+    }
+  }
+
+  private static NodeBuilder embedded(Member member) {
+    return EmbeddedNode.member("Org1MSP", member.mspFolder().resolveSibling(""));
+  }
+
+  @Test
+  void keyThatIsNotInTheModuleIsReported() {
+    CommandResult result =
+        CommandResult.of("node", "--config", folder.write("core.yaml").toString());
+
+    assertThat(result.exitCode()).isEqualTo(2);
+    assertThat(result.err().lines())
+        .singleElement()
+        .asString()
+        .startsWith("hearsay: peer.BCCSP.PKCS11: token 'peers' of ")
+        .contains("has no private key with the ID ", "; ")
+        .doesNotContain(SoftHsm.PIN);
+  }
+
+  @Test
+  @Tag("smoke")
+  void doctorSignsWithTheKeyInTheModule() {
+    SoftHsm.moveKey(folder.peer(0).mspFolder());
+    String channel = folder.channel("mychannel", folder.firstOrgInChannel());
+
+    CommandResult result =
+        CommandResult.of(
+            "doctor", "--config", folder.write("core.yaml").toString(), "--channel", channel);
+
+    assertThat(result.text()).contains("peer0.org1 of Org1MSP").doesNotContain(SoftHsm.PIN);
+  }
+}

@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.connection;
+
+import dev.hearsay.domain.connection.ConnectionTimer.CloseTimeout;
+import dev.hearsay.domain.connection.Link.Purpose;
+import dev.hearsay.domain.event.GossipEvent.LinkClosed;
+import dev.hearsay.domain.handshake.HandshakeResult.Rejected;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.ConnectionInfo;
+import dev.hearsay.domain.message.EnumText;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.LinkEnd;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Closes links, and handles links that the peer or the transport has closed.
+ *
+ * <p>A link is either aborted at once or closed in an orderly way: this node finishes sending and
+ * waits until the peer has done so, too, for no longer than the grace period.
+ */
+final class LinkCloser {
+
+  private final ConnectionContext context;
+  private final Dialer dialer;
+  private final EndpointProbes probes;
+  private final MessageSender sender;
+
+  LinkCloser(
+      ConnectionContext context, Dialer dialer, EndpointProbes probes, MessageSender sender) {
+    this.context = context;
+    this.dialer = dialer;
+    this.probes = probes;
+    this.sender = sender;
+  }
+
+  // ---- links that were never open ----
+
+  /** Aborts a link because of what the peer sent. The peer gets the reason without the detail. */
+  void reject(Link link, Rejection reason, String detail, Now now) {
+    context.countRejection(reason, link.address(), detail);
+    if (!link.isDown()) {
+      context.comm().abort(link.id(), reason.name());
+    }
+    handshakeFailed(link, false, reason, detail, now);
+  }
+
+  /** Aborts a link for a reason that is not the peer's fault. */
+  void abort(Link link, String reason, Now now) {
+    context.comm().abort(link.id(), reason);
+    handshakeFailed(link, false, Rejection.UNREACHABLE, reason, now);
+  }
+
+  /** Aborts a link if it is not open yet, and reports that to nobody. */
+  void abortPending(Link link, String reason) {
+    if (link.handshakeInfo().isPresent() || link.state() instanceof Link.State.Dialling) {
+      context.comm().abort(link.id(), reason);
+      context.links().remove(link);
+    }
+  }
+
+  /** Closes, in an orderly way, a link that is not needed after its handshake. */
+  void discard(Link link) {
+    link.setState(new Link.State.Discarded());
+    finish(link);
+  }
+
+  private void handshakeFailed(
+      Link link, boolean answered, Rejection reason, String detail, Now now) {
+    context.links().remove(link);
+    switch (link.purpose()) {
+      case Purpose.Inbound ignored -> {}
+      case Purpose.Connect dial -> dialer.failed(dial, answered, reason.explained(detail), now);
+      case Purpose.Identify dial -> probes.identifyFailed(dial, reason, detail, now);
+    }
+  }
+
+  // ---- open links ----
+
+  /** Aborts an open link because of what the peer sent. */
+  void rejectOpenLink(Link link, Rejection reason, String detail, Now now) {
+    if (link.state() instanceof Link.State.Open open) {
+      context.countRejection(reason, open.peerId().toString(), detail);
+      context.comm().abort(link.id(), reason.name());
+      closed(link, open.connection(), false, reason.name(), now);
+    }
+  }
+
+  /**
+   * Closes an open link in an orderly way.
+   *
+   * @param reading whether messages that still arrive are handled
+   */
+  void close(Link link, boolean reading) {
+    if (link.state() instanceof Link.State.Open open) {
+      context.links().close(link, new Link.State.Closing(open.connection(), reading));
+      context.links().findPeer(open.peerId()).ifPresent(peer -> peer.stopUsing(link));
+      finish(link);
+    }
+  }
+
+  /** Closes all links to a peer in an orderly way, and handles no more messages from it. */
+  void closeAll(Peer peer) {
+    peer.openLinks().forEach(link -> close(link, false));
+    peer.ownLink()
+        .ifPresent(own -> {
+          if (own.state() instanceof Link.State.Closing closing) {
+            own.setState(new Link.State.Closing(closing.connection(), false));
+          }
+        });
+  }
+
+  private void finish(Link link) {
+    context.schedule(context.settings().grace(), new CloseTimeout(link.id()));
+    context.comm().finish(link.id());
+  }
+
+  /** Aborts a link that this node has closed, if the peer has not done so in time. */
+  void closeTimeout(Link link, Now now) {
+    if (link.state() instanceof Link.State.Closing
+        || link.state() instanceof Link.State.Discarded) {
+      context.comm().abort(link.id(), "ended");
+      linkDown(link, LinkEnd.CLOSED_HERE, "did not end in time", now);
+    }
+  }
+
+  // ---- links that are gone ----
+
+  /** A link is gone, or could not be established. */
+  void linkDown(Link link, LinkEnd cause, String detail, Now now) {
+    boolean identify = link.purpose() instanceof Purpose.Identify;
+    switch (link.state()) {
+      case Link.State.Open open -> {
+        rejectionOf(cause)
+            .ifPresent(reason -> context.countRejection(reason, open.peerId().toString(), detail));
+        closed(link, open.connection(), cause == LinkEnd.FAILED, textOf(cause, detail), now);
+      }
+      case Link.State.Closing(var connection, var ignored) ->
+          closed(link, connection, false, "closed here", now);
+      case Link.State.Discarded ignored -> context.links().remove(link);
+      case Link.State.HandshakeDecided(var ignored, Rejected rejected) -> {
+        link.down();
+        reject(link, rejected.reason(), rejected.detail(), now);
+      }
+      // The peer may close the link as soon as it has sent its handshake: that identifies it.
+      case Link.State.VerifyingHandshake ignored when identify -> link.down();
+      case Link.State.HandshakeDecided ignored when identify -> link.down();
+      case Link.State.Dialling ignored -> failed(link, false, cause, detail, now);
+      case Link.State.AwaitingHandshake ignored -> failed(link, true, cause, detail, now);
+      case Link.State.VerifyingHandshake ignored -> failed(link, true, cause, detail, now);
+      case Link.State.HandshakeDecided ignored -> failed(link, true, cause, detail, now);
+    }
+  }
+
+  private void failed(Link link, boolean established, LinkEnd cause, String detail, Now now) {
+    Optional<Rejection> rejection = rejectionOf(cause);
+    rejection.ifPresent(reason -> context.countRejection(reason, link.address(), detail));
+    handshakeFailed(
+        link,
+        established && rejection.isEmpty(),
+        rejection.orElse(Rejection.UNREACHABLE),
+        textOf(cause, detail),
+        now);
+  }
+
+  private static Optional<Rejection> rejectionOf(LinkEnd cause) {
+    return switch (cause) {
+      case GARBAGE -> Optional.of(Rejection.MALFORMED_MESSAGE);
+      case OVERSIZED -> Optional.of(Rejection.OVERSIZED_MESSAGE);
+      case DIAL_FAILED, COMPLETED, FAILED, CLOSED_HERE -> Optional.empty();
+    };
+  }
+
+  private static String textOf(LinkEnd cause, String detail) {
+    String text = EnumText.of(cause);
+    return detail.isEmpty() ? text : text + ": " + detail;
+  }
+
+  /** Removes a link that was open, and has the peer dialled again if that is needed. */
+  private void closed(Link link, ConnectionInfo connection, boolean lost, String cause, Now now) {
+    PkiId id = connection.peer().pkiId();
+    Peer peer = context.links().obtainPeer(id, now);
+    Link.State last = link.state();
+    context.links().remove(link);
+    peer.remove(link);
+    context.emit(new LinkClosed(link.id(), id, cause));
+    sender.flush(peer);
+    if (last instanceof Link.State.Open open && !peer.isConnected()) {
+      Duration age = now.since(open.sinceNanos());
+      dialer.onDisconnected(peer, lost, age, now);
+    } else {
+      dialer.onOwnLinkClosed(peer, now);
+    }
+    context.links().removeIfIdle(peer);
+  }
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.domain.connection;
+
+import dev.hearsay.domain.connection.ConnectionTimer.DuplicateLinkTimeout;
+import dev.hearsay.domain.connection.Link.Purpose;
+import dev.hearsay.domain.event.GossipEvent.LinkOpened;
+import dev.hearsay.domain.handshake.HandshakeResult.Accepted;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.message.ConnectionInfo;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.LinkInfo;
+import dev.hearsay.domain.time.Now;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Opens a link after its handshake, if the authenticated peer is one that this node wants to be
+ * connected to, and resolves duplicate links.
+ *
+ * <p>Two peers that dial each other at the same time get two links. A Fabric peer then closes one
+ * of them by itself. If both are still open after the grace period, the side with the greater
+ * PKI-ID closes the one that it dialled. Links that the peer dialled are never closed for this
+ * reason: a Fabric peer would lose messages and presume this node dead (comm §11).
+ */
+final class LinkOpener {
+
+  private final ConnectionContext context;
+  private final Dialer dialer;
+  private final EndpointProbes probes;
+  private final MessageSender sender;
+  private final MessageReceiver receiver;
+  private final LinkCloser closing;
+
+  LinkOpener(
+      ConnectionContext context,
+      Dialer dialer,
+      EndpointProbes probes,
+      MessageSender sender,
+      MessageReceiver receiver,
+      LinkCloser closing) {
+    this.context = context;
+    this.dialer = dialer;
+    this.probes = probes;
+    this.sender = sender;
+    this.receiver = receiver;
+    this.closing = closing;
+  }
+
+  /** The peer is authenticated, and this node's own handshake is sent. */
+  void accepted(Link link, LinkInfo info, Accepted accepted, Now now) {
+    ValidatedIdentity peer = accepted.peer();
+    boolean self = context.isSelf(peer.pkiId());
+    switch (link.purpose()) {
+      case Purpose.Inbound ignored when accepted.probe() -> identifiedBy(link, peer, now);
+      case Purpose ignored when self -> closing.reject(link, Rejection.SELF_CONNECTION, "", now);
+      case Purpose.Inbound ignored -> open(link, info, accepted, now);
+      case Purpose.Dial ignored when accepted.probe() ->
+          closing.reject(link, Rejection.HANDSHAKE_EXPECTED, "answered with a probe", now);
+      case Purpose.Identify dial -> identified(link, dial, peer, now);
+      case Purpose.Connect dial -> connected(link, dial, info, accepted, now);
+    }
+  }
+
+  /** The peer only wants to know who this node is. */
+  private void identifiedBy(Link link, ValidatedIdentity peer, Now now) {
+    closing.discard(link);
+    if (!context.isSelf(peer.pkiId())) {
+      context.listener().proved(peer, now);
+    }
+  }
+
+  private void identified(Link link, Purpose.Identify dial, ValidatedIdentity peer, Now now) {
+    if (link.isDown()) {
+      context.links().remove(link);
+    } else {
+      closing.discard(link);
+    }
+    probes.identified(dial, peer, now);
+  }
+
+  /**
+   * The peer at a dialled endpoint may have a new identity. It is accepted instead of the expected
+   * one if it is of the same organization.
+   */
+  private void connected(
+      Link link, Purpose.Connect dial, LinkInfo info, Accepted accepted, Now now) {
+    ValidatedIdentity actual = accepted.peer();
+    if (actual.pkiId().equals(dial.peer())) {
+      dialer.succeeded(dial);
+      openOwn(link, info, accepted, now);
+    } else if (context.orgOf(dial.peer()).filter(actual.org()::equals).isPresent()) {
+      dialer.succeeded(dial);
+      context
+          .links()
+          .findPeer(dial.peer())
+          .ifPresent(expected ->
+              dialer.abandon(expected, "another peer answers at " + dial.endpoint(), now));
+      openOwn(link, info, accepted, now);
+      context.listener().identitySwitched(dial.peer(), actual, now);
+    } else {
+      String detail = actual.pkiId() + " of " + actual.org() + " instead of " + dial.peer();
+      closing.reject(link, Rejection.UNEXPECTED_PEER, detail, now);
+    }
+  }
+
+  /** Opens a link that this node dialled, unless it has already dialled that peer. */
+  private void openOwn(Link link, LinkInfo info, Accepted accepted, Now now) {
+    PkiId id = accepted.peer().pkiId();
+    if (context.links().findPeer(id).flatMap(Peer::ownLink).isPresent()) {
+      context.countRejection(Rejection.TOO_MANY_LINKS, id.toString(), "a second link from here");
+      closing.discard(link);
+    } else {
+      open(link, info, accepted, now);
+    }
+  }
+
+  private void open(Link link, LinkInfo info, Accepted accepted, Now now) {
+    ValidatedIdentity identity = accepted.peer();
+    ConnectionInfo connection =
+        new ConnectionInfo(link.id(), identity, accepted.proof(), info.remoteAddress());
+    Peer peer = context.links().obtainPeer(identity.pkiId(), now);
+    context.links().open(link, new Link.State.Open(connection, now.elapsedNanos()));
+    peer.add(link);
+    dialer.onLinkOpened(peer);
+    context.emit(new LinkOpened(link.id(), peer.id(), identity.org(), info.remoteAddress()));
+    limitLinks(peer, now);
+    context.listener().proved(identity, now);
+    sender.flush(peer);
+    receiver.requestMore(link);
+  }
+
+  // ---- duplicate links ----
+
+  /**
+   * Closes the oldest inbound link of a peer that has too many: it is the most likely to be dead,
+   * since the peer has opened others after it.
+   */
+  private void limitLinks(Peer peer, Now now) {
+    List<Link> inbound = peer.openInboundLinks();
+    if (inbound.size() > context.settings().links().inboundPerPeer()) {
+      closing.rejectOpenLink(
+          inbound.getFirst(), Rejection.TOO_MANY_LINKS, "the oldest gives way", now);
+    }
+    if (!inbound.isEmpty() && peer.ownLink().filter(Link::isOpen).isPresent()) {
+      context.schedule(context.settings().grace(), new DuplicateLinkTimeout(peer.id()));
+    }
+  }
+
+  /** The grace period of duplicate links is over. Links that opened later get their own. */
+  void closeDuplicate(PkiId id, Now now) {
+    if (context.self().pkiId().compareTo(id) > 0) {
+      context.links().findPeer(id).ifPresent(peer -> closeDuplicate(peer, now));
+    }
+  }
+
+  private void closeDuplicate(Peer peer, Now now) {
+    Optional<Link> own = peer.ownLink().filter(link -> isOld(link, now));
+    if (own.isPresent() && peer.openInboundLinks().stream().anyMatch(link -> isOld(link, now))) {
+      closing.close(own.get(), true);
+      sender.flush(peer);
+    }
+  }
+
+  private boolean isOld(Link link, Now now) {
+    return link.state() instanceof Link.State.Open open
+        && now.hasPassed(context.settings().grace(), open.sinceNanos());
+  }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.containers;
+
+import java.time.Duration;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.testcontainers.containers.ContainerLaunchException;
+import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
+
+/**
+ * Waits until a container has logged a text. Unlike the strategy of Testcontainers it fails as soon
+ * as the process has ended.
+ */
+final class LogLineWaitStrategy extends AbstractWaitStrategy {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  private final String text;
+
+  LogLineWaitStrategy(String text) {
+    this.text = text;
+  }
+
+  @Override
+  protected void waitUntilReady() {
+    try {
+      Awaitility.await()
+          .atMost(startupTimeout)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(POLL_INTERVAL)
+          .until(() -> !waitStrategyTarget.isRunning() || isLogged());
+    } catch (ConditionTimeoutException late) {
+      throw new ContainerLaunchException(
+          "not ready after %s ms: no '%s' in the log".formatted(startupTimeout.toMillis(), text),
+          late);
+    }
+    if (!isLogged()) {
+      throw new ContainerLaunchException("the process has ended");
+    }
+  }
+
+  private boolean isLogged() {
+    return waitStrategyTarget.getLogs().contains(text);
+  }
+}

@@ -1,0 +1,466 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.memory;
+
+import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.port.LinkEnd;
+import dev.hearsay.domain.port.LinkInfo;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node's end of a link. Owned by its {@link MemoryComm}; used under the network's lock only.
+ *
+ * <p>States: dialling (outbound links only), up, down. What the other side sends is in {@code
+ * inTransit} until the {@link Delivery} runs it, then a message is in {@code unread} until the node
+ * requests it. If the writer's {@link Uplink} is limited, a message first waits in the writer's
+ * {@code flow}.
+ */
+final class MemoryLinkEnd {
+
+  /** What a message counts for beside its own bytes, so that empty ones fill a window too. */
+  private static final int OVERHEAD = 16;
+
+  private static final String RESET = "connection reset";
+
+  private enum State {
+    DIALLING,
+    UP,
+    DOWN
+  }
+
+  /** What one side of a link sends to the other. */
+  private sealed interface Signal {
+
+    /** The dial was accepted. */
+    record Opened(LinkInfo info) implements Signal {}
+
+    /**
+     * An envelope.
+     *
+     * @param cost what reading it gives back to the writer's window
+     */
+    record Message(Envelope envelope, long cost) implements Signal {}
+
+    /** Stands for an envelope that was lost, so that the writer's window does not shrink. */
+    record Lost(long cost) implements Signal {}
+
+    /** The writer may write more. */
+    record Writable() implements Signal {}
+
+    /** The link ended. */
+    record Ended(LinkEnd cause, String detail) implements Signal {}
+  }
+
+  /** A signal on its way to this side. */
+  private static final class InTransit {
+    private final Signal signal;
+    private boolean arrived;
+
+    InTransit(Signal signal) {
+      this.signal = signal;
+    }
+  }
+
+  private final MemoryComm owner;
+  private final LinkId id;
+  private final int windowBytes;
+
+  /** In the order of sending, which is the order of handling, as on a TCP connection. */
+  private final Queue<InTransit> inTransit = new ArrayDeque<>();
+
+  /** When the last of them was sent: see {@link Delivery#moment()}. */
+  private long lastSent = Delivery.ON_ITS_OWN;
+
+  private final Deque<Signal.Message> unread = new ArrayDeque<>();
+
+  /** The other side and the direction towards it; null until the dial reaches a node. */
+  private @Nullable MemoryLinkEnd far;
+
+  private @Nullable LinkDirection direction;
+  private State state = State.DIALLING;
+
+  /** What this side has written and not sent yet; null unless the node's uplink is limited. */
+  private Uplink.@Nullable Flow flow;
+
+  /** How many messages the node has requested and not received yet. */
+  private long requested;
+
+  /** What this side has read, and what it has written to the other side, in bytes that count. */
+  private long readBytes;
+
+  private long writtenBytes;
+
+  /** Whether the node was asked to wait before it writes more. */
+  private boolean stalled;
+
+  /** The other side has finished writing: the link ends when all is read. */
+  private boolean completing;
+
+  /**
+   * The other side does not know that this one is down; its next message is answered by a reset.
+   */
+  private boolean halfOpen;
+
+  /** Nothing is answered, not even by a reset. */
+  private boolean mute;
+
+  MemoryLinkEnd(MemoryComm owner, LinkId id, int windowBytes) {
+    this.owner = owner;
+    this.id = id;
+    this.windowBytes = windowBytes;
+  }
+
+  LinkId id() {
+    return id;
+  }
+
+  /** The name of the node on the other side; empty until the dial reaches it. */
+  Optional<String> farName() {
+    return Optional.ofNullable(far).map(MemoryLinkEnd::ownerName);
+  }
+
+  String ownerName() {
+    return owner.name();
+  }
+
+  boolean isDialling() {
+    return state == State.DIALLING;
+  }
+
+  boolean isUp() {
+    return state == State.UP;
+  }
+
+  // ---- opening
+
+  /**
+   * Connects a dialling side with the side of the node that it reached. The acceptor is up at once,
+   * the dialler when it receives the answer.
+   */
+  static void connect(
+      MemoryLinkEnd dialler, LinkInfo diallerInfo, MemoryLinkEnd acceptor, LinkInfo acceptorInfo) {
+    dialler.attach(acceptor);
+    acceptor.attach(dialler);
+    acceptor.signal(new Signal.Opened(diallerInfo));
+    acceptor.open(acceptorInfo);
+  }
+
+  private void attach(MemoryLinkEnd other) {
+    far = other;
+    direction = owner.network().direction(ownerName(), other.ownerName());
+  }
+
+  /** The dial fails; {@code from} is the name of the node that refuses it. */
+  void refuseDial(String from, String detail) {
+    receive(new Signal.Ended(LinkEnd.DIAL_FAILED, detail), from, Duration.ZERO);
+  }
+
+  /** The dial, or the answer to it, was lost: it fails after the transport's timeout. */
+  void timeOutDial() {
+    owner.after(
+        MemoryNetwork.DIAL_TIMEOUT,
+        () -> {
+          if (isDialling()) {
+            abandon(LinkEnd.FAILED, "dial timed out");
+            owner.report(listener -> listener.linkDown(id, LinkEnd.DIAL_FAILED, "dial timed out"));
+          }
+        });
+  }
+
+  private void open(LinkInfo info) {
+    state = State.UP;
+    owner.report(listener -> listener.linkUp(id, info));
+  }
+
+  // ---- calls of the node
+
+  void request(int messages) {
+    requested += messages;
+    if (!unread.isEmpty()) {
+      owner.later(this::readRequested);
+    }
+  }
+
+  /** Returns whether more can be written at once. */
+  boolean write(Envelope envelope) {
+    MemoryLinkEnd to = far;
+    LinkDirection way = direction;
+    if (state != State.UP || to == null || way == null) {
+      return false;
+    }
+    way.countWritten(envelope);
+    long cost = (long) OVERHEAD + envelope.weight();
+    writtenBytes += cost;
+    stalled = isWindowFull(to);
+    LinkBreak linkBreak = way.linkBreak();
+    if (linkBreak == LinkBreak.BOTH) {
+      breakOff(RESET);
+      return false;
+    }
+    send(envelope, () -> to.receive(way.pass(envelope), cost, ownerName()));
+    if (linkBreak == LinkBreak.WRITER) {
+      drainAndEnd(LinkEnd.FAILED, RESET);
+      reportLater(LinkEnd.FAILED, RESET);
+    }
+    return !stalled && state == State.UP;
+  }
+
+  private void send(Envelope envelope, Runnable onSent) {
+    if (flow == null) {
+      flow = owner.network().uplink(ownerName()).map(Uplink::newFlow).orElse(null);
+    }
+    if (flow == null) {
+      onSent.run();
+    } else {
+      flow.send(WireSize.of(envelope), onSent);
+    }
+  }
+
+  private void discardUnsent() {
+    if (flow != null) {
+      flow.discard();
+    }
+  }
+
+  private boolean isWindowFull(MemoryLinkEnd reader) {
+    return writtenBytes - reader.readBytes >= windowBytes;
+  }
+
+  /** Ends the link from here; the other side reads what was sent, then learns the cause. */
+  void end(LinkEnd cause, String detail) {
+    if (state != State.DOWN) {
+      abandon(cause, detail);
+      reportLater(LinkEnd.CLOSED_HERE, detail);
+    }
+  }
+
+  /**
+   * Ends the link from here without a report to this node. Only a completed link still sends what
+   * is waiting for the uplink.
+   */
+  void abandon(LinkEnd cause, String detail) {
+    if (cause != LinkEnd.COMPLETED) {
+      discardUnsent();
+    }
+    drainAndEnd(cause, detail);
+  }
+
+  private void drainAndEnd(LinkEnd cause, String detail) {
+    stopReading();
+    Signal ended = new Signal.Ended(cause, detail);
+    if (flow == null) {
+      signal(ended);
+    } else {
+      flow.whenDrained(() -> signal(ended));
+    }
+  }
+
+  // ---- faults
+
+  /** The link breaks: both sides report it. */
+  void breakOff(String detail) {
+    discardUnsent();
+    if (state == State.DOWN) {
+      return;
+    }
+    LinkEnd cause = isDialling() ? LinkEnd.DIAL_FAILED : LinkEnd.FAILED;
+    shut();
+    reportLater(cause, detail);
+    if (far != null) {
+      far.breakOff(detail);
+    }
+  }
+
+  /**
+   * This side loses the link and reports it. The other side takes it for up: what it writes is
+   * lost, and is not answered before {@link #unmute()}.
+   */
+  void loseSilently(String detail) {
+    shut();
+    halfOpen = true;
+    mute = true;
+    reportLater(LinkEnd.FAILED, detail);
+  }
+
+  /** From now on the next message after {@link #loseSilently} is answered by a reset. */
+  void unmute() {
+    mute = false;
+  }
+
+  // ---- what comes from the other side
+
+  /** Sends something other than an envelope, unless a condition suppresses it. */
+  private void signal(Signal signal) {
+    MemoryLinkEnd to = far;
+    LinkDirection way = direction;
+    if (to == null || way == null) {
+      return;
+    }
+    if (way.access() != Access.SILENT) {
+      to.receive(signal, ownerName(), way.signalDelay());
+    } else if (signal instanceof Signal.Opened) {
+      to.timeOutDial();
+    } else {
+      halfOpen = true;
+    }
+  }
+
+  /** Receives the copies of one envelope. The first one, or its loss, returns its cost. */
+  private void receive(List<Passage> copies, long cost, String from) {
+    if (copies.isEmpty()) {
+      receive(new Signal.Lost(cost), from, Duration.ZERO);
+    }
+    long open = cost;
+    for (Passage copy : copies) {
+      Signal.Message message = new Signal.Message(copy.envelope(), open);
+      if (copy.inOrder()) {
+        receive(message, from, copy.delay());
+      } else {
+        deliver(message, from, copy.delay(), () -> handle(message));
+      }
+      open = 0;
+    }
+  }
+
+  /**
+   * Receives something that is handled after everything that was sent before it. It needs no
+   * delivery of its own if something was sent at the same moment.
+   */
+  private void receive(Signal signal, String from, Duration delay) {
+    InTransit item = new InTransit(signal);
+    long moment = owner.network().moment();
+    boolean travelsWithLast =
+        moment != Delivery.ON_ITS_OWN && moment == lastSent && !inTransit.isEmpty();
+    inTransit.add(item);
+    if (travelsWithLast && delay.isZero()) {
+      item.arrived = true;
+      return;
+    }
+    lastSent = moment;
+    deliver(
+        signal,
+        from,
+        delay,
+        () -> {
+          item.arrived = true;
+          handleArrived();
+        });
+  }
+
+  private void deliver(Signal signal, String from, Duration delay, Runnable arrival) {
+    int bytes = signal instanceof Signal.Message message ? message.envelope().weight() : 0;
+    owner.network().deliver(new Transit(from, ownerName(), bytes, delay), arrival);
+  }
+
+  private void handleArrived() {
+    for (InTransit next = inTransit.peek(); next != null && next.arrived; next = inTransit.peek()) {
+      inTransit.remove();
+      handle(next.signal);
+    }
+  }
+
+  private void handle(Signal signal) {
+    if (state == State.DOWN) {
+      if (signal instanceof Signal.Ended) {
+        discardUnsent();
+      }
+      answerWithReset(signal);
+      return;
+    }
+    switch (signal) {
+      case Signal.Opened(LinkInfo info) -> open(info);
+      case Signal.Message message -> {
+        unread.add(message);
+        readRequested();
+      }
+      case Signal.Lost(long cost) -> acknowledge(cost);
+      case Signal.Writable() -> owner.report(listener -> listener.writable(id));
+      case Signal.Ended(LinkEnd cause, String detail) -> ended(cause, detail);
+    }
+  }
+
+  private void answerWithReset(Signal signal) {
+    if (halfOpen && !mute && signal instanceof Signal.Message) {
+      halfOpen = false;
+      signal(new Signal.Ended(LinkEnd.FAILED, RESET));
+    }
+  }
+
+  private void ended(LinkEnd cause, String detail) {
+    if (cause == LinkEnd.COMPLETED) {
+      completing = true;
+      readRequested();
+    } else {
+      down(cause, detail);
+    }
+  }
+
+  private void readRequested() {
+    while (requested > 0 && !unread.isEmpty() && state == State.UP) {
+      read(unread.remove());
+    }
+    if (completing && unread.isEmpty() && state == State.UP) {
+      down(LinkEnd.COMPLETED, "completed by the other side");
+    }
+  }
+
+  private void read(Signal.Message message) {
+    requested--;
+    acknowledge(message.cost());
+    Envelope envelope = message.envelope();
+    if (envelope.weight() > owner.network().largestMessage()) {
+      rejectOversized(envelope);
+    } else {
+      owner.report(listener -> listener.received(id, envelope));
+    }
+  }
+
+  private void rejectOversized(Envelope envelope) {
+    String detail =
+        "message of %s bytes; at most %s"
+            .formatted(envelope.weight(), owner.network().largestMessage());
+    abandon(LinkEnd.FAILED, detail);
+    owner.report(listener -> listener.linkDown(id, LinkEnd.OVERSIZED, detail));
+  }
+
+  private void acknowledge(long cost) {
+    readBytes += cost;
+    if (far != null) {
+      far.readByPeer(this);
+    }
+  }
+
+  /** The reader made room. No condition holds this up: a transport repeats it until it arrives. */
+  private void readByPeer(MemoryLinkEnd reader) {
+    if (stalled && !isWindowFull(reader)) {
+      stalled = false;
+      receive(new Signal.Writable(), reader.ownerName(), Duration.ZERO);
+    }
+  }
+
+  private void down(LinkEnd cause, String detail) {
+    shut();
+    owner.report(listener -> listener.linkDown(id, cause, detail));
+  }
+
+  private void reportLater(LinkEnd cause, String detail) {
+    owner.later(() -> owner.report(listener -> listener.linkDown(id, cause, detail)));
+  }
+
+  private void shut() {
+    discardUnsent();
+    stopReading();
+  }
+
+  private void stopReading() {
+    state = State.DOWN;
+    unread.clear();
+    owner.remove(id);
+  }
+}
