@@ -634,7 +634,7 @@
             <version>${maven-javadoc-plugin.version}</version>
             <configuration>
               <release>${java.release}</release>
-              <doclint>none</doclint>
+              <doclint>all,-missing</doclint>
               <quiet>true</quiet>
               <notimestamp>true</notimestamp>
               <detectOfflineLinks>false</detectOfflineLinks>
