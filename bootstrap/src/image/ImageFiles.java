@@ -22,27 +22,31 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Lays out the files of the container image: {@code ImageFiles PROGRAM ROOT}, where PROGRAM holds
- * {@code hearsay.jar}, {@code lib} and {@code core.yaml}, and ROOT becomes the image's root folder.
- * The Dockerfile runs it from source within a JDK's image, whose libc the program gets too; neither
- * needs a shell.
+ * Lays out the files of the container image. The usage is {@code ImageFiles PROGRAM ROOT}, where
+ * PROGRAM contains {@code hearsay.jar}, {@code lib} and {@code core.yaml}, and ROOT becomes the
+ * image's root directory. The Dockerfile runs this class from source in a JDK image, whose libc is
+ * also copied into the result. Neither image needs a shell.
  */
 public final class ImageFiles {
   /**
-   * What the program uses. XML is for a configuration file of Logback, and two modules are for what
-   * platforms load into all Java programs: agents and remote access to JMX.
+   * The JDK modules that Hearsay uses. The XML module supports Logback configuration files. Two
+   * other modules support the agents and remote JMX access that some platforms add to every Java
+   * process.
    */
   private static final String MODULES =
       "java.base,java.instrument,java.logging,java.management,java.net.http,java.xml,"
           + "jdk.management,jdk.management.agent,jdk.httpserver,jdk.unsupported";
 
-  /** Old character sets of East Asia, translations, and a tool: the program has no use for them. */
+  /**
+   * Resources that Hearsay does not need: legacy East Asian character sets, translations, and
+   * keytool.
+   */
   private static final String UNUSED =
       "regex:/java.base/sun/nio/cs/(GB|EUC_|Johab|Big5|HKSCS|MS9|SJIS|JIS).*,"
           + "regex:.*_(de|ja|zh_CN)\\.(class|properties),"
           + "regex:/java.base/sun/security/tools/keytool/(Main|Resources).*";
 
-  /** What the JDK and the native libraries within the jars are linked against. */
+  /** The shared libraries that the JDK and the native libraries in the JARs link against. */
   private static final List<String> LIBRARIES =
       List.of(
           "libc.so.6",
@@ -56,17 +60,18 @@ public final class ImageFiles {
           "libnss_files.so.2");
 
   /**
-   * The health check and the command {@code hearsay} begin with it, since Java takes options, and
-   * so agents with ports of their own, from variables that are meant for the node.
+   * The health check and the {@code hearsay} command run through this program to unset Java's
+   * option variables. Those variables are meant for the node, and may load agents that open their
+   * own ports.
    */
   private static final Path ENV = Path.of("/usr/bin/env");
 
-  /** The first line of the command; older kernels read 127 bytes of it. */
+  /** The shebang line of the command. Older kernels read only its first 127 bytes. */
   private static final String COMMAND =
       "#!/usr/bin/env -S -u JAVA_TOOL_OPTIONS -u _JAVA_OPTIONS -u JDK_JAVA_OPTIONS"
           + " java -XX:TieredStopAtLevel=1 -jar\n";
 
-  /** With it, files may have umlauts in their names. */
+  /** The locale file that allows non-ASCII characters in file names. */
   private static final Path LOCALE = Path.of("/usr/lib/locale/C.utf8/LC_CTYPE");
 
   private static final List<String> PROVIDERS =
@@ -112,7 +117,7 @@ public final class ImageFiles {
     arguments.add("--no-man-pages");
     arguments.add("--output=" + runtime);
     if (VERSION > 23) {
-      // otherwise it links nothing from a JDK whose security settings the company has edited
+      // Otherwise, jlink refuses to link from a JDK whose security settings have been customized.
       arguments.add("--ignore-modified-runtime");
     }
     int linked =
@@ -131,12 +136,14 @@ public final class ImageFiles {
   }
 
   /**
-   * Options of the JVM that {@code JAVA_TOOL_OPTIONS} can replace, unlike those of a command line.
-   * For the start: a heap that begins small, no full collection for the sake of classes, and the
-   * second compiler not before a method has run three times as often as usual. New objects get
-   * little room, so that the collector pauses for a moment only. Warnings go to standard error, as
-   * standard output is for results. The libraries of Corretto and JNA are beside those of the
-   * system, not in their jars.
+   * Returns the JVM options to build into the runtime. Unlike command-line options, they can be
+   * overridden by {@code JAVA_TOOL_OPTIONS}.
+   *
+   * <p>For fast startup, the heap starts small, class loading does not trigger a full collection,
+   * and the second-tier compiler waits for three times as many invocations as usual. The young
+   * generation is small, which keeps collection pauses short. Warnings go to standard error,
+   * because standard output is reserved for results. The Corretto and JNA native libraries are
+   * loaded from the system library directory instead of from their JARs.
    */
   private static String options() {
     String options =
@@ -145,22 +152,25 @@ public final class ImageFiles {
             + " -Dcom.amazon.corretto.crypto.provider.useExternalLib=true"
             + " -Djna.boot.library.path=/usr/lib";
     if (VERSION == 25 || VERSION == 26) {
-      // with compact object headers, these copy some arrays wrongly
+      // With compact object headers, these versions copy some arrays incorrectly.
       options += " -XX:-UseCompactObjectHeaders";
     }
     if (VERSION < 26) {
-      // The serial collector unless another one is chosen, since Java refuses two that are named.
-      // The second option keeps the compilers as they are.
+      // Default to the serial collector without selecting it, because Java rejects two explicitly
+      // selected collectors. The second option leaves the compilers unchanged.
       options += " -XX:+NeverActAsServerClassMachine -XX:TieredStopAtLevel=4";
     }
     if (VERSION > 24) {
-      // with some collectors the ahead-of-time cache cannot be used, which is no reason to warn
+      // Some collectors cannot use the ahead-of-time cache, which does not merit a warning.
       options += " -Xlog:aot*=off:stderr";
     }
     return options;
   }
 
-  /** Removes the symbols of a library; without the program {@code strip} the image gets larger. */
+  /**
+   * Strips the symbols from a library. If {@code strip} is not installed, the image is simply
+   * larger.
+   */
   private static void strip(Path library) throws InterruptedException {
     try {
       int stripped =
@@ -177,8 +187,9 @@ public final class ImageFiles {
   }
 
   /**
-   * Leaves out the security providers whose modules are not there: the JDK would look for them in
-   * all of the program's jars at each start. It reads their numbers from 1 up to the first gap.
+   * Removes the security providers whose modules are not included. Otherwise, the JDK would search
+   * all of Hearsay's JARs for them at every startup. The rest are renumbered, because the JDK reads
+   * providers from 1 up to the first gap.
    */
   private static void providers(Path file) throws IOException {
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
@@ -230,8 +241,9 @@ public final class ImageFiles {
   }
 
   /**
-   * Makes a file that asks a node from within its container, as {@code hearsay members}. There is
-   * no shell to run a script, but Java ignores what stands before the content of a jar.
+   * Creates the {@code hearsay} executable, which queries a node from inside its container, as in
+   * {@code hearsay members}. The image has no shell to run a script, so the file is a JAR with a
+   * shebang line, which Java ignores.
    */
   private void command() throws IOException {
     Manifest manifest = new Manifest();
@@ -248,8 +260,8 @@ public final class ImageFiles {
   }
 
   /**
-   * Copies what this machine can use, without the signatures of classes: the JDK would check them
-   * at each start, and keep signed classes out of its cache.
+   * Copies the parts of a JAR that this platform can use, without the class signatures. The JDK
+   * would verify them at every startup and exclude signed classes from its cache.
    */
   private void copyJar(Path jar, Path target) throws IOException, InterruptedException {
     try (JarFile from = new JarFile(jar.toFile(), false);
@@ -275,8 +287,8 @@ public final class ImageFiles {
   }
 
   /**
-   * Puts a native library where Java looks first. Otherwise each start would copy it to {@code
-   * /tmp}, and use slower Java code where that is read-only.
+   * Installs a native library where Java looks first. Otherwise, every startup would extract it to
+   * {@code /tmp}, and fall back to slower Java code if that directory is read-only.
    */
   private void nativeLibrary(Path name, InputStream content)
       throws IOException, InterruptedException {
@@ -301,7 +313,7 @@ public final class ImageFiles {
     return entry;
   }
 
-  /** A user without rights, the way names are resolved, and folders that may be written to. */
+  /** Creates an unprivileged user, the name resolution settings, and the writable directories. */
   private void system() throws IOException {
     write("etc/passwd", "root:x:0:0::/:/none\nhearsay:x:10001:10001::/var/hearsay:/none\n");
     write("etc/group", "root:x:0:\nhearsay:x:10001:\n");

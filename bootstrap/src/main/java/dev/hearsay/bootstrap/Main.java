@@ -44,10 +44,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-/**
- * The entry point of the program. The exit codes are those of {@link
- * dev.hearsay.cli.support.ExitCodes}.
- */
+/** The entry point of the CLI. {@link dev.hearsay.cli.support.ExitCodes} defines the exit codes. */
 @Command(
     name = "hearsay",
     description = "Hyperledger Fabric's gossip, rebuilt in Java.",
@@ -78,27 +75,31 @@ public final class Main extends CommandGroup {
           MapCommand.class);
 
   /**
-   * How many connections each HTTP server of the process accepts, those included that send nothing.
-   * The JDK has no limit.
+   * The system property that limits the connections to each HTTP server in the process, including
+   * idle ones. The JDK has no limit by default.
    */
   private static final String MAX_HTTP_CONNECTIONS = "jdk.httpserver.maxConnections";
 
   /**
-   * The JDK's TLS servers would end the connection of a client that requests a host name with an
-   * underscore, as programs written in Go do. No server of this program needs the requested name.
+   * The system property that disables TLS extensions. The JDK's TLS servers would otherwise close
+   * the connection when a client requests a host name with an underscore, as Go clients do. No
+   * Hearsay server needs the requested name.
    */
   private static final String IGNORED_TLS_EXTENSIONS = "jdk.tls.server.disableExtensions";
 
   /**
-   * Guice would generate classes for its calls, by a method of the JDK of which Java warns. Nothing
-   * is gained by them, since each object is created once.
+   * The system property that controls Guice's bytecode generation. Generating classes uses a JDK
+   * method that triggers a warning, and gains nothing because each object is created only once.
    */
   private static final String GENERATED_CLASSES = "guice_bytecode_gen_option";
 
-  /** Java finds no services, such as those of the log, in a jar whose URL has this twice. */
+  /**
+   * The JAR URL separator. Java cannot find services, such as the logging provider, in a JAR whose
+   * URL contains it twice.
+   */
   private static final String END_OF_JAR = "!/";
 
-  /** Runs the command line and ends the process with its exit code. */
+  /** Runs the CLI and exits the process with its exit code. */
   public static void main(String[] args) {
     String program = Main.class.getProtectionDomain().getCodeSource().getLocation().getPath();
     if (program.endsWith(".jar") && program.contains(END_OF_JAR)) {
@@ -115,14 +116,14 @@ public final class Main extends CommandGroup {
     } catch (Error escaped) {
       escaped.printStackTrace(err);
     } finally {
-      // also if printing fails, because other threads would keep the JVM alive
+      // Exit even if printing fails, because other threads would keep the JVM alive.
       System.exit(code);
     }
   }
 
   /**
-   * Runs the command line. Interrupting the calling thread stops a command that runs until it is
-   * stopped.
+   * Runs the CLI. Interrupting the calling thread stops a command that would otherwise run
+   * indefinitely.
    *
    * @return the exit code
    */
@@ -135,8 +136,9 @@ public final class Main extends CommandGroup {
   }
 
   /**
-   * Creates the parser. If {@code args} begin with a command, it knows only that one, and none for
-   * the version, since reading the annotations of all commands takes longer than most commands.
+   * Creates the parser. If {@code args} starts with a command, only that command is registered, and
+   * a version request registers none. This is because reading the annotations of all commands takes
+   * longer than running most commands.
    */
   static CommandLine commandLine(String... args) {
     CommandLine line =
@@ -166,7 +168,7 @@ public final class Main extends CommandGroup {
     return args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]);
   }
 
-  /** Prints the version and the commit that the program was built from. */
+  /** Provides the version and the commit from which Hearsay was built. */
   static final class Version implements IVersionProvider {
     @Override
     public String[] getVersion() {

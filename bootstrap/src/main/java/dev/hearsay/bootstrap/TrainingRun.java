@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a node, and a network that publishes blocks, while the JVM notes which classes and which
- * compiled code they need: {@code java -XX:AOTCacheOutput=FILE -cp hearsay.jar
- * dev.hearsay.bootstrap.TrainingRun}. A later start with {@code -XX:AOTCache=FILE} begins with
- * them.
+ * A training run for the JVM's ahead-of-time cache. It runs a node and a network that publishes
+ * blocks, while the JVM records which classes and compiled code they need: {@code java
+ * -XX:AOTCacheOutput=FILE -cp hearsay.jar dev.hearsay.bootstrap.TrainingRun}. Later runs with
+ * {@code -XX:AOTCache=FILE} start from that cache.
  */
 public final class TrainingRun {
   private static final int MOST_MINUTES = 5;
@@ -47,9 +47,9 @@ public final class TrainingRun {
     this.folder = folder;
   }
 
-  /** Ends with an exception if a command fails that is no node. */
+  /** Runs the training workload. Throws an exception if any command other than the node fails. */
   public static void main(String[] args) throws IOException, InterruptedException {
-    // nobody may be waiting for this process, so it ends even if something hangs
+    // This process may run unattended, so make sure that it exits even if something hangs.
     CompletableFuture.delayedExecutor(MOST_MINUTES, TimeUnit.MINUTES)
         .execute(() -> Runtime.getRuntime().halt(ExitCodes.GOAL_MISSED));
     try (TemporaryDirectory folder = TemporaryDirectory.create()) {

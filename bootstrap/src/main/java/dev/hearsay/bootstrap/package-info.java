@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The program {@code hearsay}: {@link dev.hearsay.bootstrap.Main} runs the commands. Nodes are
- * configured by {@code settings}, created by {@code wiring} and run by {@code node}. Packages below
- * {@code lab} are for trying and measuring; no other package depends on them.
+ * The {@code hearsay} executable, whose commands {@link dev.hearsay.bootstrap.Main} runs. Nodes are
+ * configured by the {@code configuration} package, created by {@code wiring} and run by {@code
+ * node}. The {@code lab} package supports experiments and benchmarks, and only {@code Main} depends
+ * on it.
  */
 @InternalApi
 @NullMarked

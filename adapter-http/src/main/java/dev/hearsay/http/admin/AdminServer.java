@@ -32,30 +32,34 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The admin interface of a running node over HTTP. Responses are JSON objects. Beside the state of
- * the node, which {@link NodeRoutes} and {@link MapRoutes} serve, it has these routes:
+ * The HTTP server for a running node's admin API. Responses are JSON objects. In addition to the
+ * node's state, which {@link NodeRoutes} and {@link MapRoutes} serve, it has these routes:
  *
  * <pre>
- *   GET  /channels/NAME          {"height": 5, "hash": "…", "lastConfig": 0, "peersHeight": 5}
- *   POST /channels/NAME/blocks   a serialized block; {}, or {"error": "…"} with status 409,
- *                                or 412 if it does not continue the channel: read the ledger again
+ * GET  /channels/NAME          {"height": 5, "hash": "…", "lastConfig": 0, "peersHeight": 5}
+ * POST /channels/NAME/blocks   takes a serialized block; returns {}, or {"error": "…"} with
+ *                              status 409, or with 412 if the block does not continue the
+ *                              chain (read the ledger again)
  * </pre>
  *
- * <p>Without TLS there is no authentication, so the address should be reachable for the operator
- * only. Clients can publish blocks, but only those that orderers of the channel have signed.
+ * <p>Without TLS there is no authentication, so only the operator should be able to reach the
+ * address. Clients can publish blocks, but only blocks that the channel's orderers have signed.
  */
 public final class AdminServer implements AutoCloseable {
   private static final String CHANNELS = "/channels/";
   private static final String BLOCKS = "/blocks";
   private static final int MAX_CONCURRENT_BLOCKS = 4;
 
-  /** The part of the heap for blocks that are received here. */
+  /** Blocks being received here are budgeted at the heap size divided by this value. */
   private static final int HEAP_PARTS = 16;
 
   private static final int MAX_WAIT_SECONDS = 10;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
 
-  /** Less than {@link #MAX_WAIT_SECONDS}, so that others outlast clients that stop sending. */
+  /**
+   * Shorter than {@link #MAX_WAIT_SECONDS}, so that a stalled client times out before the clients
+   * waiting behind it do.
+   */
   private static final Duration ARRIVAL = Duration.ofSeconds(5);
 
   private static final int MIN_BYTES_PER_MILLI = 4 << 10;
@@ -69,17 +73,18 @@ public final class AdminServer implements AutoCloseable {
   private final Duration arrival;
   private final OperationsServer server;
 
-  /** Carries out requests. Thread-safe. */
+  /** The backend that executes requests. Thread-safe. */
   public interface Backend {
 
-    /** The ledger of a channel; empty if the node has not joined it. */
+    /** Returns the state of a channel's ledger, or empty if the node has not joined the channel. */
     Optional<LedgerInfo> ledger(ChannelId channel);
 
     /**
-     * Publishes a block in the node's organization. Returns when the node can take another one.
+     * Publishes a block to the node's organization. Returns when the node is ready for another
+     * block.
      *
-     * @return why the block was rejected; empty if it was accepted
-     * @throws ForkedBlockException if it does not continue the channel
+     * @return the reason why the block was rejected, or empty if it was accepted
+     * @throws ForkedBlockException if the block does not continue the channel's chain
      */
     Optional<String> publish(ChannelId channel, Bytes block);
   }
@@ -87,10 +92,10 @@ public final class AdminServer implements AutoCloseable {
   /**
    * Starts a server.
    *
-   * @param isPublic whether all clients get {@code state}
-   * @param arrival the time in which a block must arrive, beside that for its size
-   * @param state the handlers by path that show the state of the node; otherwise served only to
-   *     clients of this machine, or with certificates
+   * @param isPublic whether {@code state} is served to all clients
+   * @param arrival the timeout for receiving a block, not including the allowance for its size
+   * @param state the handlers that expose the node's state, by path; unless public, they are served
+   *     only to local clients or clients with certificates
    */
   AdminServer(
       InetSocketAddress address,
@@ -123,10 +128,11 @@ public final class AdminServer implements AutoCloseable {
    * Starts a server.
    *
    * @param key the configuration key of the address, for error messages
-   * @param access whether clients need a certificate, and whether all get {@code state}
-   * @param maxBlockBytes the largest block that is accepted
-   * @param state the handlers by path that show the state of the node; otherwise served only to
-   *     clients of this machine, or with certificates
+   * @param access the settings for whether clients need a certificate and whether {@code state} is
+   *     public
+   * @param maxBlockBytes the maximum accepted block size
+   * @param state the handlers that expose the node's state, by path; unless public, they are served
+   *     only to local clients or clients with certificates
    * @throws SetupException if the server cannot listen on the address
    */
   public static AdminServer start(
@@ -153,7 +159,7 @@ public final class AdminServer implements AutoCloseable {
     }
   }
 
-  /** The port on which the server listens. */
+  /** Returns the port on which the server listens. */
   public int port() {
     return server.port();
   }
@@ -192,7 +198,7 @@ public final class AdminServer implements AutoCloseable {
     long length = lengthOf(exchange);
     InputStream body = exchange.getRequestBody();
     if (length >= 0 && length <= MAX_SMALL_BYTES) {
-      // before it gets a permit, so that clients that stop sending take none
+      // Read the body before acquiring a permit, so that a stalled client does not hold one.
       body = new ByteArrayInputStream(body.readAllBytes());
     }
     int permits = permitsFor(length);
@@ -227,8 +233,9 @@ public final class AdminServer implements AutoCloseable {
   }
 
   /**
-   * A block takes a permit, and as many more as it needs memory; all if its size is not known. So
-   * at most {@value #MAX_CONCURRENT_BLOCKS} are in memory, and a very large one alone.
+   * Returns the number of permits that a block needs: one, plus more in proportion to its size, or
+   * all of them if its size is unknown. At most {@value #MAX_CONCURRENT_BLOCKS} blocks are
+   * therefore in memory at a time, and a very large block is handled alone.
    */
   private int permitsFor(long length) {
     long bytesPerPermit = Runtime.getRuntime().maxMemory() / HEAP_PARTS / MAX_CONCURRENT_BLOCKS;
@@ -237,15 +244,16 @@ public final class AdminServer implements AutoCloseable {
         : (int) Math.min(MAX_CONCURRENT_BLOCKS, 1 + length / bytesPerPermit);
   }
 
-  /** The size of the request in bytes; -1 if it is not known. */
+  /** Returns the size of the request body in bytes, or -1 if unknown. */
   private static long lengthOf(HttpExchange exchange) {
     String length = exchange.getRequestHeaders().getFirst("Content-Length");
     return length == null ? -1 : Long.parseLong(length);
   }
 
   /**
-   * Reads a block; one byte more than permitted if it is too large. If it does not arrive in time,
-   * the connection is closed, because it holds permits that others wait for.
+   * Reads a block, stopping one byte past the limit if it is too large. If the block does not
+   * arrive in time, the connection is closed, because it holds permits that other requests are
+   * waiting for.
    */
   private byte[] read(long length, InputStream body) throws IOException {
     boolean known = length >= 0 && length <= maxBlockBytes;
@@ -259,7 +267,7 @@ public final class AdminServer implements AutoCloseable {
     }
   }
 
-  /** Reads a block without a second copy of it in memory. */
+  /** Reads a block without making a second copy in memory. */
   private static byte[] exactly(int length, InputStream body) throws IOException {
     byte[] block = new byte[length];
     int read = body.readNBytes(block, 0, length);
@@ -275,7 +283,7 @@ public final class AdminServer implements AutoCloseable {
     }
   }
 
-  /** Publishes a block; returns why it was rejected, empty if it was accepted. */
+  /** Publishes a block. Returns the reason why it was rejected, or empty if it was accepted. */
   private Optional<String> publish(ChannelId channel, Bytes block) {
     try {
       return backend.ledger(channel).isEmpty()
@@ -286,7 +294,7 @@ public final class AdminServer implements AutoCloseable {
     }
   }
 
-  /** Stops the server. Running requests have one second to finish. */
+  /** Stops the server. Requests in progress have one second to finish. */
   @Override
   public void close() {
     server.close();

@@ -5,13 +5,13 @@ import dev.hearsay.http.operations.HttpAddress;
 import dev.hearsay.http.operations.HttpSecurity;
 
 /**
- * The admin interface.
+ * The settings of the admin API.
  *
- * @param address where it is served
- * @param security whether with TLS
- * @param isPublic whether it shows the state of the node to other machines without TLS
+ * @param address the address on which the API is served
+ * @param security the TLS settings
+ * @param isPublic whether the node's state is exposed to other machines without TLS
  */
 public record AdminSettings(HttpAddress address, HttpSecurity security, boolean isPublic) {
-  /** Used on the loopback interface unless another address is configured. */
+  /** The port that is used, on the loopback interface, unless another address is configured. */
   public static final int DEFAULT_PORT = 9444;
 }

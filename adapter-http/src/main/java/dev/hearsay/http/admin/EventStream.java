@@ -22,8 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sends events as they happen, in the format of Server-Sent Events. A client that reads slowly
- * misses events, and is told so.
+ * Streams events as they happen, using Server-Sent Events. A slow client misses events and is
+ * notified of the gap.
  */
 final class EventStream implements HttpHandler {
   private static final Pattern AFTER = Pattern.compile("after=(\\d{1,18})");
@@ -31,9 +31,10 @@ final class EventStream implements HttpHandler {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /**
-   * After so many pauses, comments show whether the client is still there, so that one that has
-   * gone does not count towards the limit of the server. The system accepts the first one in any
-   * case, and the second one only if nobody has refused the first.
+   * The number of idle pauses after which comment lines are sent to detect a disconnected client,
+   * so that it does not count toward the server's limit. Two comments are needed, because the
+   * operating system always accepts the first write, and fails the second only if the first was
+   * refused.
    */
   private static final int SILENT_PAUSES = 10;
 
@@ -71,7 +72,10 @@ final class EventStream implements HttpHandler {
     }
   }
 
-  /** The last event that the client has; the latest if it names none. */
+  /**
+   * Returns the number of the last event that the client has seen, or of the latest event if the
+   * client does not specify one.
+   */
   private OptionalLong firstNumber(HttpExchange exchange) {
     String last = exchange.getRequestHeaders().getFirst("Last-Event-ID");
     String query = last == null ? exchange.getRequestURI().getRawQuery() : "after=" + last;
@@ -82,7 +86,7 @@ final class EventStream implements HttpHandler {
     return after.matches() ? OptionalLong.of(Long.parseLong(after.group(1))) : OptionalLong.empty();
   }
 
-  /** Ends when the client has gone, or the server closes the connection. */
+  /** Streams events until the client disconnects or the server closes the connection. */
   private void send(long after, OutputStream out) throws IOException, InterruptedException {
     long last = after;
     int pauses = 0;
@@ -92,7 +96,7 @@ final class EventStream implements HttpHandler {
       List<Observation> next = feed.after(last, BATCH);
       if (next.isEmpty()) {
         if (last > feed.last()) {
-          // numbers of an earlier process
+          // The client's event number is from an earlier process.
           send(out, feed.last(), Map.of("type", "lost"));
           last = feed.last();
         }

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Protects a server on the loopback interface from pages of the internet: the browser of somebody
- * on this machine could send their requests here. Such a request names another origin, or another
- * host whose address is that of this machine.
+ * Protects a server on the loopback interface from malicious web pages, which could use a local
+ * browser to send requests to it. Such a request has either a foreign {@code Origin} header or a
+ * foreign host name that resolves to this machine.
  */
 final class LocalRequests {
   private static final Pattern LOCAL_HOST =
@@ -24,7 +24,7 @@ final class LocalRequests {
 
   private LocalRequests() {}
 
-  /** The same handlers by path, but requests from elsewhere are answered with 403. */
+  /** Wraps the handlers so that non-local requests are rejected with status 403. */
   static Map<String, HttpHandler> only(Map<String, HttpHandler> handlers) {
     Map<String, HttpHandler> local = new HashMap<>();
     handlers.forEach((path, handler) -> local.put(path, only(handler)));
@@ -42,8 +42,8 @@ final class LocalRequests {
   }
 
   /**
-   * Answers requests with a foreign origin with 403. The host may have any name, as programs other
-   * than browsers use it.
+   * Wraps a handler so that requests with a foreign origin are rejected with status 403. Any host
+   * name is allowed, because clients other than browsers also use the handler.
    */
   static HttpHandler withoutForeignOrigin(HttpHandler handler) {
     return exchange -> {

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The files of the live map. The page loads nothing from elsewhere, and may not. */
+/**
+ * Serves the static files of the live map. The page loads nothing from other origins, and its
+ * content security policy forbids doing so.
+ */
 final class MapPage {
   private static final String FILES = "/map/";
   private static final String FOLDER = "/dev/hearsay/http/map/";

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The routes of the live map of a running network: its page, the state, and the events. */
+/**
+ * The routes for the live map of a running network: the page, the current state, and the event
+ * stream.
+ */
 public final class MapRoutes {
   private final String title;
   private final Supplier<NetworkReport> state;
@@ -29,22 +32,22 @@ public final class MapRoutes {
   }
 
   /**
-   * The handlers by path.
+   * Returns the handlers by path.
    *
-   * @param title what the map shows
-   * @param nodes the nodes of this process
-   * @param feed the events of these nodes
+   * @param title the title of the map
+   * @param nodes the nodes in this process
+   * @param feed the events of those nodes
    */
   public static Map<String, HttpHandler> of(String title, ObservedNodes nodes, EventFeed feed) {
     return of(title, nodes::report, new ObservationJson(nodes::nameOf), feed);
   }
 
   /**
-   * The handlers by path.
+   * Returns the handlers by path.
    *
-   * @param title what the map shows
-   * @param state the state of the network now
-   * @param json describes events
+   * @param title the title of the map
+   * @param state supplies the current state of the network
+   * @param json converts events to JSON
    * @param feed the events of the network
    */
   public static Map<String, HttpHandler> of(
@@ -57,7 +60,7 @@ public final class MapRoutes {
   }
 
   private void sendNetwork(HttpExchange exchange) throws IOException {
-    // before the state is read: an event that it contains already changes nothing
+    // Read this before the state. Replaying an event that the state already reflects is harmless.
     long last = feed.last();
     long now = feed.now();
     NetworkReport report = state.get();

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the live map of a network in this process, for this machine only. */
+/** Serves the live map of an in-process network to local clients only. */
 public final class MapServer implements AutoCloseable {
   private static final int MAX_PORT = 65_535;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
@@ -20,10 +20,11 @@ public final class MapServer implements AutoCloseable {
   private final OperationsServer server;
 
   /**
-   * Checks the value of {@code --web}.
+   * Validates the value of {@code --web}.
    *
-   * @param port null if the option is not set
-   * @throws IllegalArgumentException with one line that names the option
+   * @param port the port, or null if the option is not set
+   * @throws IllegalArgumentException if the port is invalid; the one-line message includes the
+   *     option
    */
   public static void requirePort(@Nullable Integer port) {
     if (port != null && (port < 0 || port > MAX_PORT)) {
@@ -38,7 +39,7 @@ public final class MapServer implements AutoCloseable {
   /**
    * Starts a server.
    *
-   * @param port the port; 0 for any free one
+   * @param port the port, or 0 for any free port
    * @param handlers the handlers by path
    * @throws SetupException if the port is in use
    */
@@ -55,7 +56,7 @@ public final class MapServer implements AutoCloseable {
     }
   }
 
-  /** The address of the page. */
+  /** Returns the URL of the page. */
   public String url() {
     return "http://127.0.0.1:%s/".formatted(server.port());
   }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The routes of the admin interface that show the state of a node. */
+/** The admin API routes that expose the state of a node. */
 public final class NodeRoutes {
   private static final String MEMBER = "/members/";
 
@@ -27,16 +27,16 @@ public final class NodeRoutes {
     this.node = node;
   }
 
-  /** A part of the state as a JSON object. */
+  /** Renders one part of the state as a JSON object. */
   @FunctionalInterface
   private interface Part {
     Map<String, Object> of(NodeReport report) throws InterruptedException;
   }
 
   /**
-   * The handlers by path.
+   * Returns the handlers by path.
    *
-   * @param node the node that runs now; empty while there is none
+   * @param node supplies the current node, or empty if no node is running
    */
   public static Map<String, HttpHandler> of(
       Supplier<Optional<ObservedNode>> node, ProcessInfo process) {

@@ -6,11 +6,11 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.http.operations.JsonResponse;
 import java.net.HttpURLConnection;
 
-/** Resources that can only be read. */
+/** A wrapper for read-only resources. */
 final class ReadOnly {
   private ReadOnly() {}
 
-  /** Answers other methods than GET and HEAD with 405. */
+  /** Wraps a handler so that methods other than GET and HEAD are rejected with status 405. */
   static HttpHandler of(HttpHandler handler) {
     return exchange -> {
       switch (exchange.getRequestMethod()) {

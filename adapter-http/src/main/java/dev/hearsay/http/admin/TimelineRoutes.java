@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The routes of the live map of a simulation that is over: its page, and all that happened. */
+/** The routes for the live map of a finished simulation: the page and the complete timeline. */
 public final class TimelineRoutes {
   private final String title;
   private final Duration length;
@@ -30,11 +30,11 @@ public final class TimelineRoutes {
   }
 
   /**
-   * The handlers by path.
+   * Returns the handlers by path.
    *
-   * @param title what the map shows
-   * @param length how long the simulation was
-   * @param observations in the order of time
+   * @param title the title of the map
+   * @param length the duration of the simulation
+   * @param observations the observations in chronological order
    */
   public static Map<String, HttpHandler> of(
       String title, Duration length, List<Observation> observations) {

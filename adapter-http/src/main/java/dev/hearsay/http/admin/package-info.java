@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The admin API of a running node ({@link dev.hearsay.http.admin.AdminServer}), and the server of
- * the live map ({@link dev.hearsay.http.admin.MapServer}).
+ * The admin API of a running node ({@link dev.hearsay.http.admin.AdminServer}) and the live map
+ * server ({@link dev.hearsay.http.admin.MapServer}).
  */
 @InternalApi
 @NullMarked

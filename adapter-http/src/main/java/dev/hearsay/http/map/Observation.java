@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Something that was observed.
+ * An event observed in a network.
  *
- * @param number grows by one with each observation
- * @param millis the time since the observation began
- * @param node the node that it concerns; {@link PkiId#NONE} if it concerns several
+ * @param number the sequence number, which increases by one with each observation
+ * @param millis the time since observation began
+ * @param node the affected node, or {@link PkiId#NONE} if several nodes are affected
  */
 public record Observation(long number, long millis, PkiId node, Subject subject) {
 
-  /** What was observed. */
+  /** The content of an observation. */
   public sealed interface Subject {}
 
   /** The node has started. */
@@ -33,50 +33,50 @@ public record Observation(long number, long millis, PkiId node, Subject subject)
   public record Reported(GossipEvent event) implements Subject {}
 
   /**
-   * The node gets the blocks of a channel from another orderer than before.
+   * The node has switched to a different orderer for a channel's blocks.
    *
-   * @param orderer {@link Endpoint#NONE} if from none
+   * @param orderer the new orderer, or {@link Endpoint#NONE} if the node is not connected to one
    */
   public record OrdererChanged(ChannelId channel, Endpoint orderer) implements Subject {}
 
   /**
-   * The node has sent a heartbeat of its own, or got the first copy of one.
+   * The node has sent its own heartbeat, or received the first copy of another peer's heartbeat.
    *
-   * @param author whose heartbeat it is
-   * @param number grows by one with each heartbeat of the author
-   * @param from which peer sent the copy; {@link PkiId#NONE} at the author
+   * @param author the peer that created the heartbeat
+   * @param number the sequence number, which increases by one with each of the author's heartbeats
+   * @param from the peer that sent this copy, or {@link PkiId#NONE} if the node is the author
    */
   public record Heartbeat(PkiId author, long number, PkiId from) implements Subject {}
 
   /**
    * The node has sent a message.
    *
-   * @param id by which {@link Refused} names it
-   * @param to the receiver
-   * @param arrival when it arrives, in milliseconds since the observation began
-   * @param lost whether it is lost on its way
-   * @param kind such as {@code heartbeat}
-   * @param content what it says, by the names of its fields
+   * @param id the ID by which {@link Refused} refers to the message
+   * @param to the recipient
+   * @param arrival the arrival time, in milliseconds since observation began
+   * @param lost whether the message is lost in transit
+   * @param kind the message type, such as {@code heartbeat}
+   * @param content the message's fields, by name
    */
   public record Sent(
       long id, PkiId to, double arrival, boolean lost, String kind, Map<String, String> content)
       implements Subject {}
 
-  /** The node has refused a message. */
+  /** The node has rejected a message. */
   public record Refused(long message, Rejection reason, String detail) implements Subject {}
 
-  /** An event that another process has sent, with the fields of its JSON object. */
+  /** An event received from another process, as the fields of its JSON object. */
   public record Forwarded(Map<String, Object> fields) implements Subject {}
 
   /**
    * A simulated fault has begun.
    *
-   * @param name what it does
-   * @param until when it ends, in milliseconds since the observation began
-   * @param nodes the nodes that it concerns
+   * @param name a description of the fault
+   * @param until the end time, in milliseconds since observation began
+   * @param nodes the affected nodes
    */
   public record Fault(String name, long until, List<PkiId> nodes) implements Subject {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the nodes. */
     public Fault {
       nodes = List.copyOf(nodes);
     }

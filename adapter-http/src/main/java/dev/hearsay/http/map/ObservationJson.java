@@ -9,20 +9,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Observations as JSON objects. */
+/** Converts observations to JSON objects. */
 public final class ObservationJson {
   private final Function<PkiId, String> names;
 
   /**
-   * Creates the conversion.
+   * Creates a converter.
    *
-   * @param names the name of a peer
+   * @param names looks up the name of a peer
    */
   public ObservationJson(Function<PkiId, String> names) {
     this.names = names;
   }
 
-  /** An observation as a JSON object. */
+  /** Converts an observation to a JSON object. */
   public Map<String, Object> of(Observation observation) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("number", observation.number());

@@ -3,24 +3,24 @@ package dev.hearsay.http.operations;
 
 import dev.hearsay.application.base.ListenAddress;
 
-/** Whether and where an HTTP server listens. */
+/** The setting for whether and where an HTTP server listens. */
 public sealed interface HttpAddress {
-  /** There is none. */
+  /** The server is disabled. */
   record Off() implements HttpAddress {}
 
   /**
-   * It listens on an address.
+   * The server listens on the given address.
    *
    * @param listen the address
-   * @param key the key that configures it, for error messages
+   * @param key the configuration key of the address, for error messages
    */
   record On(ListenAddress listen, String key) implements HttpAddress {}
 
   /**
-   * It listens on an address if that is free, since nobody has configured it.
+   * No address is configured, so the server listens on a default address if that address is free.
    *
-   * @param listen the address
-   * @param key the key that would configure another one
+   * @param listen the default address
+   * @param key the configuration key that would override the address
    */
   record Default(ListenAddress listen, String key) implements HttpAddress {}
 }

@@ -4,22 +4,23 @@ package dev.hearsay.http.operations;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Whether an HTTP server uses TLS. */
+/** The TLS settings of an HTTP server. */
 public sealed interface HttpSecurity {
-  /** It does not. */
+  /** The server does not use TLS. */
   record Plaintext() implements HttpSecurity {}
 
   /**
-   * It does.
+   * The server uses TLS.
    *
-   * @param certificate the PEM file with the certificate of the server
-   * @param key the PEM file with its key
-   * @param clientAuthRequired whether clients without certificate cannot connect at all
-   * @param clientRoots the PEM files with the authorities of clients
+   * @param certificate the PEM file with the server's certificate
+   * @param key the PEM file with the server's private key
+   * @param clientAuthRequired whether clients without a certificate are prevented from connecting
+   *     at all
+   * @param clientRoots the PEM files with the root CA certificates for clients
    */
   record Tls(Path certificate, Path key, boolean clientAuthRequired, List<Path> clientRoots)
       implements HttpSecurity {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the client roots. */
     public Tls {
       clientRoots = List.copyOf(clientRoots);
     }

@@ -15,13 +15,13 @@ import java.util.Map;
 public final class JsonInput {
   private static final int MAX_DEPTH = 50;
 
-  /** More than the state of thousands of nodes. */
+  /** Enough for the state of thousands of nodes. */
   private static final int MAX_TOKENS = 1_000_000;
 
   private static final JSON PARSER =
       JSON.builder(
               JsonFactory.builder()
-                  // otherwise the parser keeps the field names of earlier inputs
+                  // Otherwise, the parser retains the field names of earlier inputs.
                   .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                   .streamReadConstraints(
                       StreamReadConstraints.builder()
@@ -36,8 +36,8 @@ public final class JsonInput {
   /**
    * Parses a JSON object.
    *
-   * @throws IllegalArgumentException with a one-line message if the text is anything else or
-   *     exceeds a limit
+   * @throws IllegalArgumentException if the text is not a JSON object or exceeds a limit; the
+   *     message is a single line
    */
   public static Map<String, Object> object(String text) {
     Map<String, Object> fields;

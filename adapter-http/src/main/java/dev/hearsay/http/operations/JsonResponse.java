@@ -7,13 +7,13 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.util.Map;
 
-/** Responses with a JSON object. */
+/** Utilities for sending JSON responses. */
 public final class JsonResponse {
   private static final int WITHOUT_BODY = -1;
 
   private JsonResponse() {}
 
-  /** Sends a JSON object; only the headers for a HEAD request. */
+  /** Sends a JSON object, or only the headers in response to a HEAD request. */
   public static void send(HttpExchange exchange, int status, Map<String, Object> json)
       throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "application/json");
@@ -26,7 +26,7 @@ public final class JsonResponse {
     exchange.getResponseBody().write(body);
   }
 
-  /** Sends an object with the field {@code error}. */
+  /** Sends a JSON object with an {@code error} field. */
   public static void sendError(HttpExchange exchange, int status, String reason)
       throws IOException {
     send(exchange, status, Map.of("error", reason));

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.http.operations;
 
-/** The log levels of the process, written as a Fabric logging specification. Thread-safe. */
+/** The log levels of the process, expressed as a Fabric logging specification. Thread-safe. */
 public interface LogLevels {
 
-  /** The specification that is in effect. */
+  /** Returns the specification that is in effect. */
   String spec();
 
   /**
    * Sets the levels of all loggers.
    *
-   * @throws IllegalArgumentException if the specification is malformed; no level changes
+   * @throws IllegalArgumentException if the specification is malformed, in which case no levels are
+   *     changed
    */
   void activate(String spec);
 }

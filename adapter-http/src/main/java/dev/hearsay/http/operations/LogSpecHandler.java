@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Shows and changes the log levels of this process, as a Fabric peer does (settings §7). */
+/** Reports and changes the log levels of this process, as a Fabric peer does (settings §7). */
 public final class LogSpecHandler implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final int MAX_SPEC_BYTES = 64 << 10;
 
   private final @Nullable LogLevels levels;
 
-  /** Creates a handler that answers with status 501 if {@code levels} is null. */
+  /** Creates a handler. If {@code levels} is null, the handler responds with status 501. */
   public LogSpecHandler(@Nullable LogLevels levels) {
     this.levels = levels;
   }
@@ -69,7 +69,10 @@ public final class LogSpecHandler implements HttpHandler {
     exchange.sendResponseHeaders(HttpURLConnection.HTTP_NO_CONTENT, -1);
   }
 
-  /** The field {@code spec} of a JSON object, in upper or lower case; empty if there is none. */
+  /**
+   * Returns the {@code spec} field of a JSON object, matched case-insensitively, or an empty string
+   * if it is missing.
+   */
   private static String specIn(String json) {
     Object spec =
         JsonInput.object(json).entrySet().stream()

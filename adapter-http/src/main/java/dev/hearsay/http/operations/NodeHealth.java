@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Checks whether the node serves: its loop has to execute a command without effect, after all
- * inputs that wait already, and it must be able to sign. Thread-safe.
+ * Checks whether the node is healthy. The node loop must execute a no-op command that is queued
+ * behind all pending inputs, and the node must be able to sign. Thread-safe.
  */
 final class NodeHealth {
   private static final GossipMessage NOTHING = GossipMessage.of(new Content.Empty());
@@ -24,15 +24,18 @@ final class NodeHealth {
   private final Supplier<Optional<String>> signingProblem;
   private final Duration timeLimit;
 
-  /** The last check; others join it while it waits, so that a hung node gets no more commands. */
+  /**
+   * The most recent check. Other callers share it while it is pending, so that commands do not pile
+   * up on a hung node.
+   */
   private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
   /**
-   * A check.
+   * Creates a health check.
    *
-   * @param node the node that runs now; empty while there is none
-   * @param signingProblem why the node cannot sign; empty if it can
-   * @param timeLimit the time that the loop has to respond
+   * @param node supplies the current node, or empty if no node is running
+   * @param signingProblem supplies the reason why the node cannot sign, or empty if it can
+   * @param timeLimit the timeout for the node loop to respond
    */
   NodeHealth(
       Supplier<Optional<GossipService>> node,
@@ -43,7 +46,7 @@ final class NodeHealth {
     this.timeLimit = timeLimit;
   }
 
-  /** Why the node does not serve; empty if it does. */
+  /** Returns the reason why the node is unhealthy, or empty if it is healthy. */
   Optional<String> problem() {
     Optional<GossipService> current = node.get();
     if (current.isEmpty()) {

@@ -24,17 +24,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The operations endpoint of a process with a node: {@code /healthz}, {@code /version}, {@code
- * /logspec} and, if they are switched on, {@code /metrics}.
+ * The operations endpoint of a node's process. It serves {@code /healthz}, {@code /version}, {@code
+ * /logspec} and, if metrics are enabled, {@code /metrics}.
  *
- * <p>With TLS, log levels and metrics are only for clients with a certificate. Without it, they are
- * for everybody who can connect.
+ * <p>With TLS, log levels and metrics require a client certificate. Without TLS, they are available
+ * to any client that can connect.
  */
 public final class OperationsEndpoint implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
 
-  /** A node that is busy for longer misses its own heartbeats. */
+  /** A node that is busy for longer than this fails to send its heartbeats on time. */
   private static final Duration HEALTH_TIME_LIMIT = Duration.ofSeconds(5);
 
   private final OperationsServer server;
@@ -44,15 +44,14 @@ public final class OperationsEndpoint implements AutoCloseable {
   }
 
   /**
-   * Starts the endpoint. If the address cannot be used but there are no metrics to serve, this is
-   * only a warning: Fabric's sample configuration names an address that is the same for all nodes
-   * of a machine.
+   * Starts the endpoint. If the address cannot be used and metrics are disabled, this only logs a
+   * warning, because Fabric's sample configuration gives all nodes on a machine the same address.
    *
-   * @param node the node that runs now; empty while there is none
-   * @param signingProblem why the node cannot sign; empty if it can
-   * @return the endpoint; empty if none is configured, or its address cannot be used
+   * @param node supplies the current node, or empty if no node is running
+   * @param signingProblem supplies the reason why the node cannot sign, or empty if it can
+   * @return the endpoint, or empty if none is configured or its address cannot be used
    * @throws SetupException if metrics cannot be served
-   * @throws dev.hearsay.domain.port.CommException if the files for TLS cannot be used
+   * @throws dev.hearsay.domain.port.CommException if the TLS files cannot be used
    */
   public static Optional<OperationsEndpoint> start(
       OperationsSettings settings,
@@ -126,7 +125,7 @@ public final class OperationsEndpoint implements AutoCloseable {
     }
   }
 
-  /** The port that the endpoint listens on. */
+  /** Returns the port on which the endpoint listens. */
   public int port() {
     return server.port();
   }

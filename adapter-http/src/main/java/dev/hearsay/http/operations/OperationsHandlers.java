@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Responds to requests as a Fabric peer does (settings §7), also with its different errors. */
+/**
+ * Responds to requests as a Fabric peer does (settings §7), including its differing error formats.
+ */
 final class OperationsHandlers {
   private static final int WITHOUT_BODY = -1;
 
@@ -23,7 +25,7 @@ final class OperationsHandlers {
     this.health = health;
   }
 
-  /** {@code /healthz}. */
+  /** Handles {@code /healthz}. */
   void health(HttpExchange exchange) throws IOException {
     if (!exchange.getRequestMethod().equals("GET")) {
       exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_METHOD, WITHOUT_BODY);
@@ -41,7 +43,10 @@ final class OperationsHandlers {
         status);
   }
 
-  /** {@code /version}. Unknown fields are left out: a program that was not packaged has none. */
+  /**
+   * Handles {@code /version}. Unknown fields are omitted, so the response from an unpackaged build
+   * has no fields.
+   */
   void version(HttpExchange exchange) throws IOException {
     if (exchange.getRequestMethod().equals("GET")) {
       Map<String, Object> fields = new LinkedHashMap<>();

@@ -2,10 +2,10 @@
 package dev.hearsay.http.operations;
 
 /**
- * The server for monitoring and log levels.
+ * The settings of the server for monitoring and log levels.
  *
- * @param address whether and where it listens
- * @param metrics whether it serves metrics
- * @param security whether it uses TLS
+ * @param address whether and where the server listens
+ * @param metrics whether the server exposes metrics
+ * @param security the TLS settings
  */
 public record OperationsSettings(HttpAddress address, boolean metrics, HttpSecurity security) {}

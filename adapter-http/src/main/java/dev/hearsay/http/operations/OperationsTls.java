@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS of the operations endpoint. Each new connection uses the files as they are then; if they
- * cannot be used, such as a key whose certificate is not written yet, the earlier ones stay in use.
- * Thread-safe.
+ * The TLS setup of the operations endpoint. Each new connection uses the current contents of the
+ * files. If they cannot be used, for example because the key has been replaced but the certificate
+ * has not, the previous contents stay in use. Thread-safe.
  */
 public final class OperationsTls {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -37,10 +37,10 @@ public final class OperationsTls {
 
   private final HttpSecurity.Tls settings;
 
-  /** The contents of the files that were read last. */
+  /** The most recently read file contents. */
   private List<Bytes> contents;
 
-  /** The context of the last files that could be used. */
+  /** The context built from the last usable files. */
   private SSLContext context;
 
   private OperationsTls(HttpSecurity.Tls settings) {
@@ -50,7 +50,7 @@ public final class OperationsTls {
   }
 
   /**
-   * What a server with these settings asks of clients; null if it does not use TLS.
+   * Returns the HTTPS configurator for these settings, or null if they do not use TLS.
    *
    * @throws CommException if the files cannot be used
    */
@@ -66,7 +66,7 @@ public final class OperationsTls {
         new KeyFiles(settings.certificate(), settings.key()), settings.clientRoots());
   }
 
-  /** What is in the files now; nothing for those that cannot be read. */
+  /** Returns the current contents of the files. An unreadable file yields empty contents. */
   private List<Bytes> contents() {
     return Stream.concat(
             Stream.of(settings.certificate(), settings.key()), settings.clientRoots().stream())
@@ -87,7 +87,10 @@ public final class OperationsTls {
     return context;
   }
 
-  /** As in Fabric, a certificate that a client presents must be valid, also if none is required. */
+  /**
+   * Creates the configurator. As in Fabric, any certificate that a client presents must be valid,
+   * even if none is required.
+   */
   private HttpsConfigurator configurator() {
     SSLContext renewed =
         new SSLContext(new Renewed(), context.getProvider(), context.getProtocol()) {};
@@ -106,7 +109,7 @@ public final class OperationsTls {
     };
   }
 
-  /** Passes everything on to the context with the current files. */
+  /** Delegates to the context for the current files. */
   private final class Renewed extends SSLContextSpi {
     @Override
     protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random)

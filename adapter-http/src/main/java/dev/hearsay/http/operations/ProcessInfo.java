@@ -4,9 +4,9 @@ package dev.hearsay.http.operations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the HTTP endpoints show of the process, whichever node it runs.
+ * The process-level information that the HTTP endpoints expose, independent of the current node.
  *
  * @param version the version of Hearsay
- * @param logLevels null if the logging backend does not support changing them
+ * @param logLevels the log levels, or null if the logging backend does not support changing them
  */
 public record ProcessInfo(ProgramVersion version, @Nullable LogLevels logLevels) {}

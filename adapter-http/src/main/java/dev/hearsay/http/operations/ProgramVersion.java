@@ -8,16 +8,17 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 
 /**
- * What was built, and from which source.
+ * The version and source commit of this build.
  *
- * @param number the version in the manifest of the jar; empty if the program was not packaged
- * @param commit the abbreviated hash of the Git commit; empty if it was not built from a repository
+ * @param number the version in the JAR manifest, or empty for an unpackaged build
+ * @param commit the abbreviated Git commit hash, or empty if the build was not made from a
+ *     repository
  */
 public record ProgramVersion(String number, String commit) {
-  /** The build writes this file, with the usual names of its Maven plugin. */
+  /** Written by the build, using the Maven plugin's standard property names. */
   private static final String COMMIT_FILE = "/dev/hearsay/git.properties";
 
-  /** Reads the version of the jar that contains {@code program}. */
+  /** Reads the version of the JAR that contains {@code program}. */
   public static ProgramVersion of(Class<?> program) {
     String number = program.getPackage().getImplementationVersion();
     Properties git = new Properties();
@@ -32,7 +33,7 @@ public record ProgramVersion(String number, String commit) {
         number == null ? "" : number, git.getProperty("git.commit.id.abbrev", ""));
   }
 
-  /** The version as {@code hearsay --version} prints it. */
+  /** Returns the version as {@code hearsay --version} prints it. */
   @Override
   public String toString() {
     return "hearsay "

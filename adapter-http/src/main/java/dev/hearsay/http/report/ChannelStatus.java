@@ -10,14 +10,14 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the blocks of a channel come from, and where they go. Numbers of blocks are unsigned.
+ * The status of a channel's block source and ledger. Block numbers are unsigned.
  *
- * @param leader who fetches the blocks for the node's organization; {@link PkiId#NONE} if no peer
- *     says that it does
- * @param fetched how they come from orderers to this node; null if it does not fetch them
- * @param firstBlock the first stored block; empty if none is stored
- * @param lastConfig the newest configuration block
- * @param stopped why the ledger takes no more blocks; empty if it does
+ * @param leader the peer that fetches blocks for the node's organization, or {@link PkiId#NONE} if
+ *     no peer claims to be the leader
+ * @param fetched the status of delivery from orderers, or null if this node does not fetch blocks
+ * @param firstBlock the number of the first stored block, or empty if no blocks are stored
+ * @param lastConfig the number of the newest configuration block
+ * @param stopped the reason why the ledger has stopped accepting blocks, or empty if it has not
  */
 public record ChannelStatus(
     ChannelId channel,
@@ -27,7 +27,7 @@ public record ChannelStatus(
     long lastConfig,
     String stopped) {
 
-  /** How blocks come from orderers to this node; empty if it does not fetch them. */
+  /** Returns the status of delivery from orderers, or empty if this node does not fetch blocks. */
   Optional<DeliveryView> delivery() {
     return Optional.ofNullable(fetched);
   }

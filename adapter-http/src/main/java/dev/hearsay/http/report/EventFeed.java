@@ -12,30 +12,30 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest observations, for any number of readers. Readers have no queues of their own, and
- * nobody wakes them: they ask from time to time, and whoever is too slow misses some. So readers
- * cost a node neither time nor memory. Thread-safe.
+ * A ring buffer of the latest observations, for any number of readers. Readers poll the feed
+ * instead of having their own queues or being notified, and a slow reader misses some observations.
+ * Readers therefore cost a node neither time nor memory. Thread-safe.
  */
 public final class EventFeed {
   private final Instant begin = Instant.now();
   private final long beginNanos = System.nanoTime();
 
-  /** The observation with number n is at n modulo the length. */
+  /** Observation n is stored at index n modulo the array length. */
   private final @Nullable Observation[] latest;
 
   private long last;
 
-  /** A feed that stores {@code capacity} observations. */
+  /** Creates a feed that holds up to {@code capacity} observations. */
   public EventFeed(int capacity) {
     this.latest = new @Nullable Observation[capacity];
   }
 
-  /** When the observation began. */
+  /** Returns the time at which observation began. */
   public Instant begin() {
     return begin;
   }
 
-  /** The milliseconds since then. */
+  /** Returns the number of milliseconds since observation began. */
   public long now() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos);
   }
@@ -46,16 +46,16 @@ public final class EventFeed {
     latest[(int) (last % latest.length)] = new Observation(last, now(), node, subject);
   }
 
-  /** The number of the last observation; 0 before the first. */
+  /** Returns the number of the last observation, or 0 if there are none yet. */
   public synchronized long last() {
     return last;
   }
 
   /**
-   * The next observations after the one with {@code number}, of those that are stored: the first
-   * one has a higher number than the next if some are missing.
+   * Returns the stored observations that follow observation {@code number}. If some have already
+   * been overwritten, the first result has a number greater than {@code number + 1}.
    *
-   * @param most how many at the most
+   * @param most the maximum number of observations to return
    */
   public synchronized List<Observation> after(long number, int most) {
     long first = Math.max(number, last - latest.length) + 1;

@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The latest decisions of a node about each of its peers, and the reasons for them. Forgets the
- * peers about which it has decided nothing for longest. Thread-safe.
+ * A node's most recent decisions about each of its peers, with the reasons. When full, it evicts
+ * the peer whose last decision is oldest. Thread-safe.
  *
- * @param <K> identifies a peer
+ * @param <K> the type that identifies a peer
  */
 final class MemberHistory<K> {
   private static final int MAX_PEERS = 2_000;
@@ -35,18 +35,21 @@ final class MemberHistory<K> {
     }
   }
 
-  /** Of equal decisions in a row, only the first and the last are of interest. */
+  /**
+   * Returns whether a decision repeats the previous two. Only the first and last in a run of
+   * identical decisions are kept.
+   */
   private static boolean isThirdOfItsKind(Deque<Decision> all, Decision decision) {
     return all.reversed().stream().limit(2).allMatch(decision::isLike);
   }
 
-  /** The decisions about a peer, the oldest first. */
+  /** Returns the decisions about a peer, oldest first. */
   synchronized List<Decision> of(K peer) {
     Deque<Decision> all = decisions.get(peer);
     return all == null ? List.of() : List.copyOf(all);
   }
 
-  /** The last decision about a peer that concerns its life. */
+  /** Returns the last decision that declared a peer alive or dead. */
   synchronized Optional<Decision> lastState(K peer) {
     return of(peer).reversed().stream().filter(Decision::isState).findFirst();
   }
@@ -56,11 +59,11 @@ final class MemberHistory<K> {
   }
 
   /**
-   * A decision.
+   * A decision about a peer.
    *
-   * @param isState whether it says that a member is alive or dead
-   * @param text what was decided
-   * @param reason why; empty if the decision says all
+   * @param isState whether the decision declares a member alive or dead
+   * @param text a description of the decision
+   * @param reason the reason, or empty if the description is sufficient
    */
   record Decision(Instant time, boolean isState, String text, String reason) {
     boolean isLike(Decision other) {

@@ -13,27 +13,27 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What several nodes know of their network, as JSON objects for the live map.
+ * Several nodes' views of their network, as JSON objects for the live map.
  *
- * @param nodes all nodes that any of them knows
- * @param views what each of them knows
+ * @param nodes all nodes that are known to at least one observed node
+ * @param views the view of each observed node
  */
 public record NetworkReport(List<Map<String, Object>> nodes, List<Map<String, Object>> views) {
 
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies of the lists. */
   public NetworkReport {
     nodes = List.copyOf(nodes);
     views = List.copyOf(views);
   }
 
-  /** What these nodes know at this moment. */
+  /** Returns a snapshot of the given nodes' views. */
   static NetworkReport of(Collection<ObservedNode> observed) {
     Nodes known = new Nodes();
     List<Map<String, Object>> views = observed.stream().map(known::view).toList();
     return new NetworkReport(List.copyOf(known.nodes.values()), views);
   }
 
-  /** Collects the nodes while it describes the views. */
+  /** Collects the known nodes while the views are converted to JSON. */
   private static final class Nodes {
     private final Map<PkiId, Map<String, Object>> nodes = new LinkedHashMap<>();
 

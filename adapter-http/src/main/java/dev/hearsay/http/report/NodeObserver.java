@@ -25,8 +25,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Remembers what a node has reported: its links, what it rejected lately, and what it decided about
- * its peers. Passes on what others may want to see. Thread-safe; what it remembers is limited.
+ * Tracks a node's links, its recent rejections, and its decisions about peers, based on the events
+ * that the node reports. Events of general interest are forwarded to the feed. This class is
+ * thread-safe, and its memory use is bounded.
  */
 public final class NodeObserver implements GossipMetrics {
   private final EventFeed feed;
@@ -41,25 +42,25 @@ public final class NodeObserver implements GossipMetrics {
   private volatile Instant started = Instant.EPOCH;
   private volatile Function<PkiId, Optional<String>> certificates = peer -> Optional.empty();
 
-  /** The names in the certificates of the peers whose identities the node has, by their PKI-ID. */
+  /** The certificate names of the peers whose identities the node has stored, by PKI-ID. */
   private final Map<String, String> names = new ConcurrentHashMap<>();
 
   /** An open link to a peer. */
   public record OpenLink(LinkId id, PkiId peer, String address, Instant since) {}
 
-  /** The bytes of all messages to and from a peer since it was connected. */
+  /** The total bytes sent to and received from a peer since it connected. */
   private record Traffic(LongAdder sent, LongAdder received) {}
 
-  /** An observer of a node that is not started yet. */
+  /** Creates an observer for a node that has not started yet. */
   public NodeObserver(EventFeed feed, Clock clock) {
     this.feed = feed;
     this.clock = clock;
   }
 
   /**
-   * The node is about to start. Forgets what an earlier one has reported.
+   * Records that the node is about to start, and discards everything that a previous node reported.
    *
-   * @param certificates finds the name in the certificate of a peer that was just learned
+   * @param certificates looks up the name in the certificate of a newly discovered peer
    */
   public void starts(SelfDescription self, Function<PkiId, Optional<String>> certificates) {
     links.clear();
@@ -76,7 +77,7 @@ public final class NodeObserver implements GossipMetrics {
     feed.add(node, new Observation.Started(nameOf(node), self.org(), self.internalEndpoint()));
   }
 
-  /** The node has stopped. */
+  /** Records that the node has stopped. */
   public void stopped() {
     links.clear();
     feed.add(node, new Observation.Stopped());
@@ -168,38 +169,41 @@ public final class NodeObserver implements GossipMetrics {
     return new Decision(clock.instant(), true, text, reason);
   }
 
-  // ---- queries
+  // ---- Queries
 
-  /** When the node was started. */
+  /** Returns the time at which the node was started. */
   public Instant started() {
     return started;
   }
 
-  /** The name in a peer's certificate, or else the first digits of its PKI-ID. */
+  /**
+   * Returns the name in a peer's certificate or, if that is unknown, the first digits of its
+   * PKI-ID.
+   */
   public String nameOf(PkiId peer) {
     return nameOf(peer.toString());
   }
 
-  /** The name in a peer's certificate; empty if it is not known. */
+  /** Returns the name in a peer's certificate, or empty if it is unknown. */
   Optional<String> findName(PkiId peer) {
     return Optional.ofNullable(names.get(peer.toString()));
   }
 
   /**
-   * The name in a peer's certificate.
+   * Returns the name in a peer's certificate.
    *
-   * @param source the text of its PKI-ID, or an address, which is returned unchanged
+   * @param source the peer's PKI-ID as text, or an address, which is returned unchanged
    */
   String nameOf(String source) {
     return names.getOrDefault(source, source);
   }
 
-  /** The orderers from which the node gets blocks, by channel. */
+  /** Returns the orderers from which the node receives blocks, by channel. */
   Map<ChannelId, Endpoint> orderers() {
     return Map.copyOf(orderers);
   }
 
-  /** The open links, the oldest first. */
+  /** Returns the open links, oldest first. */
   List<OpenLink> links() {
     return links.values().stream().sorted(Comparator.comparing(OpenLink::since)).toList();
   }
@@ -212,19 +216,22 @@ public final class NodeObserver implements GossipMetrics {
     return Optional.ofNullable(traffic.get(peer)).map(known -> known.received().sum()).orElse(0L);
   }
 
-  /** When and why a peer became alive or dead; empty if that is no longer known. */
+  /**
+   * Returns when and why a peer was last declared alive or dead, or empty if that is no longer
+   * known.
+   */
   Optional<Decision> lastState(PkiId peer) {
     return peers.lastState(peer);
   }
 
-  /** The latest decisions about a peer and its endpoint, the oldest first. */
+  /** Returns the most recent decisions about a peer and its endpoint, oldest first. */
   List<Decision> decisions(PkiId peer, Endpoint endpoint) {
     return Stream.concat(peers.of(peer).stream(), endpoints.of(endpoint).stream())
         .sorted(Comparator.comparing(Decision::time))
         .toList();
   }
 
-  /** What was rejected lately, the latest first. */
+  /** Returns the recent rejections, newest first. */
   List<RecentRejections.Repeated> rejections() {
     return rejections.all();
   }

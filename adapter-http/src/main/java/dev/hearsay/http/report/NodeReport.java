@@ -27,8 +27,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * The state of one node in the form of JSON objects, as the admin interface serves it. Reads the
- * node's view, so it does not disturb the node; only {@link #links()} sends it a command.
+ * The state of one node as the JSON objects that the admin API serves. The report reads the node's
+ * view, so it does not interfere with the node. Only {@link #links()} sends the node a command.
  */
 public final class NodeReport {
   private static final int COMMAND_SECONDS = 2;
@@ -40,7 +40,7 @@ public final class NodeReport {
   private final Map<ChannelId, ChannelStatus> ledgers = new HashMap<>();
   private final Map<PkiId, String> orgs = new HashMap<>();
 
-  /** The state of {@code node} at this moment. */
+  /** Creates a snapshot of the state of {@code node}. */
   public NodeReport(ObservedNode node) {
     this.service = node.service();
     this.observer = node.observer();
@@ -50,7 +50,7 @@ public final class NodeReport {
     view.identities().forEach(known -> orgs.put(known.pkiId(), known.org().mspId()));
   }
 
-  /** The node itself, which runs this version of Hearsay. */
+  /** Returns a description of the node itself, including the given Hearsay version. */
   public Map<String, Object> node(String version) {
     NetworkMember self = view.self();
     Map<String, Object> json = peer(self.pkiId());
@@ -72,9 +72,9 @@ public final class NodeReport {
     return json;
   }
 
-  // ---- members
+  // ---- Members
 
-  /** All members, the living ones first. */
+  /** Returns all members, with live members first. */
   public Map<String, Object> members() {
     Map<PkiId, Map<String, Object>> heights = heights();
     return Map.of("members", allMembers().map(member -> member(member, heights)).toList());
@@ -97,7 +97,7 @@ public final class NodeReport {
     return json;
   }
 
-  /** The heights that the members state, by channel. */
+  /** Returns the heights that each member advertises, by channel. */
   private Map<PkiId, Map<String, Object>> heights() {
     Map<PkiId, Map<String, Object>> heights = new HashMap<>();
     for (ChannelView channel : joined()) {
@@ -111,8 +111,8 @@ public final class NodeReport {
   }
 
   /**
-   * The members that a text names: those with this name in their certificate, or else those whose
-   * PKI-ID begins with it. Each has the decisions about it.
+   * Returns the members whose certificate name equals {@code text} or, if there are none, the
+   * members whose PKI-ID starts with it. Each result includes the decisions about that member.
    */
   public List<Map<String, Object>> findMembers(String text) {
     List<NetworkMember> named =
@@ -144,13 +144,13 @@ public final class NodeReport {
     return json;
   }
 
-  // ---- channels, identities, links, rejections
+  // ---- Channels, identities, links and rejections
 
   private List<ChannelView> joined() {
     return view.channels().stream().filter(channel -> !channel.left()).toList();
   }
 
-  /** The channels that the node is in, and those whose ledgers have stopped. */
+  /** Returns the channels that the node is in, as well as channels whose ledgers have stopped. */
   public Map<String, Object> channels() {
     List<Map<String, Object>> channels = new ArrayList<>();
     for (ChannelView channel : view.channels()) {
@@ -193,7 +193,7 @@ public final class NodeReport {
     return json;
   }
 
-  /** All known identities, with the end of their certificates. */
+  /** Returns all known identities with their certificate expiration times. */
   public Map<String, Object> identities() {
     return Map.of("identities", view.identities().stream().map(this::identity).toList());
   }
@@ -205,7 +205,7 @@ public final class NodeReport {
     return json;
   }
 
-  /** The open links; the bytes are those of all links to the same peer. */
+  /** Returns the open links. The byte counts are totals for all links to the same peer. */
   public Map<String, Object> links() throws InterruptedException {
     Map<PkiId, Integer> queued = queued();
     List<Map<String, Object>> links = new ArrayList<>();
@@ -230,7 +230,7 @@ public final class NodeReport {
     }
   }
 
-  /** What was rejected lately, the latest first. */
+  /** Returns the recent rejections, newest first. */
   public Map<String, Object> rejections() {
     return Map.of("rejections", observer.rejections().stream().map(this::rejection).toList());
   }

@@ -16,38 +16,38 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a node knows at one moment, as people get to see it: on the live map, in the table of the
- * demo, and from the admin interface. Immutable.
+ * An immutable snapshot of a node's state for display on the live map, in the demo's table, and in
+ * the admin API.
  *
  * @param self the node
- * @param alive the members that it considers alive, in its order
- * @param dead those that it considers dead, likewise
- * @param links the number of its open links to authenticated peers
- * @param heights the ledger heights that it publishes, unsigned, in the channels that it is in
+ * @param alive the members that the node considers alive, in the node's own order
+ * @param dead the members that the node considers dead, in the node's own order
+ * @param links the number of open links to authenticated peers
+ * @param heights the unsigned ledger height that the node advertises in each of its channels
  */
 public record NodeSummary(
     PkiId self, Set<PkiId> alive, Set<PkiId> dead, int links, Map<ChannelId, Long> heights) {
 
-  /** What a node thinks of a peer. */
+  /** The state of a peer as seen by a node. */
   public enum Opinion {
     /** The peer is the node itself. */
     SELF,
-    /** It is a living member. */
+    /** The peer is a live member. */
     ALIVE,
-    /** It is a dead member. */
+    /** The peer is a member that has been declared dead. */
     DEAD,
-    /** The node has not heard of it, or has forgotten it. */
+    /** The node has never heard of the peer, or has forgotten it. */
     UNKNOWN
   }
 
-  /** Keeps unmodifiable copies with the same order. */
+  /** Makes unmodifiable copies of the collections, preserving their order. */
   public NodeSummary {
     alive = Collections.unmodifiableSet(new LinkedHashSet<>(alive));
     dead = Collections.unmodifiableSet(new LinkedHashSet<>(dead));
     heights = Collections.unmodifiableMap(new LinkedHashMap<>(heights));
   }
 
-  /** Sums up the view of a node. */
+  /** Summarizes a node's view. */
   public static NodeSummary of(NodeView view) {
     Map<ChannelId, Long> heights = new LinkedHashMap<>();
     for (ChannelView channel : view.channels()) {
@@ -65,7 +65,7 @@ public record NodeSummary(
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  /** What the node thinks of {@code peer}. */
+  /** Returns the state of {@code peer} as seen by the node. */
   public Opinion opinionOf(PkiId peer) {
     if (peer.equals(self)) {
       return Opinion.SELF;
@@ -76,7 +76,7 @@ public record NodeSummary(
     return dead.contains(peer) ? Opinion.DEAD : Opinion.UNKNOWN;
   }
 
-  /** The height that the node publishes in a channel; 0 if it is not in it. */
+  /** Returns the height that the node advertises in a channel, or 0 if it is not in the channel. */
   public long height(ChannelId channel) {
     return heights.getOrDefault(channel, 0L);
   }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A running node whose state can be read, and what it has reported.
+ * A running node whose state can be read, together with the observer of its events.
  *
- * @param channels returns the status of each channel with a ledger
+ * @param channels supplies the status of each channel that has a ledger
  */
 public record ObservedNode(
     GossipService service, NodeObserver observer, Supplier<List<ChannelStatus>> channels) {}

@@ -6,21 +6,24 @@ import dev.hearsay.domain.id.PkiId;
 import java.util.Collection;
 import java.util.function.Supplier;
 
-/** The nodes of this process that run now. */
+/** The nodes that are currently running in this process. */
 public final class ObservedNodes {
   private final Supplier<? extends Collection<ObservedNode>> running;
 
-  /** The nodes that {@code running} returns at each time. */
+  /** Creates a live view of the nodes that {@code running} returns. */
   public ObservedNodes(Supplier<? extends Collection<ObservedNode>> running) {
     this.running = running;
   }
 
-  /** What they know of their network. */
+  /** Returns the nodes' views of their network. */
   public NetworkReport report() {
     return NetworkReport.of(running.get());
   }
 
-  /** The name that any of them knows of a peer, or else the first digits of its PKI-ID. */
+  /**
+   * Returns a peer's name if any of the nodes knows it, and otherwise the first digits of its
+   * PKI-ID.
+   */
   public String nameOf(PkiId peer) {
     return running.get().stream()
         .flatMap(node -> node.observer().findName(peer).stream())

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a node rejected lately, with the same reason and source counted together. Thread-safe; the
- * oldest are dropped.
+ * A node's recent rejections, grouped by reason and source. The oldest groups are evicted.
+ * Thread-safe.
  */
 final class RecentRejections {
   private static final int CAPACITY = 200;
@@ -21,14 +21,14 @@ final class RecentRejections {
   private record Cause(Rejection reason, String source) {}
 
   /**
-   * Rejections with one reason and source.
+   * A group of rejections with the same reason and source.
    *
-   * @param last the last of them
-   * @param time when it was
+   * @param last the most recent rejection
+   * @param time the time of the most recent rejection
    */
   record Repeated(GossipEvent.Rejected last, Instant time, long count) {}
 
-  /** Adds a rejection; true if there was none with this reason and source. */
+  /** Adds a rejection, and returns whether it is the first with this reason and source. */
   synchronized boolean add(GossipEvent.Rejected event, Instant now) {
     Cause cause = new Cause(event.reason(), event.source());
     Repeated before = entries.remove(cause);
@@ -36,7 +36,7 @@ final class RecentRejections {
     return before == null;
   }
 
-  /** All that are remembered, the latest first. */
+  /** Returns all retained groups, newest first. */
   synchronized List<Repeated> all() {
     return List.copyOf(entries.values()).reversed();
   }

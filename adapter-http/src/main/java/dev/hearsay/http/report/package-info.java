@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * What can be seen of running nodes from outside, for the admin interface and the live map: {@link
- * dev.hearsay.http.report.NodeObserver} remembers the events of one node, and {@link
- * dev.hearsay.http.report.EventFeed} passes those of all nodes on. What a node knows is in {@link
- * dev.hearsay.http.report.NodeSummary}, which the demo prints, too.
+ * The externally visible state of running nodes, for the admin API and the live map. {@link
+ * dev.hearsay.http.report.NodeObserver} tracks the events of one node, and {@link
+ * dev.hearsay.http.report.EventFeed} distributes the events of all nodes. {@link
+ * dev.hearsay.http.report.NodeSummary} is a snapshot of a node's state, which the demo also prints.
  */
 @InternalApi
 @NullMarked

@@ -12,16 +12,17 @@ import java.util.Map;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * An element of {@code peer.deliveryclient.addressOverrides}, as it is written.
+ * An element of {@code peer.deliveryclient.addressOverrides}, as written in the configuration.
  *
- * @param from an address of an orderer in the configuration of a channel
- * @param to where the orderer is reached instead
- * @param caCertsFile the file with the authorities of its TLS certificate; may be empty
+ * @param from an orderer's address in the channel configuration
+ * @param to the address to use instead
+ * @param caCertsFile the file with the CA certificates for the orderer's TLS certificate; may be
+ *     empty
  */
 record AddressOverride(String from, String to, String caCertsFile) {
   private static final String REMEDY = "write a list such as [{from: 'a:7050', to: 'b:7050'}]";
 
-  /** Parses a list; a variable contains it as YAML. */
+  /** Parses a list of overrides. An environment variable holds the list as YAML. */
   static Result<List<AddressOverride>> parse(Object raw) {
     try {
       Object value = raw instanceof String text ? BoundedYaml.load(text) : raw;

@@ -16,10 +16,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Reads where a node listens, and under which endpoint its own organization reaches it: {@code
- * peer.gossip.endpoint}, or else {@code peer.address}. If the host of the latter stands for all
- * interfaces, or {@code peer.addressAutoDetect} is set, it is replaced by an address of this
- * machine: the one at which the node listens, or else the first, like Fabric's peers do.
+ * Reads the address on which a node listens and the endpoint at which its organization reaches it.
+ * The endpoint is {@code peer.gossip.endpoint} if set, and {@code peer.address} otherwise. If the
+ * host in {@code peer.address} is a wildcard, or {@code peer.addressAutoDetect} is set, the host is
+ * replaced by one of this machine's addresses. That is the listen address if possible, and
+ * otherwise the first address, as in a Fabric peer.
  */
 final class AddressSection {
   private static final Set<String> ALL_INTERFACES = Set.of("0.0.0.0", "::");
@@ -28,9 +29,9 @@ final class AddressSection {
   private final Supplier<List<String>> machineAddresses;
 
   /**
-   * Reads from {@code values}.
+   * Creates a reader for {@code values}.
    *
-   * @param machineAddresses finds the addresses of this machine, such as {@link #ipv4}
+   * @param machineAddresses supplies this machine's addresses, for example {@link #ipv4}
    */
   AddressSection(ConfigValues values, Supplier<List<String>> machineAddresses) {
     this.values = values;
@@ -46,7 +47,9 @@ final class AddressSection {
                 "write one such as 0.0.0.0:7051"));
   }
 
-  /** The endpoint, first in the list, and what it could be instead if it was detected. */
+  /**
+   * Returns the internal endpoint, followed by any alternatives if it was detected automatically.
+   */
   List<Endpoint> internalEndpoints() {
     return values.find(PeerKeys.ENDPOINT).map(List::of).orElseGet(this::addresses);
   }
@@ -76,9 +79,9 @@ final class AddressSection {
   }
 
   /**
-   * The IPv4 addresses of this machine, without loopback, in the order of the operating system.
-   * That begins with the network card, while the JDK begins with what was added last, such as the
-   * bridge of a container engine.
+   * Returns this machine's non-loopback IPv4 addresses in the operating system's order. That order
+   * starts with the network card, whereas the JDK's order starts with the most recently added
+   * interface, such as a Docker bridge.
    */
   static List<String> ipv4() {
     try {

@@ -35,13 +35,16 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
  * small file exponentially.
  */
 final class BoundedYaml implements Parser {
-  /** Counts keys, values, lists, and sections. Fabric's {@code core.yaml} has about 500. */
+  /**
+   * The maximum number of keys, values, lists, and sections. Fabric's {@code core.yaml} has about
+   * 500.
+   */
   private static final int MAX_NODES = 10_000;
 
   private static final int MAX_CHARACTERS = 2 << 20;
   private static final int MAX_DEPTH = 50;
 
-  /** The library converts a value tagged {@code !!int} in quadratic time. */
+  /** Needed because the library takes quadratic time to convert a value tagged {@code !!int}. */
   private static final int MAX_DIGITS = 100;
 
   /** The expanded size of a node; a scalar has depth 0. */
@@ -76,10 +79,10 @@ final class BoundedYaml implements Parser {
   }
 
   /**
-   * Loads maps, lists, and strings. Values remain as they are written, because {@link ValueParser}
-   * parses them. Only {@code null}, {@code ~}, and the merge key {@code <<} have a meaning.
+   * Loads maps, lists, and strings. Values are kept as written, because {@link ValueParser} parses
+   * them later. Only {@code null}, {@code ~}, and the merge key {@code <<} have a special meaning.
    *
-   * @return null if the document is empty
+   * @return the document, or null if it is empty
    * @throws YamlEngineException if the text is malformed or exceeds a limit
    */
   static @Nullable Object load(String text) {
@@ -87,7 +90,7 @@ final class BoundedYaml implements Parser {
         LoadSettings.builder()
             .setAllowDuplicateKeys(false)
             .setMaxAliasesForCollections(MAX_NODES)
-            // with a smaller buffer, the library copies a long value once for each refill
+            // With a smaller buffer, the library copies a long value on every refill.
             .setBufferSize(text.length() + 1)
             .setSchema(new TextSchema())
             .build();
@@ -96,7 +99,7 @@ final class BoundedYaml implements Parser {
       return new StandardConstructor(settings)
           .constructSingleDocument(new Composer(settings, events).getSingleNode());
     } catch (NumberFormatException e) {
-      // the library lets this escape for a code point above 7FFFFFFF
+      // The library leaks this exception for a code point above 7FFFFFFF.
       throw new YamlEngineException("has an escape sequence that is out of range", e);
     }
   }
@@ -145,7 +148,7 @@ final class BoundedYaml implements Parser {
     if (size != null) {
       count(size);
     } else {
-      // the library reports an anchor that is not defined at all
+      // The library itself reports anchors that are not defined at all.
       pathOfOpen(anchor)
           .ifPresent(path -> {
             throw new YamlEngineException(path + " contains itself");
@@ -177,7 +180,7 @@ final class BoundedYaml implements Parser {
     Size size =
         new Size(nodes - ended.nodesBefore, characters - ended.charactersBefore, ended.depth);
     count(new Size(0, 0, ended.depth));
-    // an anchor of the same name inside the collection takes precedence
+    // An anchor with the same name inside the collection takes precedence.
     ended.start.getAnchor().ifPresent(anchor -> anchors.putIfAbsent(anchor, size));
   }
 

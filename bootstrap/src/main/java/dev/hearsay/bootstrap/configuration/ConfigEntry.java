@@ -5,21 +5,21 @@ package dev.hearsay.bootstrap.configuration;
 import dev.hearsay.application.base.SetupException;
 
 /**
- * A configured value with its origin.
+ * A configured value and its origin.
  *
- * @param source the file or {@code environment}
- * @param name the key or variable as written there
- * @param raw a text, number, boolean or list
+ * @param source the file, or {@code environment}
+ * @param name the key or environment variable, as written in the source
+ * @param raw the value: a string, number, boolean or list
  */
 record ConfigEntry(String source, String name, Object raw) {
   private static final int MAX_SHOWN = 80;
 
-  /** Whether it comes from a variable. */
+  /** Returns whether the value comes from an environment variable. */
   boolean isVariable() {
     return source.equals(EnvironmentVariables.SOURCE);
   }
 
-  /** An exception that says what is wrong with this value and what to write instead. */
+  /** Creates an exception that explains what is wrong with this value and how to fix it. */
   SetupException invalid(String reason, String remedy) {
     return new SetupException(
         "%s: %s is '%s': %s; %s".formatted(source, name, shown(), reason, remedy));

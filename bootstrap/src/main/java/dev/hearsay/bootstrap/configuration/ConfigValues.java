@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The values of a configuration file, overridden by environment variables, by {@link Key}. */
+/**
+ * The values in a configuration file, with environment variable overrides, looked up by {@link
+ * Key}.
+ */
 final class ConfigValues {
   /** Limits what a value parser allocates, for example for a list of endpoints. */
   private static final int MAX_VALUE_LENGTH = 64 << 10;
@@ -23,7 +26,7 @@ final class ConfigValues {
   private final KeyCatalog catalogue;
   private final Map<String, ConfigEntry> entries;
 
-  /** Keys and variables that are not in the catalogue. */
+  /** The keys and environment variables that are not in the catalog. */
   private final List<String> ignored;
 
   private ConfigValues(
@@ -40,16 +43,16 @@ final class ConfigValues {
   }
 
   /**
-   * Reads {@code file} and overrides its values from {@code environment}.
+   * Reads {@code file} and applies the overrides in {@code environment}.
    *
-   * @throws SetupException if the file cannot be read, or if keys are misspelt; the message names
-   *     all of them, each with the most similar known one
+   * @throws SetupException if the file cannot be read or any keys are misspelled; the message lists
+   *     each misspelled key with the most similar known key
    */
   static ConfigValues load(Path file, Map<String, String> environment) {
     return of(file, YamlFile.read(file), environment);
   }
 
-  /** Like {@link #load}, for a file whose entries have been read. */
+  /** Creates the values like {@link #load}, for a file whose entries have already been read. */
   static ConfigValues of(
       Path file, Map<String, ConfigEntry> inFile, Map<String, String> environment) {
     KeyCatalog catalogue = KeyCatalog.ofFabric();
@@ -84,7 +87,7 @@ final class ConfigValues {
   }
 
   /**
-   * The value of {@code key}, or its default.
+   * Returns the value of {@code key}, or its default.
    *
    * @throws SetupException if the value is malformed
    */
@@ -93,7 +96,7 @@ final class ConfigValues {
   }
 
   /**
-   * The value of {@code key}; empty if the default applies.
+   * Returns the value of {@code key}, or empty if the default applies.
    *
    * @throws SetupException if the value is malformed
    */
@@ -101,7 +104,7 @@ final class ConfigValues {
     return entry(key).map(entry -> parse(key, entry)).filter(value -> !key.meansDefault(value));
   }
 
-  /** Whether a variable sets {@code key}. */
+  /** Returns whether {@code key} is set by an environment variable. */
   boolean isVariable(Key<?> key) {
     return entry(key).filter(ConfigEntry::isVariable).isPresent();
   }
@@ -120,7 +123,8 @@ final class ConfigValues {
   }
 
   /**
-   * The path that {@code key} names, relative to the folder of the file; empty if it names none.
+   * Returns the path that {@code key} specifies, resolved against the configuration file's
+   * directory, or empty if it specifies none.
    *
    * @throws SetupException if the value is malformed
    */
@@ -128,16 +132,16 @@ final class ConfigValues {
     return Optional.of(get(key)).filter(text -> !text.isEmpty()).map(this::resolve);
   }
 
-  /** Resolves a path against the directory of the file, or the {@link HomeDirectory}. */
+  /** Resolves a path against the configuration file's directory or the {@link HomeDirectory}. */
   Path resolve(String text) {
     Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("/"));
     return home.resolve(folder, text).normalize();
   }
 
   /**
-   * A file that {@code key} names.
+   * Checks that the file specified by {@code key} is readable, and returns its path.
    *
-   * @throws SetupException if it does not exist or cannot be read
+   * @throws SetupException if the file does not exist or cannot be read
    */
   Path readable(Key<?> key, Path path) {
     if (!Files.isRegularFile(path)) {
@@ -152,7 +156,7 @@ final class ConfigValues {
     return path;
   }
 
-  /** An exception about the value of {@code key}, whether it is configured or the default. */
+  /** Creates an exception about the value of {@code key}, whether configured or default. */
   SetupException invalid(Key<?> key, String reason, String remedy) {
     return entry(key)
         .orElseGet(() -> new ConfigEntry(file.toString(), key.path(), key.fallback()))
@@ -160,8 +164,8 @@ final class ConfigValues {
   }
 
   /**
-   * The configured keys that this version ignores, as written: those of the catalogue in its order,
-   * then all others.
+   * Returns the configured keys that this version ignores, as written. Keys in the catalog come
+   * first, in catalog order.
    */
   List<String> unused() {
     Stream<String> known =

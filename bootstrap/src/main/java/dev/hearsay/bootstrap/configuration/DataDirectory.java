@@ -22,10 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a node keeps its blocks and private data. The nodes of a machine often share the configured
- * folder, so each has one of its own in there. It is named after the port at which the node was
- * when it was created. A file in it says whose it is, so the node finds it at another port, too. If
- * the node has another name than before, it finds it by the port.
+ * The directory in which a node keeps its blocks and private data. Nodes on the same machine often
+ * share the configured directory, so each node has its own subdirectory, named after the port that
+ * the node used when the subdirectory was created. A file inside records the owner, so the node
+ * still finds its directory after a port change. If the node's name has changed, it finds the
+ * directory by port instead.
  */
 public final class DataDirectory {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -35,17 +36,17 @@ public final class DataDirectory {
 
   private DataDirectory() {}
 
-  /** Where the block logs are in the folder of a node. */
+  /** Returns the location of the block logs within a node's directory. */
   public static Path ledgers(Path folder) {
     return folder.resolve("ledgers");
   }
 
   /**
-   * Finds the folder of a node, which may not exist yet. Changes nothing.
+   * Finds a node's directory, which may not exist yet. Does not modify anything.
    *
-   * @param shared the configured folder
-   * @param port that of the node
-   * @param msp the MSP folder of the node
+   * @param shared the configured directory
+   * @param port the node's port
+   * @param msp the node's MSP directory
    */
   public static Path find(Path shared, int port, String mspId, Path msp) {
     Path named = shared.resolve(PREFIX + port);
@@ -63,8 +64,9 @@ public final class DataDirectory {
   }
 
   /**
-   * The folder that a node at the same port has left, if it is the only one. Its private data are
-   * for peers of the same organization.
+   * Returns the directory left behind by a node on the same port, if there is exactly one. It must
+   * belong to the same organization, because its private data is meant for that organization's
+   * peers.
    */
   private static Optional<Path> ofEarlierName(String mspId, Path named, List<Path> folders) {
     String prefix = named.getFileName().toString();
@@ -84,7 +86,7 @@ public final class DataDirectory {
     return owner.regionMatches(true, 0, start, 0, start.length());
   }
 
-  /** Whether a node that runs has its blocks there. */
+  /** Returns whether a running node stores its blocks in the directory. */
   private static boolean isInUse(Path folder) {
     return blockLogs(folder).stream().anyMatch(BlockLog::isInUse);
   }
@@ -111,10 +113,13 @@ public final class DataDirectory {
     }
   }
 
-  /** Organization and name of a node; empty if nobody owns the folder, or its file is damaged. */
+  /**
+   * Returns the organization and name of the directory's owner, or empty if it has no owner or the
+   * owner file is corrupt.
+   */
   private static Optional<String> ownerOf(Path folder) {
     if (!Files.isRegularFile(folder.resolve(OWNER))) {
-      return Optional.empty(); // opening a pipe would block
+      return Optional.empty(); // Opening a named pipe would block.
     }
     try (InputStream file = Files.newInputStream(folder.resolve(OWNER))) {
       String owner = new String(file.readNBytes(MAX_OWNER_BYTES), StandardCharsets.UTF_8).strip();
@@ -126,7 +131,10 @@ public final class DataDirectory {
     }
   }
 
-  /** The name in the certificate, which stays when the certificate is renewed. */
+  /**
+   * Returns the MSP ID and the name in the certificate, which do not change when the certificate is
+   * renewed.
+   */
   private static Optional<String> nameOf(String mspId, Path msp) {
     try (Stream<Path> files = Files.list(msp.resolve("signcerts"))) {
       return files
@@ -137,15 +145,15 @@ public final class DataDirectory {
           .findFirst()
           .map(name -> mspId + " " + name);
     } catch (IOException | UncheckedIOException unreadable) {
-      return Optional.empty(); // the node does not start, and says why
+      return Optional.empty(); // Startup fails later and reports the reason.
     }
   }
 
   /**
-   * Creates the folder of a node unless it exists, and notes whose it is.
+   * Creates a node's directory if it does not exist, and records its owner.
    *
-   * @param folder what {@link #find} has found
-   * @param msp the MSP folder of the node
+   * @param folder the directory that {@link #find} returned
+   * @param msp the node's MSP directory
    */
   public static void claim(Path folder, String mspId, Path msp) {
     Optional<String> node = nameOf(mspId, msp);
@@ -170,7 +178,7 @@ public final class DataDirectory {
       Files.move(unfinished, folder.resolve(OWNER), StandardCopyOption.REPLACE_EXISTING);
       DurableFiles.forceName(folder.resolve(OWNER));
     } catch (IOException unwritable) {
-      // whoever wants to store something there reports it
+      // Any component that writes to the directory will report the problem.
     }
   }
 

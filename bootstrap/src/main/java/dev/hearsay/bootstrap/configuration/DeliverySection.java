@@ -57,7 +57,10 @@ final class DeliverySection {
         values.get(PeerKeys.BLOCK_GOSSIP));
   }
 
-  /** Reads the settings of connections to orderers, which are secured like connections to peers. */
+  /**
+   * Reads the settings for orderer connections, which are secured in the same way as peer
+   * connections.
+   */
   GrpcOrdererSettings transport(TransportSecurity security) {
     return new GrpcOrdererSettings(
         security,
@@ -80,7 +83,10 @@ final class DeliverySection {
     return Leadership.STATIC;
   }
 
-  /** As in Fabric, one whose authorities are missing is left out with a warning. */
+  /**
+   * Converts an override. As in Fabric, an override whose CA certificates are missing is skipped
+   * with a warning.
+   */
   private Stream<OrdererOverride> override(AddressOverride written) {
     Endpoint to = endpoint(written.to());
     List<Bytes> authorities = authorities(written.caCertsFile());
@@ -106,7 +112,10 @@ final class DeliverySection {
     return endpoint;
   }
 
-  /** Fabric looks for the file in the working directory. */
+  /**
+   * Reads the CA certificates. Also checks the working directory, because that is where Fabric
+   * looks.
+   */
   private List<Bytes> authorities(String file) {
     return Stream.of(values.resolve(file), Path.of(file))
         .map(PemFile::read)

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Settings from environment variables: {@code CORE_PEER_GOSSIP_BOOTSTRAP} overrides {@code
- * peer.gossip.bootstrap}. An empty variable counts as absent, as in Fabric.
+ * Settings from environment variables. For example, {@code CORE_PEER_GOSSIP_BOOTSTRAP} overrides
+ * {@code peer.gossip.bootstrap}. As in Fabric, an empty variable is treated as unset.
  */
 final class EnvironmentVariables {
   static final String SOURCE = "environment";
@@ -22,7 +22,7 @@ final class EnvironmentVariables {
     this.catalogue = catalogue;
   }
 
-  /** The entries for keys of the catalogue, by folded path. */
+  /** Returns the entries for keys in the catalog, by lowercase path. */
   Map<String, ConfigEntry> entries() {
     Map<String, ConfigEntry> entries = new LinkedHashMap<>();
     for (Key<?> key : catalogue.all()) {
@@ -33,7 +33,7 @@ final class EnvironmentVariables {
     return entries;
   }
 
-  /** The variables that look like settings but are none, sorted. */
+  /** Returns the variables that look like settings but are not recognized, in sorted order. */
   List<KeyCatalog.Unknown> unknown() {
     return variables.keySet().stream()
         .filter(name -> name.startsWith(Key.PREFIX))

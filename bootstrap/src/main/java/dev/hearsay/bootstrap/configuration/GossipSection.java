@@ -18,13 +18,14 @@ import dev.hearsay.domain.routing.PushSettings;
 import java.time.Duration;
 
 /**
- * Reads the timing and the limits of a node from {@code peer.gossip} and {@code hearsay}.
+ * Reads a node's timing settings and limits from {@code peer.gossip} and {@code hearsay}.
  *
- * <p>Limits without a key have the defaults of their record. Times without a key are a fraction or
- * a multiple of the configured time that they depend on, and equal the defaults if that one does.
+ * <p>Limits that have no configuration key use the defaults of their settings record. Durations
+ * that have no key are derived as a fraction or multiple of a related configured duration, and
+ * match the defaults when that duration does.
  *
- * <p>The records check their values: they throw {@link IllegalArgumentException} with the name of
- * the wrong one.
+ * <p>The records validate their values and throw an {@link IllegalArgumentException} that
+ * identifies the invalid one.
  */
 final class GossipSection {
   private static final Duration LONGEST_BACK_OFF = Duration.ofDays(1);
@@ -93,8 +94,9 @@ final class GossipSection {
   }
 
   /**
-   * A dial includes a ping and a handshake, each of which may take the configured time. Before that
-   * it may wait in the queue of the transport, if many nodes share a process.
+   * Derives the dial settings. A dial consists of a ping and a handshake, each of which may take
+   * the configured time. If many nodes share a process, the dial may first have to wait in the
+   * transport's queue.
    */
   private ConnectionSettings.Dialling dialling(ConnectionSettings.Dialling defaults) {
     Duration longest = shorter(reconnectInterval(), LONGEST_BACK_OFF);
@@ -110,7 +112,10 @@ final class GossipSection {
     });
   }
 
-  /** The strategy is an adapter, so it is created with the others. */
+  /**
+   * Reads the push settings. The strategy is an adapter, so it is created later with the other
+   * adapters.
+   */
   private PushSettings push() {
     int burstSize = values.get(PeerKeys.BURST_SIZE);
     return new PushSettings(
@@ -135,8 +140,9 @@ final class GossipSection {
   }
 
   /**
-   * The sample files of Fabric 1.0 and 1.1 give both times the same value, so that requests come
-   * too late. They mean the ratio of later ones.
+   * Returns the request wait time. The sample configurations of Fabric 1.0 and 1.1 make it equal to
+   * the digest wait time, which causes requests to arrive too late. In that case, the ratio from
+   * later Fabric versions is used.
    */
   private Duration requestWait() {
     Duration digestWait = values.get(PeerKeys.DIGEST_WAIT);

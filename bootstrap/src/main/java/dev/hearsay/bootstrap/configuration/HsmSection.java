@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads where a private key is in an HSM: {@code peer.BCCSP.PKCS11}. */
+/** Reads the location of a private key in an HSM from {@code peer.BCCSP.PKCS11}. */
 final class HsmSection {
   private final ConfigValues values;
 
@@ -21,9 +21,9 @@ final class HsmSection {
   /**
    * Reads the settings.
    *
-   * @param keystore the folder for keys in files
-   * @param hasFile whether there is one, which counts if no library is named
-   * @return empty if the key is in a file
+   * @param keystore the directory for key files
+   * @param hasFile whether a key file exists; it is used if no library is configured
+   * @return the HSM settings, or empty if the key is in a file
    * @throws SetupException if a setting is missing or malformed
    */
   Optional<HardwareModule> read(Path keystore, boolean hasFile) {
@@ -44,7 +44,10 @@ final class HsmSection {
     return Optional.of(new HardwareModule(token, ski -> id(ski, ids, other)));
   }
 
-  /** A name without a folder is one that the system looks up. */
+  /**
+   * Resolves the library path. A name without a directory is left for the operating system to look
+   * up.
+   */
   private String library(String name) {
     return name.contains("/") ? values.resolve(name).toString() : name;
   }
@@ -60,7 +63,7 @@ final class HsmSection {
     return value;
   }
 
-  /** The ID of a key in the token, as Fabric determines it. */
+  /** Returns the ID of a key in the token, determined in the same way as in Fabric. */
   private static Bytes id(Bytes ski, List<KeyId> ids, String other) {
     return ids.stream()
         .filter(each -> each.ski().equals(ski.toHex()))

@@ -8,26 +8,26 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A configuration key. Upper and lower case are the same, as in Fabric.
+ * A configuration key. Keys are case-insensitive, as in Fabric.
  *
- * @param path the key with its sections, for example {@code peer.gossip.endpoint}
- * @param parser parses its value
- * @param fallback applies when the key is absent
- * @param zeroMeansDefault whether zero and empty values mean the default, as they do in Fabric for
- *     the keys that settings §1 marks with †
- * @param used whether this version uses the key; others are accepted and reported at start
+ * @param path the key including its sections, for example {@code peer.gossip.endpoint}
+ * @param parser the parser for the key's value
+ * @param fallback the value to use when the key is absent
+ * @param zeroMeansDefault whether zero and empty values select the default, as they do in Fabric
+ *     for the keys marked with † in settings §1
+ * @param used whether this version uses the key; unused keys are accepted and reported at startup
  * @param <T> the type of the value
  */
 record Key<T>(
     String path, ValueParser<T> parser, T fallback, boolean zeroMeansDefault, boolean used) {
   static final String PREFIX = "CORE_";
 
-  /** A key of Fabric that this version accepts and ignores. */
+  /** Creates a Fabric key that this version accepts but ignores. */
   static Key<String> unused(String path) {
     return new Key<>(path, ValueParser.TEXT, "", true, false);
   }
 
-  /** Whether {@code value} means that the default applies. */
+  /** Returns whether {@code value} selects the default. */
   boolean meansDefault(T value) {
     return zeroMeansDefault
         && (value.equals(0)
@@ -37,12 +37,12 @@ record Key<T>(
             || value.equals(List.of()));
   }
 
-  /** The path in lower case, by which keys are compared. */
+  /** Returns the lowercase path, which is used to compare keys. */
   String folded() {
     return fold(path);
   }
 
-  /** The name of the environment variable that overrides the key. */
+  /** Returns the name of the environment variable that overrides the key. */
   String variable() {
     return variable(path);
   }

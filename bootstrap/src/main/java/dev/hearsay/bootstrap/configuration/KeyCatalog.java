@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The known keys: those of {@link PeerKeys}, and those of Fabric that are accepted but ignored, so
- * that a file written for Fabric can be used unchanged.
+ * The catalog of known keys. It includes the keys in {@link PeerKeys} and the Fabric keys that are
+ * accepted but ignored, so that a file written for Fabric can be used unchanged.
  */
 final class KeyCatalog {
-  /** In this section, which belongs to this program alone, every unknown key is an error. */
+  /** The Hearsay-specific section, in which every unknown key is an error. */
   private static final String OWN = "hearsay.";
 
-  /** An unknown key is an error if at most so many letters separate it from a known one. */
+  /** An unknown key is an error if it differs from a known key by at most this many characters. */
   private static final int MISSPELT_LETTERS = 2;
 
   /** Keys and sections that configure other parts of a Fabric peer. */
@@ -86,38 +86,43 @@ final class KeyCatalog {
     keys.forEach(key -> byFoldedPath.put(key.folded(), key));
   }
 
-  /** The keys of Fabric 1.0 to 3.1. */
+  /** Returns the catalog of keys from Fabric 1.0 through 3.1. */
   static KeyCatalog ofFabric() {
     return new KeyCatalog(Stream.concat(PeerKeys.all().stream(), UNUSED.stream().map(Key::unused)));
   }
 
-  /** The key with this path, in upper or lower case. */
+  /** Returns the key with the given path, ignoring case. */
   Optional<Key<?>> find(String path) {
     return Optional.ofNullable(byFoldedPath.get(Key.fold(path)));
   }
 
-  /** All keys, those in use first. */
+  /** Returns all keys, with used keys first. */
   List<Key<?>> all() {
     return List.copyOf(byFoldedPath.values());
   }
 
   /**
-   * A name that no program reads.
+   * A name that neither Hearsay nor Fabric recognizes.
    *
-   * @param name the key or variable
-   * @param nearest the most similar known name; empty unless the name is misspelled
-   * @param misspelt whether it is probably meant to be that one
+   * @param name the key or environment variable
+   * @param nearest the most similar known name, or empty unless the name is misspelled
+   * @param misspelt whether the name is probably a misspelling of {@code nearest}
    */
   record Unknown(String name, String nearest, boolean misspelt) {}
 
-  /** What is known of a key that a file contains; empty if a Fabric peer or this program has it. */
+  /**
+   * Describes an unrecognized key in a file. Returns empty if Fabric or Hearsay recognizes the key.
+   */
   Optional<Unknown> unknown(String path) {
     return find(path).isPresent() || FOREIGN.stream().anyMatch(section -> isIn(section, path, "."))
         ? Optional.empty()
         : Optional.of(unknown(path, OWN, all().stream().map(Key::path).toList()));
   }
 
-  /** Like {@link #unknown} for a variable whose name begins like those of keys. */
+  /**
+   * Describes an unrecognized environment variable that has the settings prefix, like {@link
+   * #unknown}.
+   */
   Optional<Unknown> unknownVariable(String name) {
     List<String> known = all().stream().map(Key::variable).toList();
     return known.contains(name)
@@ -135,7 +140,10 @@ final class KeyCatalog {
     return new Unknown(name, meant.orElse(""), meant.isPresent());
   }
 
-  /** Whether {@code name} is in a section or is that section, which ends with a separator. */
+  /**
+   * Returns whether {@code name} is a section or a key within it. The section ends with a
+   * separator.
+   */
   private static boolean isIn(String section, String name, String separator) {
     return name.regionMatches(true, 0, section, 0, section.length())
         || (name.length() < section.length() && section.equalsIgnoreCase(name + separator));

@@ -10,16 +10,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An element of {@code peer.BCCSP.PKCS11.KeyIds}: the ID that a private key has in a hardware
- * module.
+ * An element of {@code peer.BCCSP.PKCS11.KeyIds}, which specifies the ID of a private key in an
+ * HSM.
  *
- * @param ski the subject key identifier, which would be its ID otherwise, in hexadecimal digits
- * @param id a text
+ * @param ski the hex-encoded subject key identifier, which would otherwise be used as the ID
+ * @param id the ID, as text
  */
 record KeyId(String ski, String id) {
   private static final String REMEDY = "write a list such as [{SKI: 2a6dac…, ID: peer0}]";
 
-  /** Parses a list; a variable contains {@code SKI ID}, and further ones after commas. */
+  /**
+   * Parses a list of key IDs. An environment variable holds comma-separated {@code SKI ID} pairs.
+   */
   static Result<List<KeyId>> parse(Object raw) {
     List<KeyId> ids = new ArrayList<>();
     for (Object element : raw instanceof List<?> list ? list : List.of(raw.toString().split(","))) {

@@ -16,19 +16,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads whether and where the node serves HTTP: its operations endpoint and its admin API.
+ * Reads whether and where the node serves its operations endpoint and its admin API.
  *
- * <p>As in Fabric, the operations endpoint is at {@code operations.listenAddress}, and has metrics
- * if {@code metrics.provider} is {@code prometheus}. {@code metrics.address} alone both switches
- * them on and says where. Where these keys contradict each other, a variable counts more than the
- * file.
+ * <p>As in Fabric, the operations endpoint listens on {@code operations.listenAddress} and serves
+ * metrics if {@code metrics.provider} is {@code prometheus}. Setting only {@code metrics.address}
+ * both enables metrics and sets their address. If these keys conflict, an environment variable
+ * takes precedence over the file.
  */
 final class OperationsSection {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
   private static final String PROMETHEUS = "prometheus";
   private static final String DISABLED = "disabled";
 
-  /** A provider of Fabric that pushes metrics. */
+  /** A Fabric metrics provider that pushes metrics. */
   private static final String STATSD = "statsd";
 
   private static final String OFF = "off";
@@ -37,7 +37,7 @@ final class OperationsSection {
 
   private final ConfigValues values;
 
-  /** Whether {@code metrics.address} is set, and no variable says otherwise. */
+  /** Whether {@code metrics.address} is set and not overridden by an environment variable. */
   private final boolean hasMetricsAddress;
 
   OperationsSection(ConfigValues values) {
@@ -47,16 +47,15 @@ final class OperationsSection {
             && !overrules(PeerKeys.OPERATIONS_ADDRESS, PeerKeys.METRICS_ADDRESS);
   }
 
-  /** Whether {@code key} is a variable and {@code other} stands in the file. */
+  /** Returns whether {@code key} is set by an environment variable and {@code other} is not. */
   private boolean overrules(Key<?> key, Key<?> other) {
     return values.isVariable(key) && !values.isVariable(other);
   }
 
   /**
-   * Reads where the node serves, whether it serves metrics there, and its files for TLS.
+   * Reads the address of the operations endpoint, whether it serves metrics, and its TLS files.
    *
-   * @throws SetupException if a value is malformed, keys contradict each other, or a file is
-   *     missing
+   * @throws SetupException if a value is malformed, keys conflict, or a file is missing
    */
   OperationsSettings read() {
     boolean metrics = servesMetrics();
@@ -150,9 +149,9 @@ final class OperationsSection {
   }
 
   /**
-   * Reads where the admin interface is served.
+   * Reads the settings of the admin API.
    *
-   * @throws SetupException if a value is malformed, or a file for TLS is missing
+   * @throws SetupException if a value is malformed or a TLS file is missing
    */
   AdminSettings admin() {
     Key<String> key = PeerKeys.ADMIN_ADDRESS;

@@ -14,36 +14,36 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The keys that this version uses. A key is known once it is declared here. Defaults are those of
- * Fabric v3.1, unless a comment says otherwise.
+ * The keys that this version uses. Declaring a key here registers it. Defaults match Fabric v3.1
+ * unless a comment says otherwise.
  */
 final class PeerKeys {
-  /** Filled by the declarations below, so it comes first. */
+  /** Populated by the declarations below, so it must come first. */
   private static final List<Key<?>> ALL = new ArrayList<>();
 
-  // ---- identity ----
+  // ---- Identity ----
 
   static final Key<String> MSP_ID = text("peer.localMspId", "SampleOrg");
   static final Key<String> MSP_FOLDER = text("peer.mspConfigPath", "msp");
 
-  /** Where the private key is: {@code SW} for a file, {@code PKCS11} for a hardware module. */
+  /** The location of the private key: {@code SW} for a file, or {@code PKCS11} for an HSM. */
   static final Key<String> KEY_PROVIDER = text("peer.BCCSP.Default", "SW");
 
-  /** Absent: {@code keystore} in the MSP folder. */
+  /** Defaults to {@code keystore} in the MSP directory. */
   static final Key<String> KEYSTORE = text("peer.BCCSP.SW.FileKeyStore.KeyStore", "");
 
   static final Key<String> TOKEN_LIBRARY = text("peer.BCCSP.PKCS11.Library", "");
   static final Key<String> TOKEN_LABEL = text("peer.BCCSP.PKCS11.Label", "");
   static final Key<String> TOKEN_PIN = key("peer.BCCSP.PKCS11.Pin", ValueParser.SECRET, "");
 
-  /** The ID of the private key in the token, if it is not that of Fabric. */
+  /** The ID of the private key in the token, if it differs from the ID that Fabric would use. */
   static final Key<String> TOKEN_KEY_ID = text("peer.BCCSP.PKCS11.AltID", "");
 
-  /** The IDs of private keys by those of Fabric. They count before the one above. */
+  /** Maps Fabric's key IDs to the IDs in the token. Takes precedence over {@code AltID}. */
   static final Key<List<KeyId>> TOKEN_KEY_IDS =
       key("peer.BCCSP.PKCS11.KeyIds", KeyId::parse, List.of());
 
-  // ---- addresses and message sizes ----
+  // ---- Addresses and message sizes ----
 
   static final Key<String> ADDRESS = text("peer.address", "0.0.0.0:7051");
   static final Key<Boolean> ADDRESS_AUTO_DETECT = bool("peer.addressAutoDetect", false);
@@ -62,7 +62,7 @@ final class PeerKeys {
   static final Key<String> TLS_CLIENT_CERT = text("peer.tls.clientCert.file", "");
   static final Key<String> TLS_CLIENT_KEY = text("peer.tls.clientKey.file", "");
 
-  // ---- keepalive ----
+  // ---- Keepalive ----
 
   static final Key<Duration> KEEPALIVE_INTERVAL = duration("peer.keepalive.interval", ofHours(2));
   static final Key<Duration> KEEPALIVE_TIMEOUT = duration("peer.keepalive.timeout", ofSeconds(20));
@@ -73,17 +73,17 @@ final class PeerKeys {
   static final Key<Duration> CLIENT_KEEPALIVE_TIMEOUT =
       duration("peer.keepalive.client.timeout", ofSeconds(20));
 
-  // ---- private data ----
+  // ---- Private data ----
 
-  /** Absent: the folder {@code production} beside the configuration file. */
+  /** Defaults to the {@code production} directory next to the configuration file. */
   static final Key<String> FILE_SYSTEM_PATH = text("peer.fileSystemPath", "production");
 
   static final Key<Integer> TRANSIENT_STORE_RETENTION =
       number("peer.gossip.pvtData.transientstoreMaxBlockRetention", 20_000);
 
-  // ---- operations ----
+  // ---- Operations ----
 
-  /** {@code disabled} or {@code prometheus}; Fabric also has {@code statsd}. */
+  /** Either {@code disabled} or {@code prometheus}. Fabric also supports {@code statsd}. */
   static final Key<String> METRICS_PROVIDER = text("metrics.provider", "disabled");
 
   static final Key<String> OPERATIONS_ADDRESS = text("operations.listenAddress", "127.0.0.1:9443");
@@ -96,17 +96,19 @@ final class PeerKeys {
   static final Key<List<String>> OPERATIONS_TLS_CLIENT_ROOTS =
       texts("operations.tls.clientRootCAs.files");
 
-  /** Not a key of Fabric: switches metrics on and says where they are served. */
+  /**
+   * Enables metrics and sets the address on which they are served. Fabric does not have this key.
+   */
   static final Key<String> METRICS_ADDRESS = text("metrics.address", "");
 
-  // ---- not in Fabric ----
+  // ---- Not in Fabric ----
 
   static final Key<String> TRANSPORT = text("hearsay.transport", AdapterNames.DEFAULTS.transport());
   static final Key<String> CRYPTO = text("hearsay.crypto", AdapterNames.DEFAULTS.crypto());
   static final Key<String> TRANSIENT_STORE =
       text("hearsay.transientStore", AdapterNames.DEFAULTS.transientStore());
 
-  /** Plugins that get the events of the node, beside the other keys for metrics. */
+  /** The plugins that receive the node's events, in addition to any other configured metrics. */
   static final Key<List<String>> METRICS = texts("hearsay.metrics");
 
   static final Key<String> SIGNATURE_PROVIDER = text("hearsay.signatureProvider", "auto");
@@ -119,32 +121,34 @@ final class PeerKeys {
 
   static final Key<Integer> TRANSIENT_STORE_BYTES = number("hearsay.transientStoreBytes", 1 << 30);
 
-  /** Whether blocks are stored although no block log is named. */
+  /** Whether blocks are stored even if no block log is specified. */
   static final Key<String> LEDGER = text("hearsay.ledger", "on");
 
-  /** Where the admin interface is served; absent: at a default address if that is free. */
+  /** The address of the admin API. If unset, a default address is used if it is free. */
   static final Key<String> ADMIN_ADDRESS = text("hearsay.adminAddress", "");
 
-  /** Whether it uses the files of {@code operations.tls}, and demands client certificates. */
+  /**
+   * Whether the admin API uses the {@code operations.tls} files and requires client certificates.
+   */
   static final Key<Boolean> ADMIN_TLS = bool("hearsay.adminTls", false);
 
-  /** Whether it shows the state of the node to everybody who reaches it without TLS. */
+  /** Whether the admin API exposes the node's state to any client that can reach it without TLS. */
   static final Key<Boolean> ADMIN_PUBLIC = bool("hearsay.adminPublic", false);
 
-  // ---- gossip: endpoints ----
+  // ---- Gossip: endpoints ----
 
   static final Key<List<Endpoint>> BOOTSTRAP = endpoints("peer.gossip.bootstrap");
   static final Key<Endpoint> ENDPOINT = endpoint("peer.gossip.endpoint");
   static final Key<Endpoint> EXTERNAL_ENDPOINT = endpoint("peer.gossip.externalEndpoint");
 
-  // ---- gossip: membership ----
+  // ---- Gossip: membership ----
 
   static final Key<Duration> ALIVE_INTERVAL = seconds("peer.gossip.aliveTimeInterval", 5);
 
-  /** Absent: five times the alive interval. */
+  /** Defaults to five times the alive interval. */
   static final Key<Duration> ALIVE_EXPIRATION = seconds("peer.gossip.aliveExpirationTimeout", 0);
 
-  /** Absent: the alive expiration timeout. */
+  /** Defaults to the alive expiration timeout. */
   static final Key<Duration> RECONNECT_INTERVAL = seconds("peer.gossip.reconnectInterval", 0);
 
   static final Key<Integer> MAX_CONNECTION_ATTEMPTS =
@@ -153,14 +157,14 @@ final class PeerKeys {
       number("peer.gossip.msgExpirationFactor", 20);
   static final Key<Duration> PUBLISH_CERT_PERIOD = seconds("peer.gossip.publishCertPeriod", 10);
 
-  // ---- gossip: dissemination ----
+  // ---- Gossip: dissemination ----
 
   static final Key<Duration> BURST_LATENCY = millis("peer.gossip.maxPropagationBurstLatency", 10);
   static final Key<Integer> BURST_SIZE = number("peer.gossip.maxPropagationBurstSize", 10);
   static final Key<Integer> PROPAGATE_ITERATIONS = number("peer.gossip.propagateIterations", 1);
   static final Key<Integer> PROPAGATE_PEERS = number("peer.gossip.propagatePeerNum", 3);
 
-  // ---- gossip: pull ----
+  // ---- Gossip: pull ----
 
   static final Key<Duration> PULL_INTERVAL = seconds("peer.gossip.pullInterval", 4);
   static final Key<Integer> PULL_PEERS = number("peer.gossip.pullPeerNum", 3);
@@ -168,16 +172,16 @@ final class PeerKeys {
   static final Key<Duration> REQUEST_WAIT = millis("peer.gossip.requestWaitTime", 1_500);
   static final Key<Duration> RESPONSE_WAIT = seconds("peer.gossip.responseWaitTime", 2);
 
-  // ---- gossip: connections ----
+  // ---- Gossip: connections ----
 
   static final Key<Duration> DIAL_TIMEOUT = seconds("peer.gossip.dialTimeout", 3);
   static final Key<Duration> CONNECTION_TIMEOUT = seconds("peer.gossip.connTimeout", 2);
   static final Key<Integer> RECEIVE_BUFFER = number("peer.gossip.recvBuffSize", 20);
 
-  /** The value in Fabric's sample configuration; the default of its code is 20. */
+  /** The default comes from Fabric's sample configuration. The default in Fabric's code is 20. */
   static final Key<Integer> SEND_BUFFER = number("peer.gossip.sendBuffSize", 200);
 
-  // ---- gossip: channels ----
+  // ---- Gossip: channels ----
 
   static final Key<Duration> PUBLISH_STATE_INFO =
       seconds("peer.gossip.publishStateInfoInterval", 4);
@@ -186,7 +190,7 @@ final class PeerKeys {
   static final Key<Duration> MEMBERSHIP_TRACKER =
       seconds("peer.gossip.membershipTrackerInterval", 5);
 
-  // ---- blocks from orderers ----
+  // ---- Blocks from orderers ----
 
   static final Key<Boolean> ORG_LEADER = bool("peer.gossip.orgLeader", false);
   static final Key<Boolean> USE_LEADER_ELECTION = bool("peer.gossip.useLeaderElection", false);
@@ -205,7 +209,7 @@ final class PeerKeys {
   static final Key<Duration> ORDERER_FIRST_PAUSE =
       millis("peer.deliveryclient.minimalReconnectInterval", 100);
 
-  /** Pauses are never longer than 30 s. */
+  /** The actual backoff never exceeds 30 seconds. */
   static final Key<Duration> ORDERER_LONGEST_PAUSE =
       seconds("peer.deliveryclient.reConnectBackoffThreshold", 3600);
 
@@ -222,26 +226,26 @@ final class PeerKeys {
   static final Key<Duration> ORDERER_KEEPALIVE_TIMEOUT =
       seconds("peer.keepalive.deliveryClient.timeout", 20);
 
-  // ---- gossip: blocks ----
+  // ---- Gossip: blocks ----
 
-  /** Absent or 0: only bytes and age limit what is stored. Fabric's default is 10. */
+  /** If unset or 0, stored blocks are limited only by size and age. Fabric's default is 10. */
   static final Key<Integer> MAX_BLOCK_COUNT = number("peer.gossip.maxBlockCountToStore", 0);
 
   private PeerKeys() {}
 
-  /** All keys, in the order of their declarations. */
+  /** Returns all keys in declaration order. */
   static List<Key<?>> all() {
     return List.copyOf(ALL);
   }
 
-  // ---- how keys are declared ----
+  // ---- Helpers for declaring keys ----
 
   private static <T> Key<T> register(Key<T> key) {
     ALL.add(key);
     return key;
   }
 
-  /** A key for which zero, or an empty value, means the default. */
+  /** Declares a key for which zero or an empty value selects the default. */
   private static <T> Key<T> key(String path, ValueParser<T> parser, T fallback) {
     return register(new Key<>(path, parser, fallback, true, true));
   }
@@ -278,7 +282,7 @@ final class PeerKeys {
     return key(path, ValueParser.DURATION, ofMillis(fallback));
   }
 
-  /** A duration for which zero does not mean the default. */
+  /** Declares a duration for which zero does not select the default. */
   private static Key<Duration> duration(String path, Duration fallback) {
     return register(new Key<>(path, ValueParser.DURATION, fallback, false, true));
   }

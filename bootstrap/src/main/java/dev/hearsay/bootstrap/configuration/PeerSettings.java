@@ -22,23 +22,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a node, with absolute paths and Fabric's defaults.
+ * The configuration of a node, with paths resolved and Fabric's defaults applied.
  *
  * @param msp the node's own identity
- * @param listen where the node listens for peers
- * @param endpoints where others reach it, and whom it contacts first
- * @param node the timing and the limits of the protocol
- * @param transport the transport to other peers
- * @param delivery whether and how the node fetches blocks from orderers
- * @param ordererTransport the transport to orderers
- * @param privateData where private data are kept, and how much of them
- * @param keepsLedgers whether the blocks of channels are stored in the same folder
- * @param operations the server for monitoring and log levels
- * @param admin where the admin interface is served, and to whom
- * @param adapters the names of exchangeable adapters
+ * @param listen the address on which the node listens for peers
+ * @param endpoints the endpoints of the node and its bootstrap peers
+ * @param node the protocol's timing settings and limits
+ * @param transport the settings for connections to other peers
+ * @param delivery the settings for whether and how the node fetches blocks from orderers
+ * @param ordererTransport the settings for connections to orderers
+ * @param privateData the location and limits of the private data store
+ * @param keepsLedgers whether channel blocks are stored, in the same directory as private data
+ * @param operations the settings of the server for monitoring and log levels
+ * @param admin the address and access settings of the admin API
+ * @param adapters the names of the replaceable adapters
  * @param signatureProvider the library that verifies signatures: {@code auto}, {@code corretto},
  *     {@code bc} or {@code jdk}
- * @param unusedKeys keys that are configured but ignored by this version
+ * @param unusedKeys the keys that are configured but ignored by this version
  */
 public record PeerSettings(
     LocalMsp msp,
@@ -56,12 +56,12 @@ public record PeerSettings(
     String signatureProvider,
     List<String> unusedKeys) {
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the unused keys. */
   public PeerSettings {
     unusedKeys = List.copyOf(unusedKeys);
   }
 
-  /** What the operator should look at, one line each: unused keys, and a doubtful endpoint. */
+  /** Returns one-line notices for the operator about unused keys and an ambiguous endpoint. */
   public List<String> notices() {
     List<String> notices = new ArrayList<>();
     if (!unusedKeys.isEmpty()) {
@@ -80,40 +80,43 @@ public record PeerSettings(
   }
 
   /**
-   * The membership service provider of the node.
+   * The node's membership service provider (MSP).
    *
-   * @param id its identifier, which names the organization
-   * @param folder the folder with certificates and key, in Fabric's layout
-   * @param keystore the folder of the key if it is another one, otherwise that in {@code folder}
-   * @param module has the key; null if it is in a file
+   * @param id the MSP ID, which identifies the organization
+   * @param folder the directory with the certificates and key, in Fabric's layout
+   * @param keystore the directory that holds the key, which defaults to the keystore in {@code
+   *     folder}
+   * @param module the HSM that holds the key, or null if the key is in a file
    */
   public record LocalMsp(String id, Path folder, Path keystore, @Nullable HardwareModule module) {}
 
   /**
-   * A hardware module with the private key of the node.
+   * An HSM that holds the node's private key.
    *
-   * @param token where the key is
-   * @param ids the ID of a key there for each certificate, by the subject key identifier
+   * @param token the token that holds the key
+   * @param ids maps a certificate's subject key identifier to the ID of its key in the token
    */
   public record HardwareModule(TokenSettings token, UnaryOperator<Bytes> ids) {}
 
   /**
-   * The limits of the transient store.
+   * The location and limits of the transient store.
    *
-   * @param folder the folder of this node alone
-   * @param maxBytes how much is kept
-   * @param maxBlockRetention how many blocks after its endorsement something is kept at most
+   * @param folder this node's own data directory
+   * @param maxBytes the maximum amount of data to keep
+   * @param maxBlockRetention the maximum number of blocks for which data is kept after its
+   *     endorsement
    */
   public record PrivateData(Path folder, long maxBytes, long maxBlockRetention) {}
 
   /**
-   * The names of exchangeable adapters. This program has the default ones; plugins may have others.
+   * The names of the replaceable adapters. The defaults are built in, and plugins may provide
+   * others.
    *
    * @param transport the transport to other peers
-   * @param crypto the cryptography
+   * @param crypto the crypto adapter
    * @param transientStore the store for private data
-   * @param metrics further listeners to the events of the node
-   * @param dissemination the strategy for blocks
+   * @param metrics additional listeners for the node's events
+   * @param dissemination the block dissemination strategy
    */
   public record AdapterNames(
       String transport,
@@ -122,11 +125,11 @@ public record PeerSettings(
       List<String> metrics,
       String dissemination) {
 
-    /** gRPC, Bouncy Castle, a file of H2's MVStore, and blocks along the prefix tree. */
+    /** The default adapters: gRPC, Bouncy Castle, an H2 MVStore file, and the prefix tree. */
     public static final AdapterNames DEFAULTS =
         new AdapterNames("grpc", "bc", "mvstore", List.of(), PushSettings.defaults().strategy());
 
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the metrics names. */
     public AdapterNames {
       metrics = List.copyOf(metrics);
     }

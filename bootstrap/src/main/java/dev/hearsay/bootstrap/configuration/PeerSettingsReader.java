@@ -17,18 +17,18 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Reads the configuration of a node from a file like Fabric's {@code core.yaml}, overridden by
- * variables such as {@code CORE_PEER_GOSSIP_BOOTSTRAP}.
+ * Reads a node's configuration from a file in the format of Fabric's {@code core.yaml}, with
+ * overrides from environment variables such as {@code CORE_PEER_GOSSIP_BOOTSTRAP}.
  *
- * <p>Keys of the sections that this version reads, and variables, are reported if nothing uses
- * them; they are errors if they are similar to known ones. Relative paths start at the folder of
- * the file.
+ * <p>Unused environment variables, and unused keys in the sections that this version reads, are
+ * reported. They are errors if they resemble a known name. Relative paths are resolved against the
+ * file's directory.
  */
 public final class PeerSettingsReader {
   private final Map<String, String> environment;
   private final Supplier<List<String>> machineAddresses;
 
-  /** A reader that uses the environment of this process and the addresses of this machine. */
+  /** Creates a reader that uses this process's environment and this machine's addresses. */
   public PeerSettingsReader() {
     this(System.getenv(), AddressSection::ipv4);
   }
@@ -41,7 +41,8 @@ public final class PeerSettingsReader {
   /**
    * Reads {@code file}.
    *
-   * @throws SetupException with one line for the operator if anything in it is wrong
+   * @throws SetupException if the configuration is invalid; the message is a single line for the
+   *     operator
    */
   public PeerSettings read(Path file) {
     ConfigValues values = ConfigValues.load(file, environment);
@@ -55,7 +56,7 @@ public final class PeerSettingsReader {
   }
 
   private PeerSettings settings(ConfigValues values) {
-    LocalMsp msp = msp(values); // the first thing that new operators have to set
+    LocalMsp msp = msp(values); // Read first, because new operators must set it first.
     AddressSection addresses = new AddressSection(values, machineAddresses);
     OperationsSection operations = new OperationsSection(values);
     ListenAddress listen = addresses.listenAddress();

@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /**
  * Reads the settings of the gRPC transport: {@code peer.tls}, {@code peer.keepalive}, the message
- * sizes and the timeouts. Limits without a key have the defaults of {@link GrpcLimits}.
+ * sizes and the timeouts. Limits that have no configuration key use the defaults in {@link
+ * GrpcLimits}.
  */
 final class TransportSection {
   private final ConfigValues values;
@@ -88,12 +89,17 @@ final class TransportSection {
         List.of(TlsVersion.values()));
   }
 
-  /** Optional, as in Fabric: joining a channel brings the authorities of its organizations. */
+  /**
+   * Returns the root CA files. As in Fabric, they are optional, because joining a channel supplies
+   * the CAs of its organizations.
+   */
   private List<Path> roots() {
     return optional(PeerKeys.TLS_ROOT_CERT).stream().toList();
   }
 
-  /** Only needed if clients must authenticate; otherwise the files need not exist. */
+  /**
+   * Returns the client root CA files. They need to exist only if client authentication is required.
+   */
   private List<Path> clientRoots() {
     return values.get(PeerKeys.TLS_CLIENT_ROOTS).stream()
         .map(values::resolve)
@@ -101,7 +107,7 @@ final class TransportSection {
         .toList();
   }
 
-  /** The client's certificate and key; those of the server if neither is configured. */
+  /** Returns the client certificate and key, or the server's if neither is configured. */
   private KeyFiles clientFiles(KeyFiles server) {
     Optional<Path> certificate = clientFile(PeerKeys.TLS_CLIENT_CERT, PeerKeys.TLS_CLIENT_KEY);
     Optional<Path> key = clientFile(PeerKeys.TLS_CLIENT_KEY, PeerKeys.TLS_CLIENT_CERT);

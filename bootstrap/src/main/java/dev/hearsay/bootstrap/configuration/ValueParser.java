@@ -15,42 +15,46 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses the value of a key as a file or the environment contains it: a text, number, boolean or
- * list. Never throws. An empty text means zero, false or an empty list.
+ * Parses a key's raw value from a file or the environment, which is a string, number, boolean or
+ * list. A parser never throws. An empty string means zero, false or an empty list.
  *
  * @param <T> the type of the parsed value
  */
 @FunctionalInterface
 interface ValueParser<T> {
-  /** Blanks around a value, and the invisible characters that come with text copied from a page. */
+  /**
+   * Matches surrounding whitespace, including invisible characters in text copied from a web page.
+   */
   Pattern SURROUNDING =
       Pattern.compile("^[\\s\\p{Z}\\p{Cf}]+|(?<![\\s\\p{Z}\\p{Cf}])[\\s\\p{Z}\\p{Cf}]+$");
 
-  /** What looks like a character of an address, such as a no-break hyphen, but is none. */
+  /**
+   * Matches lookalike characters that are not valid in an address, such as a non-breaking hyphen.
+   */
   Pattern TYPOGRAPHIC = Pattern.compile("[^\\p{ASCII}\\p{L}\\p{M}\\p{N}]");
 
-  /** Any text, without surrounding blanks. */
+  /** Any string, with surrounding whitespace removed. */
   ValueParser<String> TEXT = ValueParser::text;
 
-  /** Any text, as it is, which no message may contain. */
+  /** Any string, unmodified. The value must never appear in a message. */
   ValueParser<String> SECRET = raw -> new Valid<>(raw.toString());
 
   /** True or false. */
   ValueParser<Boolean> BOOLEAN = ValueParser::bool;
 
-  /** A whole number from 0 to 2,147,483,647. */
+  /** An integer from 0 to 2,147,483,647. */
   ValueParser<Integer> COUNT = ValueParser::count;
 
-  /** A duration as {@link GoDuration} parses it. */
+  /** A duration in the format that {@link GoDuration} parses. */
   ValueParser<Duration> DURATION = ValueParser::duration;
 
   /** A dialable {@code host:port}, or {@link Endpoint#NONE}. */
   ValueParser<Endpoint> ENDPOINT = ValueParser::endpoint;
 
-  /** Texts, as a list or separated by blanks. */
+  /** Strings, given as a list or separated by spaces. */
   ValueParser<List<String>> TEXTS = raw -> new Valid<>(texts(raw));
 
-  /** Dialable endpoints, as a list or separated by blanks. */
+  /** Dialable endpoints, given as a list or separated by spaces. */
   ValueParser<List<Endpoint>> ENDPOINTS = ValueParser::endpoints;
 
   /** Parses {@code raw}. */
@@ -66,10 +70,10 @@ interface ValueParser<T> {
     record Valid<T>(T value) implements Result<T> {}
 
     /**
-     * The value cannot be used.
+     * A value that cannot be used.
      *
-     * @param reason what is wrong
-     * @param remedy what to write instead
+     * @param reason a description of the problem
+     * @param remedy a description of the fix
      */
     record Invalid<T>(String reason, String remedy) implements Result<T> {}
   }
@@ -79,7 +83,7 @@ interface ValueParser<T> {
       return new Invalid<>("it is a list, but one value is expected", "write one value");
     }
     String text = trimmed(raw);
-    // docker run --env-file, for one, leaves them there
+    // Some tools, such as docker run --env-file, leave the quotes in the value.
     return text.matches("(?s)\".*\"|'.*'")
         ? new Invalid<>("the quotation marks are part of the value", "leave them out")
         : new Valid<>(text);
@@ -151,7 +155,9 @@ interface ValueParser<T> {
     return SURROUNDING.matcher(raw.toString()).replaceAll("");
   }
 
-  /** The name of a character that is hard to see, such as {@code no-break space (U+00A0)}. */
+  /**
+   * Returns the name of a character that is hard to see, such as {@code no-break space (U+00A0)}.
+   */
   static String nameOf(int codePoint) {
     String name = Objects.requireNonNullElse(Character.getName(codePoint), "character");
     return String.format(Locale.ROOT, "%s (U+%04X)", name.toLowerCase(Locale.ROOT), codePoint);

@@ -22,19 +22,20 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Reads those sections of a YAML file that this version uses into entries by {@link Key#folded}
- * path. Keys without a value count as absent; if a key occurs twice in different case, the last one
- * counts.
+ * Reads the sections of a YAML file that this version uses into entries, indexed by {@link
+ * Key#folded} path. Keys without a value are treated as absent. If a key occurs twice with
+ * different capitalization, the last one wins.
  */
 final class YamlFile {
   private static final int MAX_BYTES = 1 << 20;
 
-  /** No key is half as long. */
+  /** The maximum path length, which is more than twice the length of any known key. */
   private static final int MAX_PATH = 200;
 
   /**
-   * A space or quotation mark, where indentation or a value begins, that YAML takes for a letter.
-   * Texts that were copied from a page have such.
+   * Matches a typographic space or quotation mark in the indentation or at the start of a value,
+   * which YAML would treat as an ordinary character. Text copied from a web page often contains
+   * these.
    */
   private static final Pattern TYPOGRAPHIC =
       Pattern.compile(
@@ -51,16 +52,18 @@ final class YamlFile {
   }
 
   /**
-   * The entries of {@code file}, in its order.
+   * Returns the entries in {@code file}, in file order.
    *
-   * @throws SetupException if it cannot be read, exceeds 1 MiB or the limits of {@link
-   *     BoundedYaml}, or is not YAML with sections
+   * @throws SetupException if the file cannot be read, exceeds 1 MiB or the limits of {@link
+   *     BoundedYaml}, or is not a YAML document with sections
    */
   static Map<String, ConfigEntry> read(Path file) {
     return read(file, bytes(file));
   }
 
-  /** Like {@link #read(Path)}, for a file whose content has been read. */
+  /**
+   * Returns the entries like {@link #read(Path)}, for a file whose content has already been read.
+   */
   static Map<String, ConfigEntry> read(Path file, byte[] content) {
     YamlFile yaml = new YamlFile(file.toString());
     switch (yaml.parse(content)) {

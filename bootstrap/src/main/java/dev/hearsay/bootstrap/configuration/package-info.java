@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Reads the configuration of a node from a file like Fabric's {@code core.yaml} and from
- * environment variables.
+ * Reads a node's configuration from environment variables and from a file in the format of Fabric's
+ * {@code core.yaml}.
  *
- * <p>{@link dev.hearsay.bootstrap.configuration.PeerKeys} lists the keys with their defaults.
- * {@link dev.hearsay.bootstrap.configuration.PeerSettingsReader} turns a file into {@link
- * dev.hearsay.bootstrap.configuration.PeerSettings}; one {@code …Section} class reads each group of
- * keys. Every error is a {@link dev.hearsay.application.base.SetupException} with one line for the
- * operator.
+ * <p>{@link dev.hearsay.bootstrap.configuration.PeerKeys} lists the keys and their defaults. {@link
+ * dev.hearsay.bootstrap.configuration.PeerSettingsReader} turns a file into {@link
+ * dev.hearsay.bootstrap.configuration.PeerSettings}, using one {@code …Section} class for each
+ * group of keys. Every error is a {@link dev.hearsay.application.base.SetupException} with a
+ * one-line message for the operator.
  */
 @InternalApi
 @NullMarked

@@ -13,7 +13,7 @@ import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.testkit.lab.network.NodeSlot;
 import java.time.Instant;
 
-/** Fabric's crypto, with P-256 keys. */
+/** A source of Fabric-compatible crypto adapters that use P-256 keys. */
 public final class BcCryptoSource implements CryptoSource {
   private final SignatureProvider provider = SignatureProvider.select(ProviderPreference.AUTO);
 

@@ -6,13 +6,14 @@ import com.google.inject.Module;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.testkit.lab.network.NodeSlot;
 
-/** Creates the crypto of all nodes of a network. */
+/** Creates the crypto adapters for all nodes in a network. */
 public interface CryptoSource {
-  /** The algorithm of identity keys. */
+  /** Returns the algorithm of the identity keys. */
   SignatureAlgorithm keys();
 
   /**
-   * Binds the crypto ports of a node. It trusts its own organization, and those of its channels.
+   * Returns a module that binds a node's crypto ports. The node trusts its own organization and the
+   * organizations in its channels.
    */
   Module moduleFor(NodeSlot slot);
 }

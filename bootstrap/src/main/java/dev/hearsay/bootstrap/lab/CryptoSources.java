@@ -13,8 +13,8 @@ import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.NodeSlot;
 
 /**
- * The crypto that the demo can use, by name: Fabric's with Bouncy Castle, and that of {@link
- * Plugins}.
+ * The crypto adapters that the demo can use, by name: the Fabric-compatible Bouncy Castle adapter
+ * and any from {@link Plugins}.
  */
 final class CryptoSources {
   private CryptoSources() {}

@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * gRPC with mutual TLS on the loopback interface. Each node has its own server and certificates;
- * threads are shared.
+ * A source of gRPC transports that use mutual TLS on the loopback interface. Each node has its own
+ * server and certificates, but the threads are shared.
  */
 public final class GrpcLinks implements LinkSource {
   private final GrpcTransports transports = new GrpcTransports();
@@ -39,7 +39,7 @@ public final class GrpcLinks implements LinkSource {
     return new GrpcTransportModule(settings(slot), transports);
   }
 
-  /** Clients must have a certificate of a trusted authority, too. */
+  /** Returns a node's gRPC settings. Clients must also present a certificate from a trusted CA. */
   static GrpcSettings settings(NodeSlot slot) {
     Path tls = slot.member().tlsFolder();
     KeyFiles own = new KeyFiles(tls.resolve("server.crt"), tls.resolve("server.key"));

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** Gives the lab's commands the built-in adapters and those of plugins. */
+/** Supplies the lab commands with the built-in adapters and plugin adapters. */
 public final class Lab implements LabHost {
   private static final int MAX_MESSAGE_BYTES = 100 << 20;
 
@@ -80,7 +80,7 @@ public final class Lab implements LabHost {
     LogLibrary.flush();
   }
 
-  /** Describes a node to plugins. It keeps no private data. */
+  /** Describes a node to plugins. Lab nodes do not store private data. */
   static ConfiguredNode configured(NodeSlot slot) {
     Member member = slot.member();
     Path tls = member.tlsFolder();

@@ -6,22 +6,22 @@ import com.google.inject.Module;
 import dev.hearsay.testkit.lab.network.NodeSlot;
 import java.util.List;
 
-/** Creates the transport of all nodes of a network. */
+/** Creates the transports for all nodes in a network. */
 public interface LinkSource extends AutoCloseable {
 
-  /** The name of the transport. */
+  /** Returns the name of the transport. */
   String name();
 
-  /** Finds free ports of this machine for {@code count} nodes. */
+  /** Finds free local ports for {@code count} nodes. */
   List<Integer> ports(int count);
 
   /**
-   * Binds {@link dev.hearsay.domain.port.Comm} for a node. It trusts the TLS authority of its own
-   * organization, and those of its channels.
+   * Returns a module that binds {@link dev.hearsay.domain.port.Comm} for a node. The node trusts
+   * the TLS CAs of its own organization and of the organizations in its channels.
    */
   Module moduleFor(NodeSlot slot);
 
-  /** Closes what the nodes share. To be called after the nodes are closed. */
+  /** Closes the resources that the nodes share. Call this after closing the nodes. */
   @Override
   void close();
 }

@@ -13,8 +13,8 @@ import dev.hearsay.testkit.lab.network.NodeSlot;
 import java.util.List;
 
 /**
- * The transports that the demo and the benchmark can use, by name: gRPC, links within the process,
- * and those of {@link Plugins}.
+ * The transports that the demo and the benchmark can use, by name: gRPC, in-process links, and any
+ * from {@link Plugins}.
  */
 final class LinkSources {
   private LinkSources() {}
@@ -29,7 +29,7 @@ final class LinkSources {
     return new PluginLinks(provider, new FreePorts(NodeSlot.LOOPBACK));
   }
 
-  /** On the loopback interface; the nodes share nothing but the search for ports. */
+  /** A plugin transport on the loopback interface. The nodes share only the port allocator. */
   private record PluginLinks(TransportProvider provider, FreePorts free) implements LinkSource {
     @Override
     public String name() {

@@ -27,7 +27,7 @@ public final class LocalWiring implements NodeWiring {
   private final CryptoSource crypto;
   private final NodeRuntime runtime;
 
-  /** Creates the wiring of one network. It closes {@code links}. */
+  /** Creates the wiring for one network. Closing the wiring also closes {@code links}. */
   public LocalWiring(LinkSource links, CryptoSource crypto) {
     this.links = closer.register(links);
     this.crypto = crypto;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Links within the process, without sockets and TLS. */
+/** A source of in-process links, which use neither sockets nor TLS. */
 public final class MemoryLinks implements LinkSource {
   private static final int FIRST_PORT = 7051;
 
@@ -39,6 +39,6 @@ public final class MemoryLinks implements LinkSource {
 
   @Override
   public void close() {
-    // nothing to close
+    // Nothing to close.
   }
 }

@@ -7,19 +7,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs a command of this program in a process of its own. */
+/** Runs a Hearsay command in a separate process. */
 final class SelfInvocation {
   private static final String MAIN_CLASS = "dev.hearsay.bootstrap.Main";
 
-  /** A second process cannot listen for a debugger at the same port. */
+  /**
+   * The JVM option to omit, because a second process cannot listen for a debugger on the same port.
+   */
   private static final String DEBUGGER = "-agentlib:jdwp";
 
   private SelfInvocation() {}
 
   /**
-   * The words that start a command with the Java, the options and the class path of this process.
+   * Returns the command line that runs a command with this process's Java executable, JVM options
+   * and class path.
    *
-   * @param arguments the command with its options, such as {@code node --config FILE}
+   * @param arguments the command and its options, such as {@code node --config FILE}
    */
   static List<String> command(List<String> arguments) {
     List<String> words = new ArrayList<>();

@@ -18,11 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A logging specification as Fabric's variable {@code FABRIC_LOGGING_SPEC} has it: {@code
- * gossip.comm,msp=debug:warn} sets two loggers and the level of all others.
+ * A logging specification in the format of Fabric's {@code FABRIC_LOGGING_SPEC} environment
+ * variable. For example, {@code gossip.comm,msp=debug:warn} sets the level of two loggers and a
+ * default level for all others.
  *
- * <p>Its names are those of Fabric's loggers, or of Logback's. A logger of this program that has
- * the lines of several of Fabric's loggers gets the most detailed of their levels.
+ * <p>The names can refer to Fabric loggers or Logback loggers. A Hearsay logger that corresponds to
+ * several Fabric loggers uses the most verbose of their levels.
  */
 final class FabricLogSpec {
   private static final Pattern NAME = Pattern.compile("[\\w#-]++(?:\\.[\\w#-]++)*+\\.?");
@@ -30,16 +31,22 @@ final class FabricLogSpec {
   /** No logger has a longer name, so a longer one is accepted but has no effect. */
   private static final int MAX_NAME_LENGTH = 255;
 
-  /** Logback creates a logger for each part of a name, and never discards one. */
+  /**
+   * The maximum number of loggers. Logback creates a logger for each segment of a name and never
+   * discards any.
+   */
   private static final int MAX_LOGGERS = 5_000;
 
-  /** It says little of use below this level, unless it is asked for by name. */
+  /**
+   * The gRPC logger. Its output below WARN is rarely useful, so it stays at WARN unless it is
+   * configured by name.
+   */
   private static final String TRANSPORT = "io.grpc";
 
-  /** Names the applied specification among the objects of a context. */
+  /** The key under which the applied specification is stored in the logger context. */
   private static final String APPLIED = FabricLogSpec.class.getName();
 
-  /** Those of Fabric's loggers whose lines a logger of this program has. */
+  /** Maps each Hearsay logger to the corresponding Fabric loggers. */
   private static final Map<String, List<String>> LOGGERS =
       Map.of(
           "hearsay.node",
@@ -66,7 +73,8 @@ final class FabricLogSpec {
   /**
    * Parses a specification.
    *
-   * @throws IllegalArgumentException if a part of it is malformed; the message names that part
+   * @throws IllegalArgumentException if part of the specification is malformed; the message
+   *     identifies that part
    */
   FabricLogSpec(String text) {
     for (String part : text.strip().split(":", -1)) {
@@ -96,7 +104,7 @@ final class FabricLogSpec {
     };
   }
 
-  /** Sets the levels of all loggers, also of those that the specification does not name. */
+  /** Sets the levels of all loggers, including those that the specification does not mention. */
   void apply(LoggerContext logging) {
     Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.setLevel(others);
@@ -136,14 +144,17 @@ final class FabricLogSpec {
     }
   }
 
-  /** The specification that was applied last; if there was none, the level of the root logger. */
+  /**
+   * Returns the most recently applied specification, or the root logger's level if none has been
+   * applied.
+   */
   static String appliedTo(LoggerContext logging) {
     return logging.getObject(APPLIED) instanceof FabricLogSpec spec
         ? spec.toString()
         : name(logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getLevel());
   }
 
-  /** The specification in Fabric's normal form: sorted, the level of all others at the end. */
+  /** Returns the specification in Fabric's normal form: sorted, with the default level last. */
   @Override
   public String toString() {
     return Stream.concat(
@@ -161,7 +172,7 @@ final class FabricLogSpec {
     return levels.stream().min(Comparator.comparingInt(Level::toInt)).orElseThrow();
   }
 
-  /** The level of a logger: a name with a dot at its end means this logger alone. */
+  /** Returns the level of a logger. A name with a trailing dot matches only that exact logger. */
   private Level levelOf(String logger) {
     Optional<Level> exact = Optional.ofNullable(levels.get(logger + "."));
     return exact.orElseGet(() -> inherited(logger));

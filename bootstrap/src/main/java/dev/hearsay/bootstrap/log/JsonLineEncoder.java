@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Writes each event as a JSON object in a line of its own, with the names that Fabric's peers use,
- * so that a collector needs one rule for both.
+ * Writes each event as a single-line JSON object. The field names match those of Fabric peers, so a
+ * log collector can use one rule for both.
  */
 final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
   private static final int MICROS = 6;

@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes each event as one line to standard error, on a thread of its own. While nobody reads
- * there, lines are dropped instead of blocking the node.
+ * Writes each event as one line to standard error, on a dedicated thread. If standard error is not
+ * being read, lines are dropped instead of blocking the node.
  *
- * <p>Texts of other nodes cannot forge lines or control a terminal: line breaks and other control
- * characters become spaces.
+ * <p>Text from other nodes cannot forge log lines or control a terminal, because line breaks and
+ * other control characters are replaced with spaces.
  */
 public final class LineQueue extends AsyncAppender {
   private static final String NAME = "async";
@@ -39,19 +39,19 @@ public final class LineQueue extends AsyncAppender {
 
   private LineQueue() {}
 
-  /** Writes an event as people read it. */
+  /** Returns an encoder for human-readable lines. */
   static Encoder<ILoggingEvent> text() {
     PatternLayoutEncoder encoder = new PatternLayoutEncoder();
     encoder.setPattern(LINE);
     return encoder;
   }
 
-  /** A text of others without what could forge a line or control a terminal. */
+  /** Sanitizes untrusted text so that it cannot forge a log line or control a terminal. */
   static String printable(String text) {
     return CONTROL_PATTERN.matcher(text).replaceAll(" ");
   }
 
-  /** The same for a text of several lines. */
+  /** Sanitizes untrusted multi-line text, preserving line breaks and tabs. */
   static String printableLines(String text) {
     return CONTROL_BUT_LINES_PATTERN.matcher(text).replaceAll(" ");
   }
@@ -77,8 +77,8 @@ public final class LineQueue extends AsyncAppender {
   }
 
   /**
-   * Waits until everything that was logged before is written, but at most a second, since nobody
-   * may be reading.
+   * Waits until all previously logged events have been written. Gives up after one second, in case
+   * standard error is not being read.
    */
   public static void flush() {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
@@ -99,11 +99,11 @@ public final class LineQueue extends AsyncAppender {
     }
   }
 
-  /** Takes a place in the queue, and is not written. */
+  /** A marker event that passes through the queue but is not written. */
   private static final class Mark extends LoggingEvent {
     private final CountDownLatch reached = new CountDownLatch(1);
 
-    /** An error, since those of lower levels are dropped when the queue is nearly full. */
+    /** Uses the ERROR level, because lower levels are dropped when the queue is nearly full. */
     private Mark(Logger logger) {
       super(Mark.class.getName(), logger, Level.ERROR, "", null, null);
     }

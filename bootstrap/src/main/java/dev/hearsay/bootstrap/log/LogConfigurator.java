@@ -14,17 +14,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configures Logback, which finds this class as a service: one line for each event on standard
- * error, since standard output is for the results of commands. By default a node logs from INFO on,
- * everything else from WARN on. The variable {@value #LEVEL} sets one level for all; without it,
- * Fabric's {@value #SPEC} sets those of all loggers. With {@value #FORMAT}{@code =json}, each line
- * is a JSON object. In tests with Testcontainers, the loggers of the tests begin at INFO, too.
+ * Configures Logback, which discovers this class as a service. Each event is written as one line to
+ * standard error, because standard output is reserved for command results. By default, a node logs
+ * at INFO and above, and everything else logs at WARN and above. The {@value #LEVEL} environment
+ * variable sets a single level for all loggers. If it is not set, Fabric's {@value #SPEC} can set
+ * the level of each logger. With {@value #FORMAT}{@code =json}, each line is a JSON object. In
+ * tests that use Testcontainers, the tests' own loggers also default to INFO.
  *
- * <p>Does nothing if there is another configuration: a file that the system property {@code
- * logback.configurationFile} names, a {@code logback.xml} or {@code logback-test.xml} on the class
- * path, or another service. So programs that embed a node keep theirs.
+ * <p>This class does nothing if another configuration exists: a file specified by the {@code
+ * logback.configurationFile} system property, a {@code logback.xml} or {@code logback-test.xml} on
+ * the class path, or another configurator service. Applications that embed a node therefore keep
+ * their own configuration.
  *
- * <p>This is a class because XML would slow the start down.
+ * <p>The configuration is a class because parsing XML would slow down startup.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_LOW_PRIORITY)
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
@@ -32,22 +34,22 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
   static final String SPEC = "FABRIC_LOGGING_SPEC";
   static final String FORMAT = "FABRIC_LOGGING_FORMAT";
 
-  /** Nodes log from INFO on. */
+  /** By default, nodes log at INFO and above. */
   private static final String DEFAULT_SPEC = "gossip,deliveryClient=info:warn";
 
-  /** Passes the log of a container to a logger of the test, at INFO. */
+  /** The Testcontainers class that forwards a container's log to a test's logger at INFO. */
   private static final String CONTAINER_LOGS =
       "org/testcontainers/containers/output/Slf4jLogConsumer.class";
 
   private final ClassLoader classPath;
   private final Map<String, String> environment;
 
-  /** Looks for other configurations where Logback does. */
+  /** Creates a configurator that looks for other configurations in the same places as Logback. */
   public LogConfigurator() {
     this(LoggerContext.class.getClassLoader(), System.getenv());
   }
 
-  /** Looks for other configurations on {@code classPath}. */
+  /** Creates a configurator that looks for other configurations on {@code classPath}. */
   LogConfigurator(ClassLoader classPath, Map<String, String> environment) {
     this.classPath = classPath;
     this.environment = environment;
@@ -86,7 +88,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     logging.getLogger("dev.hearsay.testkit.containers").setLevel(Level.INFO);
   }
 
-  /** Returns whether a variable has named the levels. */
+  /** Sets the log levels, and returns whether an environment variable specified them. */
   static boolean setLevels(LoggerContext logging, Map<String, String> environment) {
     logging.getLogger("io.grpc").setLevel(Level.WARN);
     String level = environment.getOrDefault(LEVEL, "").strip();
@@ -129,7 +131,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     try {
       Runtime.getRuntime().addShutdownHook(new Thread(LineQueue::flush, "log-flush"));
     } catch (IllegalStateException shuttingDown) {
-      // a signal came during the start, and what is logged from now on may be lost
+      // A signal arrived during startup, so anything logged from now on may be lost.
     }
   }
 }

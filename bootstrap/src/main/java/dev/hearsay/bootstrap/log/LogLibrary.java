@@ -5,8 +5,8 @@ package dev.hearsay.bootstrap.log;
 import org.slf4j.LoggerFactory;
 
 /**
- * The implementation of SLF4J in this process. It is Logback, unless a project that depends on the
- * program has excluded that. The other classes of this package need Logback to be loaded.
+ * The SLF4J implementation in this process. This is Logback, unless a project that depends on
+ * Hearsay has excluded it. The other classes in this package cannot be loaded without Logback.
  */
 public final class LogLibrary {
   private static final String LOGBACK = "ch.qos.logback.classic.LoggerContext";
@@ -14,7 +14,10 @@ public final class LogLibrary {
 
   private LogLibrary() {}
 
-  /** Chooses {@link PlainLogProvider} if there is no implementation. To be called first of all. */
+  /**
+   * Selects {@link PlainLogProvider} if no SLF4J implementation is present. Call this before
+   * anything is logged.
+   */
   public static void select() {
     try {
       Class.forName(LOGBACK, false, LogLibrary.class.getClassLoader());
@@ -26,12 +29,14 @@ public final class LogLibrary {
     }
   }
 
-  /** Whether it is Logback, whose {@link LogbackLevels} can be changed. */
+  /**
+   * Returns whether the implementation is Logback, whose levels {@link LogbackLevels} can change.
+   */
   public static boolean isLogback() {
     return LoggerFactory.getILoggerFactory().getClass().getName().equals(LOGBACK);
   }
 
-  /** Waits a moment for lines that are not written yet. */
+  /** Waits briefly for pending log lines to be written. */
   public static void flush() {
     if (isLogback()) {
       LineQueue.flush();

@@ -6,11 +6,11 @@ import ch.qos.logback.classic.LoggerContext;
 import dev.hearsay.http.operations.LogLevels;
 import org.slf4j.LoggerFactory;
 
-/** The log levels of this process, as a logging specification of Fabric. Thread-safe. */
+/** The log levels of this process, expressed as a Fabric logging specification. Thread-safe. */
 public final class LogbackLevels implements LogLevels {
   private final LoggerContext logging;
 
-  /** The levels of this process. */
+  /** Creates a view of this process's log levels. */
   public LogbackLevels() {
     this((LoggerContext) LoggerFactory.getILoggerFactory());
   }

@@ -18,9 +18,9 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Writes the log to standard error if the class path has no library for it, as in an image that is
- * built in a project without Logback. {@code HEARSAY_LOG_LEVEL} sets the level; the default is
- * INFO.
+ * Logs to standard error when there is no logging library on the class path, for example in an
+ * image built by a project without Logback. {@code HEARSAY_LOG_LEVEL} sets the level, which
+ * defaults to INFO.
  */
 public final class PlainLogProvider implements SLF4JServiceProvider {
   private final Level lowest =

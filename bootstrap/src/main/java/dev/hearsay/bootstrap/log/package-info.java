@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The logging of the program: where lines go, and which levels are on. Programs that embed a node
- * configure their own.
+ * The logging setup of the CLI: where log lines go and which levels are enabled. Applications that
+ * embed a node configure their own logging.
  */
 @InternalApi
 @NullMarked

@@ -20,15 +20,15 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * A node of the process from its start to its end, with the keys and certificates that were in its
- * files when it was created. {@link NodeFactory} creates it.
+ * One node in the process, from startup to shutdown. It uses the keys and certificates that were on
+ * disk when {@link NodeFactory} created it.
  *
  * @param service the node
- * @param self how it describes itself
- * @param port where it serves
- * @param admin carries out requests on it
- * @param channels returns the status of its channels
- * @param closer closes the node, and what belongs to it alone
+ * @param self the node's description of itself
+ * @param port the port on which the node listens
+ * @param admin executes admin requests on the node
+ * @param channels supplies the status of the node's channels
+ * @param closer closes the node and the resources that only it uses
  */
 record ActiveNode(
     GossipService service,
@@ -38,13 +38,13 @@ record ActiveNode(
     Supplier<List<ChannelStatus>> channels,
     Closer closer)
     implements AutoCloseable {
-  /** How many members of each organization the next node contacts. */
+  /** The number of members per organization that a replacement node contacts. */
   private static final int CONTACTS = 3;
 
   /**
-   * Some members of each organization. The next node finds the others through them, also if it is
-   * itself the bootstrap peer of them all. They are alive, unless all are dead: a node whose
-   * certificate has ended takes them for that.
+   * Returns a few members of each organization. A replacement node discovers the rest through them,
+   * even if it is itself the bootstrap peer for all of them. Live members are chosen unless there
+   * are none, because a node whose certificate has expired declares all members dead.
    */
   List<Seed> contacts() {
     NodeView view = service.view();

@@ -53,10 +53,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Creates the adapters of a process's nodes that the configuration names: those of this program, or
- * those of plugins.
- */
+/** Creates the configured adapters, built-in or from plugins, for the nodes in a process. */
 final class AdapterModules {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
@@ -70,11 +67,11 @@ final class AdapterModules {
   private final StrategyProvider strategies;
 
   /**
-   * Finds the adapters, and creates those for metrics.
+   * Looks up the adapters and creates the metrics adapters.
    *
-   * @param stop ends the wait for keys, which is long if an HSM does not respond
-   * @param closer closes what the nodes share
-   * @throws SetupException if there is no adapter with a configured name, or it cannot be loaded
+   * @param stop cancels the wait for keys, which can be long if an HSM does not respond
+   * @param closer closes the resources that the nodes share
+   * @throws SetupException if a configured adapter does not exist or cannot be loaded
    */
   AdapterModules(PeerSettings settings, CompletableFuture<?> stop, Closer closer) {
     this.settings = settings;
@@ -124,18 +121,20 @@ final class AdapterModules {
         : tls.roots();
   }
 
-  /** The configured limit for received messages, or a lower one if the heap requires it. */
+  /**
+   * Returns the configured size limit for received messages, lowered if necessary to fit the heap.
+   */
   private int largestMessage() {
     return HeapLimits.ofThisProcess()
         .largestMessage(settings.transport().limits().sizes().receive());
   }
 
-  // ---- transport
+  // ---- Transport
 
   /**
-   * The module for the transport of a new node.
+   * Returns the transport module for a new node.
    *
-   * @param port where it will serve; 0 for any free port
+   * @param port the port to listen on, or 0 for any free port
    */
   Module transport(int port) {
     return transport.apply(port);
@@ -155,7 +154,9 @@ final class AdapterModules {
     return new GrpcTransportModule(grpc(port), transports);
   }
 
-  /** The module for the orderer client, which uses gRPC whatever the transport to peers is. */
+  /**
+   * Returns the module for the orderer client, which uses gRPC regardless of the peer transport.
+   */
   Module orderers() {
     return new GrpcOrdererModule(settings.ordererTransport(), transports);
   }
@@ -170,17 +171,18 @@ final class AdapterModules {
         configured.limits().withReceive(largestMessage()));
   }
 
-  /** Creates the strategy by which each node pushes blocks. */
+  /** Returns the provider of each node's block push strategy. */
   StrategyProvider strategies() {
     return strategies;
   }
 
-  // ---- cryptography
+  // ---- Cryptography
 
   /**
-   * Begins to read the keys and certificates of a new node.
+   * Starts reading the keys and certificates for a new node.
    *
-   * @return binds its cryptography, or fails with the exception that names the file
+   * @return a module that binds the node's crypto ports, or fails with an exception that identifies
+   *     the unusable file
    */
   Module newCrypto() {
     return crypto.create();
@@ -204,8 +206,8 @@ final class AdapterModules {
   }
 
   /**
-   * Opens the node's keys and certificates on another thread: the crypto libraries take as long to
-   * load as everything else before the first use.
+   * Opens the node's keys and certificates on another thread, because loading the crypto libraries
+   * takes as long as everything else that precedes their first use.
    */
   private Supplier<BcCrypto> bouncyCastle() {
     ProviderPreference preference =
@@ -216,7 +218,7 @@ final class AdapterModules {
     return () -> {
       try {
         CompletableFuture.anyOf(opened, stop).join();
-        opened.cancel(/* mayInterruptIfRunning= */ false); // no effect if the keys are open
+        opened.cancel(/* mayInterruptIfRunning= */ false); // No effect if the keys are open.
         return opened.join();
       } catch (CompletionException e) {
         throw e.getCause() instanceof RuntimeException thrown ? thrown : e;
@@ -231,9 +233,9 @@ final class AdapterModules {
         : BcCrypto.open(own, new HsmKeys(module), provider, Instant.now());
   }
 
-  // ---- metrics and private data
+  // ---- Metrics and private data
 
-  /** Further listeners to the events of all nodes. */
+  /** Returns the additional listeners for the events of all nodes. */
   List<GossipMetrics> metrics() {
     return metrics;
   }
@@ -242,12 +244,17 @@ final class AdapterModules {
     return PluginMetrics.open(PluginMetrics.find("hearsay.metrics", name), node(), closer);
   }
 
-  /** The module for private data. All nodes share one store, which is opened on first use. */
+  /**
+   * Returns the module for private data. All nodes share one store, which is opened on first use.
+   */
   Module privateData() {
     return new PrivateDataModule(transientStore::get, settings.privateData().maxBlockRetention());
   }
 
-  /** If the file cannot be used, this logs a warning, and all data is refused until it can. */
+  /**
+   * Opens the store. If its file cannot be used, a warning is logged and all data is rejected until
+   * it can.
+   */
   private static TransientStore openFile(PeerSettings.PrivateData settings) {
     return MvTransientStore.open(
         settings.folder().resolve("transientstore.mv"),

@@ -12,7 +12,7 @@ import dev.hearsay.http.admin.AdminServer;
 import dev.hearsay.http.admin.LedgerInfo;
 import java.util.Optional;
 
-/** Carries out requests to the admin API on a running node. */
+/** Executes admin API requests on a running node. */
 final class AdminBackend implements AdminServer.Backend {
   private final GossipService service;
   private final LedgerPublisher publisher;

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the operator when the node's own certificates end: their dates at the start, a warning each
- * day in the last week, and an error each hour once one has ended. Thread-safe, except that one
- * thread at a time may call {@link #replace} and {@link #check}.
+ * Tells the operator when the node's own certificates expire. It logs the dates at startup, a
+ * warning every day during the last week, and an error every hour after a certificate has expired.
+ * Thread-safe, except that {@link #replace} and {@link #check} must not be called concurrently.
  */
 final class CertificateExpiry {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -28,7 +28,7 @@ final class CertificateExpiry {
 
   private volatile List<LocalCertificate> certificates = List.of();
 
-  /** The node uses these certificates from now on. */
+  /** Records that the node now uses these certificates. */
   void replace(List<LocalCertificate> used, Instant now) {
     certificates = List.copyOf(used);
     nextReports.clear();
@@ -44,7 +44,7 @@ final class CertificateExpiry {
     check(now);
   }
 
-  /** Reports what is due. */
+  /** Logs any warnings or errors that are due. */
   void check(Instant now) {
     for (LocalCertificate certificate : certificates) {
       if (!now.isBefore(nextReports.getOrDefault(certificate.use(), certificate.noticeDate()))) {
@@ -53,7 +53,7 @@ final class CertificateExpiry {
     }
   }
 
-  /** Returns when the next report is due. */
+  /** Logs a warning or error, and returns when the next one is due. */
   private static Instant report(LocalCertificate certificate, Instant now) {
     if (certificate.isEndedAt(now)) {
       LOG.error(
@@ -79,7 +79,7 @@ final class CertificateExpiry {
     return tomorrow.isBefore(afterEnd) ? tomorrow : afterEnd;
   }
 
-  /** The end of each certificate, by its use in lower case. */
+  /** Returns the expiration time of each certificate, keyed by its use in lowercase. */
   Map<String, Instant> ends() {
     return certificates.stream()
         .collect(

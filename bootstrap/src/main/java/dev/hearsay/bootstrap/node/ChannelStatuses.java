@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Finds the status of the channels of a node. Thread-safe. */
+/** Supplies the status of a node's channels. Thread-safe. */
 final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
   private final PkiId self;
   private final ChannelManager channels;
@@ -20,9 +20,10 @@ final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
   private final Supplier<List<DeliveryView>> deliveries;
 
   /**
-   * For one node.
+   * Creates a supplier for one node.
    *
-   * @param deliveries returns how the blocks come that this node fetches as a leader
+   * @param deliveries supplies the delivery status of the channels for which this node is the
+   *     leader
    */
   ChannelStatuses(
       PkiId self,

@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Gives the CLI the nodes that a {@code core.yaml} describes. */
+/** Launches nodes for the CLI from a {@code core.yaml} file. */
 public final class CoreYamlLauncher implements NodeLauncher {
   private final BiFunction<PeerSettings, NodeOptions, NodeProcess> starter;
 

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The files from which a node reads its keys and certificates: the MSP folder, the keystore, and
- * the files for TLS. Reading them here has no other effect, and never fails.
+ * The files from which a node reads its keys and certificates: the MSP directory, the keystore, and
+ * the TLS files. Reading them through this class has no side effects and never fails.
  */
 final class CredentialFiles {
   private static final int MAX_FILES = 10_000;
@@ -38,8 +38,8 @@ final class CredentialFiles {
   }
 
   /**
-   * A digest of the keys, the certificates and the configuration in the files. It stays the same if
-   * files are moved, are replaced by links, or have another date, and if others are added.
+   * Returns a hash of the keys, certificates and configuration in the files. The hash does not
+   * change if files are moved, replaced by links or touched, or if unrelated files are added.
    */
   Bytes fingerprint() {
     TreeSet<Bytes> digests = new TreeSet<>();
@@ -80,7 +80,7 @@ final class CredentialFiles {
     return files;
   }
 
-  /** The certificates of the node; those that cannot be read are missing. */
+  /** Returns the node's certificates, omitting any that cannot be read. */
   List<LocalCertificate> ownCertificates() {
     List<LocalCertificate> found = new ArrayList<>();
     mspFiles().stream()
@@ -102,7 +102,7 @@ final class CredentialFiles {
     return found;
   }
 
-  /** The first certificate in a file, which may begin with a key. */
+  /** Returns the first certificate in a file, which may start with a key. */
   private static Optional<LocalCertificate> forTls(LocalCertificate.Use use, Path file) {
     return PemFile.blocks(PemFile.read(file)).stream()
         .flatMap(block -> Certificate.parse(block.content()).stream())

@@ -9,16 +9,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when new keys and certificates are taken into use.
+ * Decides when to switch to new keys and certificates.
  *
- * <p>Tools write the files of a node one after the other, and not always at once. So changed files
- * are read at the second look, and taken only if they can be used together. Until then the node
- * keeps what it has; if that lasts for {@value #PATIENCE} further looks, there is one warning.
- * Files that were unusable only because the HSM was unavailable are read again at that interval.
- * One thread at a time may use it.
+ * <p>Tools write a node's files one at a time, and not always atomically. Changed files are
+ * therefore read on the second poll, and adopted only if they are usable together. Until then, the
+ * node keeps its current credentials. If the files remain unusable for another {@value #PATIENCE}
+ * polls, a single warning is logged. Files that were unusable only because the HSM was unavailable
+ * are retried at that same interval. Not thread-safe.
  */
 final class CredentialRenewal {
-  /** How often files may be unusable before there is a warning. */
+  /** The number of polls for which files may be unusable before a warning is logged. */
   static final int PATIENCE = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -26,40 +26,44 @@ final class CredentialRenewal {
   private final Supplier<Bytes> files;
   private final Loader loader;
 
-  /** What the node uses. */
+  /** The fingerprint of the files in use. */
   private Bytes used;
 
-  /** Whether the files were found changed at the last look, and not read yet. */
+  /** Whether the last poll found changes that have not been read yet. */
   private boolean changed;
 
-  /** What could not be used, and why; empty if that is not so. */
+  /** The fingerprint of the files that could not be used, or empty if there are none. */
   private Bytes unusable = Bytes.EMPTY;
 
   private String reason = "";
 
-  /** Whether the same files may become usable. */
+  /**
+   * Whether the failure was caused by the HSM, in which case the same files may become usable
+   * later.
+   */
   private boolean hsmUnavailable;
 
-  /** How often the unusable files were found unchanged. */
+  /** The number of polls for which the unusable files have not changed. */
   private int looks;
 
   /** Reads the files. */
   @FunctionalInterface
   interface Loader {
     /**
-     * Reads all files, without an effect on the node that runs.
+     * Reads all files without affecting the running node.
      *
-     * @return replaces that node
-     * @throws RuntimeException with one line that names the cause if they cannot be used together
+     * @return an action that replaces the running node
+     * @throws RuntimeException if the files are not usable together; the one-line message gives the
+     *     cause
      */
     Runnable load();
   }
 
   /**
-   * Watches files.
+   * Creates an instance that watches the given files.
    *
-   * @param used what {@code files} returned before the node read them
-   * @param files a fingerprint of the files
+   * @param used the fingerprint that {@code files} returned before the node read the files
+   * @param files supplies the current fingerprint of the files
    */
   CredentialRenewal(Bytes used, Supplier<Bytes> files, Loader loader) {
     this.used = used;
@@ -67,7 +71,7 @@ final class CredentialRenewal {
     this.loader = loader;
   }
 
-  /** Looks at the files. Called every few seconds. */
+  /** Polls the files. Called every few seconds. */
   void look() {
     Bytes current = files.get();
     if (current.equals(used)) {
@@ -87,7 +91,7 @@ final class CredentialRenewal {
     }
   }
 
-  /** Takes changed files into use at once, or says why not. */
+  /** Adopts changed files immediately, or logs why that is not possible. */
   void request() {
     Bytes current = files.get();
     if (current.equals(used)) {
@@ -114,7 +118,7 @@ final class CredentialRenewal {
         reason);
   }
 
-  /** Without effect if the files cannot be used, or change while they are read. */
+  /** Adopts the files, unless they are unusable or change while they are being read. */
   private void take(Bytes current) {
     Runnable replacement;
     try {

@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Looks at the node's own keys and certificates every {@value #INTERVAL_SECONDS} seconds: whether
- * the files were renewed, and whether a certificate ends soon. The content counts, not a
- * notification of the system: there is none for network volumes, nor for the links by which
- * Kubernetes replaces files.
+ * Polls the node's own keys and certificates every {@value #INTERVAL_SECONDS} seconds to check
+ * whether the files have been renewed or a certificate is about to expire. It compares file
+ * contents instead of relying on file system notifications, which are not available for network
+ * volumes or for the symbolic links that Kubernetes uses to replace files.
  */
 final class CredentialWatcher implements AutoCloseable {
   private static final int INTERVAL_SECONDS = 2;
@@ -35,10 +35,10 @@ final class CredentialWatcher implements AutoCloseable {
           Thread.ofPlatform().daemon().name("hearsay-credentials").factory());
 
   /**
-   * Remembers what is in the files. Create this before the node reads them.
+   * Records the current contents of the files. Create the watcher before the node reads them.
    *
-   * @param loader reads them for another node, which replaces the one that runs
-   * @param onFailure gets what went wrong if the node could not be replaced
+   * @param loader reads the files for a new node that will replace the running one
+   * @param onFailure receives the failure if the node could not be replaced
    */
   CredentialWatcher(
       CredentialFiles files, InstantSource clock, Loader loader, Consumer<Throwable> onFailure) {
@@ -58,7 +58,7 @@ final class CredentialWatcher implements AutoCloseable {
             });
   }
 
-  /** Begins to watch, once the node runs. */
+  /** Starts watching. Call this once the node is running. */
   void start() {
     reportDates();
     var ignored =
@@ -76,9 +76,9 @@ final class CredentialWatcher implements AutoCloseable {
   }
 
   /**
-   * Takes changed files into use at once, or says why not.
+   * Adopts changed files immediately, or logs why that is not possible.
    *
-   * @return completes when this is done
+   * @return a stage that completes when the request has been handled
    */
   CompletionStage<Void> request() {
     return CompletableFuture.runAsync(() -> run(renewal::request), thread);
@@ -93,12 +93,12 @@ final class CredentialWatcher implements AutoCloseable {
     }
   }
 
-  /** When each certificate ends, by its use. */
+  /** Returns the expiration time of each certificate, keyed by its use. */
   Map<String, Instant> ends() {
     return expiry.ends();
   }
 
-  /** Waits until the node is replaced if that has begun. */
+  /** Stops watching, and waits for any node replacement in progress to finish. */
   @Override
   public void close() {
     thread.shutdown();

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers which other peer of the organization has last declared itself the leader of a channel,
- * also if this node takes no part in elections. Thread-safe.
+ * Tracks which other peer in the organization most recently declared itself the leader of each
+ * channel, even if this node does not participate in elections. Thread-safe.
  */
 final class DeclaredLeaders implements AutoCloseable {
   private final Duration validity;
@@ -25,9 +25,9 @@ final class DeclaredLeaders implements AutoCloseable {
   private record Declaration(PkiId leader, long nanos) {}
 
   /**
-   * Listens to the messages of a node.
+   * Subscribes to a node's leadership messages.
    *
-   * @param validity how long a peer leads after it has declared itself
+   * @param validity the time for which a peer is considered the leader after its declaration
    */
   DeclaredLeaders(GossipService service, Duration validity) {
     this.validity = validity;
@@ -42,7 +42,7 @@ final class DeclaredLeaders implements AutoCloseable {
     }
   }
 
-  /** The leader of a channel; {@link PkiId#NONE} if no other peer leads. */
+  /** Returns the leader of a channel, or {@link PkiId#NONE} if no other peer is the leader. */
   PkiId of(ChannelId channel) {
     Declaration last = latest.get(channel);
     return last == null || System.nanoTime() - last.nanos() > validity.toNanos()

@@ -9,7 +9,10 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.pkcs11.TokenException;
 import dev.hearsay.pkcs11.TokenKey;
 
-/** The private keys of nodes in an HSM. Nothing else in the process uses its library. */
+/**
+ * A source of private keys that are stored in an HSM. Nothing else in the process uses the HSM's
+ * library.
+ */
 record HsmKeys(HardwareModule module) implements PrivateKeySource {
 
   /**

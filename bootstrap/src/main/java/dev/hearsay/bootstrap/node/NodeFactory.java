@@ -48,13 +48,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the nodes of a process, of which there is one at a time. They share threads, metrics, the
- * ledgers of the channels and the file with private data, which are closed with this factory.
+ * Creates the nodes of a process, which runs one node at a time. Successive nodes share the
+ * threads, metrics, channel ledgers and private data file, all of which are closed with this
+ * factory.
  */
 final class NodeFactory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
-  /** Those of some minutes; a block takes two. */
+  /** Enough for a few minutes of activity at two events per block. */
   private static final int MAX_EVENTS = 5_000;
 
   private final Closer closer = new Closer();
@@ -72,11 +73,11 @@ final class NodeFactory implements AutoCloseable {
   private boolean hasStarted;
 
   /**
-   * Creates what the nodes share.
+   * Creates the resources that the nodes share.
    *
-   * @param overrides replace or add bindings, such as listeners
-   * @param keepsLedgers whether blocks are stored although no block log is named
-   * @throws SetupException if there is no adapter with a configured name
+   * @param overrides modules that replace or add bindings, such as listeners
+   * @param keepsLedgers whether blocks are stored even if no block log is specified
+   * @throws SetupException if a configured adapter does not exist
    */
   NodeFactory(
       PeerSettings settings,
@@ -88,7 +89,7 @@ final class NodeFactory implements AutoCloseable {
     this.options = options;
     this.overrides = Modules.combine(overrides);
     shared.add(new MetricsModule(metrics));
-    // initializes logging, which must not happen in two threads at once
+    // This initializes logging, which must not happen on two threads concurrently.
     shared.add(new LogModule("hearsay.node"));
     shared.add(new ListenerModule(options.tails()));
     shared.add(new ListenerModule(List.of(observer, signing)));
@@ -114,31 +115,32 @@ final class NodeFactory implements AutoCloseable {
         : LedgerModule.none();
   }
 
-  /** The events of all nodes. */
+  /** Returns the event feed that all nodes share. */
   EventFeed events() {
     return events;
   }
 
-  /** What the current node has reported. */
+  /** Returns the observer of the current node. */
   NodeObserver observer() {
     return observer;
   }
 
-  /** Whether the current node can sign. */
+  /** Returns the tracker of whether the current node can sign. */
   SigningHealth signing() {
     return signing;
   }
 
-  /** The channels of all nodes. */
+  /** Returns the channel manager that all nodes share. */
   ChannelManager channels() {
     return channels;
   }
 
   /**
-   * Reads the keys and certificates of a new node. This does not concern a node that runs.
+   * Reads the keys and certificates for a new node, without affecting the running node.
    *
-   * @param port where it will serve; 0 for any free port
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP folder cannot be used
+   * @param port the port to listen on, or 0 for any free port
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP directory cannot be
+   *     used
    * @throws dev.hearsay.domain.port.CommException if the TLS files cannot be used
    */
   Prepared prepare(int port) {
@@ -155,7 +157,7 @@ final class NodeFactory implements AutoCloseable {
     return new Prepared(Assembly.injector(Modules.override(node).with(overrides)));
   }
 
-  /** A node that has its keys and certificates, and was not started yet. */
+  /** A node that has loaded its keys and certificates but has not been started. */
   final class Prepared {
     private final AssembledNode assembled;
     private final NodeStartup startup;
@@ -167,21 +169,21 @@ final class NodeFactory implements AutoCloseable {
       this.transport = injector.getInstance(TransportAdapter.class);
     }
 
-    /** The adapters of the gossip node. */
+    /** Returns the adapters of the gossip node. */
     NodePorts ports() {
       return assembled.ports();
     }
 
-    /** The adapters that commit blocks. */
+    /** Returns the adapters for committing blocks. */
     CommitPorts commitPorts() {
       return startup.commit();
     }
 
     /**
-     * Starts the node. When this method returns, it serves and has joined its channels, and is
-     * connecting to its bootstrap peers.
+     * Starts the node. When this method returns, the node is accepting connections, has joined its
+     * channels, and is connecting to its bootstrap peers.
      *
-     * @param contacts further peers to which it connects
+     * @param contacts additional peers to connect to
      * @throws SetupException if a channel cannot be joined, or a block log or recording cannot be
      *     used
      * @throws dev.hearsay.domain.port.CommException if the address cannot be used
@@ -221,12 +223,12 @@ final class NodeFactory implements AutoCloseable {
   }
 
   /**
-   * Creates what makes a node, with or without a recorder. A recording is of one node: if the
-   * process replaces its node, that of the next one goes to a file with a number after its name. If
-   * that cannot be written, the next one is not recorded.
+   * Returns a node factory, which records the node if requested. A recording covers a single node,
+   * so a replacement node is recorded to a file with a numeric suffix. If that file cannot be
+   * written, the replacement runs without recording.
    *
    * @param closer closes the recording
-   * @throws SetupException if the first recording exists already or cannot be written
+   * @throws SetupException if the first recording already exists or cannot be written
    */
   private NodeMaker nodeMaker(Closer closer, boolean isFirst) {
     StrategyProvider strategies = adapters.strategies();
@@ -246,7 +248,7 @@ final class NodeFactory implements AutoCloseable {
     }
   }
 
-  /** Tells the operator if there are orderers that the node never asks. */
+  /** Tells the operator if the channels have orderers that the node never contacts. */
   private void reportUnusedOrderers() {
     List<ChannelId> ordered =
         channels.all().stream()

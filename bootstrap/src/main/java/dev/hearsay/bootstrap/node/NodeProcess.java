@@ -45,12 +45,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node with everything that it needs: threads, adapters, channels, operations endpoint and admin
- * API. Closing it stops the node first.
+ * A node together with everything it needs: threads, adapters, channels, the operations endpoint
+ * and the admin API. Closing it stops the node first.
  *
- * <p>A new certificate makes another member of a node. So when the files with its keys and
- * certificates have changed, the process replaces the node by another one at the same address,
- * which continues the ledgers of the channels. Requests to the admin API wait in the meantime.
+ * <p>A node with a new certificate is a different member of the network. When the key and
+ * certificate files change, the process therefore replaces the node with a new one at the same
+ * address, which takes over the channels' ledgers. Admin API requests wait during the replacement.
  */
 public final class NodeProcess implements NodeLauncher.Launched {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -58,7 +58,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
   private final Closer closer = new Closer();
   private final PeerSettings settings;
 
-  /** A node without channels stores nothing. */
+  /** Whether the node stores any data. A node without channels does not. */
   private final boolean hasData;
 
   private final NodeFactory factory;
@@ -70,7 +70,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
   private final CredentialWatcher credentials;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  /** Requests share it; the node is replaced while nobody else has it. */
+  /** Requests hold the read lock. The write lock is held while the node is being replaced. */
   private final ReadWriteLock inUse = new ReentrantReadWriteLock(true);
 
   private volatile ActiveNode node;
@@ -110,24 +110,31 @@ public final class NodeProcess implements NodeLauncher.Launched {
   }
 
   /**
-   * Starts a node. When this method returns, the node serves and has joined its channels, and is
-   * connecting to its bootstrap peers.
+   * Starts a node. When this method returns, the node is accepting connections, has joined its
+   * channels, and is connecting to its bootstrap peers.
    *
    * @throws SetupException if metrics cannot be served, a channel cannot be joined, or a block log
    *     or recording cannot be used
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP folder cannot be used
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP directory cannot be
+   *     used
    * @throws dev.hearsay.domain.port.CommException if the TLS files or the address cannot be used
    */
   static NodeProcess start(PeerSettings settings, NodeOptions options) {
     return start(settings, options, List.of());
   }
 
-  /** Like {@link #start(PeerSettings, NodeOptions)}, with modules that override bindings. */
+  /**
+   * Starts a node like {@link #start(PeerSettings, NodeOptions)}, with modules that override
+   * bindings.
+   */
   static NodeProcess start(PeerSettings settings, NodeOptions options, List<Module> more) {
     return new NodeProcess(settings, options, more);
   }
 
-  /** Notes whose data are in the folder: a renewed certificate can have another name. */
+  /**
+   * Records the owner of the data directory. This is repeated after renewal, because the new
+   * certificate may have a different name.
+   */
   private void claimData() {
     if (hasData) {
       LocalMsp msp = settings.msp();
@@ -135,7 +142,10 @@ public final class NodeProcess implements NodeLauncher.Launched {
     }
   }
 
-  /** Without a configured address, a node that cannot have the usual one goes on without. */
+  /**
+   * Starts the admin API. If no address is configured and the default is in use, the node runs
+   * without it.
+   */
   private void serveAdmin() {
     switch (settings.admin().address()) {
       case HttpAddress.Off ignored -> {}
@@ -176,7 +186,9 @@ public final class NodeProcess implements NodeLauncher.Launched {
             running -> new ObservedNode(running.service(), factory.observer(), running.channels()));
   }
 
-  /** Carries out requests on the node that runs, or on the next one while it is replaced. */
+  /**
+   * Executes requests on the running node. During a replacement, requests wait for the new node.
+   */
   private final class CurrentNode implements AdminServer.Backend {
     @Override
     public Optional<LedgerInfo> ledger(ChannelId channel) {
@@ -198,7 +210,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
     }
   }
 
-  // ---- new keys and certificates
+  // ---- Renewing keys and certificates
 
   @Override
   public CompletionStage<Void> renew() {
@@ -230,7 +242,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
     LOG.info("new keys and certificates are in use: {}", introduction());
   }
 
-  // ---- state
+  // ---- State
 
   private void watch(ActiveNode started) {
     var ignored =
@@ -248,7 +260,10 @@ public final class NodeProcess implements NodeLauncher.Launched {
     ended.completeExceptionally(reason);
   }
 
-  /** The node, or the next one while it is replaced; empty until the first one is started. */
+  /**
+   * Returns the current node, waiting if it is being replaced. Returns empty until the first node
+   * has started.
+   */
   private Optional<ActiveNode> running() {
     inUse.readLock().lock();
     try {
@@ -258,7 +273,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
     }
   }
 
-  /** The node; another one after its certificates were renewed. */
+  /** Returns the current node, which changes when the certificates are renewed. */
   public GossipService service() {
     return node.service();
   }

@@ -12,8 +12,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The last blocks that were published here. When the process replaces its node, no other peer may
- * have them yet, so the next node publishes them again. Thread-safe.
+ * The blocks that this process published most recently. When the process replaces its node, no
+ * other peer may have received them yet, so the new node publishes them again. Thread-safe.
  */
 final class PublishedBlocks {
   private static final int MAX_BLOCKS = 10;
@@ -25,7 +25,10 @@ final class PublishedBlocks {
 
   private record Published(ChannelId channel, long number, Bytes block) {}
 
-  /** Keeps a block, and drops the oldest ones if there are too many; the last one always stays. */
+  /**
+   * Adds a block and evicts the oldest blocks if there are too many. The newest block is always
+   * kept.
+   */
   void add(ChannelId channel, Bytes block) {
     long number = BlockHeadline.of(block, BlockLink.UNKNOWN).orElseThrow().number();
     lock.lock();
@@ -36,7 +39,7 @@ final class PublishedBlocks {
     }
   }
 
-  /** Has a node publish the blocks again. Peers that have them drop them. */
+  /** Republishes the blocks through a node. Peers that already have them drop them. */
   void repeat(GossipService service) {
     lock.lock();
     try {

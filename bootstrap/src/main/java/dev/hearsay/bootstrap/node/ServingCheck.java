@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The health check of the container image: whether the node accepts connections. That is enough,
- * since the container ends with the node.
+ * The health check of the container image, which tests whether the node accepts connections. That
+ * is sufficient because the container exits when the node stops.
  *
- * <p>It runs twice a minute, so it is a program of its own that loads as few classes as possible.
- * It takes the address from {@code CORE_PEER_LISTENADDRESS}, not from a file. Without it, the port
- * is 7051, at loopback or at the container's own name.
+ * <p>The check runs twice a minute, so it is a separate program that loads as few classes as
+ * possible. It reads the address from {@code CORE_PEER_LISTENADDRESS}, not from a file. If that
+ * variable is not set, it tries port 7051 on the loopback address and on the container's host name.
  */
 public final class ServingCheck {
   private static final String ADDRESS = "CORE_PEER_LISTENADDRESS";
@@ -26,7 +26,7 @@ public final class ServingCheck {
 
   private ServingCheck() {}
 
-  /** Exits with 0 if the node accepts a connection, and with 1 if not. */
+  /** Exits with 0 if the node accepts a connection, and with 1 otherwise. */
   public static void main(String[] args) {
     System.exit(serves(System.getenv()) ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED);
   }

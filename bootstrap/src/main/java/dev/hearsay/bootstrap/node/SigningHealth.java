@@ -44,7 +44,10 @@ final class SigningHealth implements GossipMetrics, AutoCloseable {
     signer = nodeSigner;
   }
 
-  /** Empty if the node can sign. Has no details, because anyone may read {@code /healthz}. */
+  /**
+   * Returns a problem description, or empty if the node can sign. It omits details because any
+   * client may read {@code /healthz}.
+   */
   Optional<String> problem() {
     return failing.get()
         ? Optional.of("the node cannot sign with its key; see its log")

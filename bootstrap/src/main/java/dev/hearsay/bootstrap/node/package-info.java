@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The process of {@code hearsay node}. {@link dev.hearsay.bootstrap.node.NodeFactory} chooses the
- * Guice modules that the configuration asks for. {@link dev.hearsay.bootstrap.node.NodeProcess}
- * starts the node and its HTTP endpoints, and replaces the node when its certificates are renewed.
+ * The process that {@code hearsay node} runs. {@link dev.hearsay.bootstrap.node.NodeFactory}
+ * chooses the Guice modules that the configuration specifies. {@link
+ * dev.hearsay.bootstrap.node.NodeProcess} starts the node and its HTTP endpoints, and replaces the
+ * node when its certificates are renewed.
  */
 @InternalApi
 @NullMarked

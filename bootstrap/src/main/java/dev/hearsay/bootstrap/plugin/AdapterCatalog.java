@@ -12,12 +12,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The adapters of one kind, by name: those that are built in, and those of {@link Plugins}. A name
- * of a built-in one wins, and no jar is opened for it. Upper and lower case are the same, and so
- * are hyphen and underscore.
+ * The adapters of one kind, by name, including both built-in adapters and those from {@link
+ * Plugins}. A built-in name takes precedence, and looking it up opens no JAR. Names are
+ * case-insensitive, and hyphens and underscores are interchangeable.
  *
- * @param <P> the service by which plugins offer them
- * @param <T> what the caller needs of one, whoever offers it
+ * @param <P> the service interface through which plugins provide the adapters
+ * @param <T> the type that the caller needs from an adapter, regardless of its origin
  */
 public final class AdapterCatalog<P extends NamedProvider, T> {
   private final Plugins plugins;
@@ -26,13 +26,13 @@ public final class AdapterCatalog<P extends NamedProvider, T> {
   private final Map<String, Supplier<T>> builtIn = new LinkedHashMap<>();
 
   /**
-   * The adapter that a name stands for.
+   * The adapter that a name refers to.
    *
-   * @param name as the adapter spells it
+   * @param name the adapter's own spelling of its name
    */
   public record Chosen<T>(String name, boolean isBuiltIn, Supplier<T> creation) {
 
-    /** Creates one; another one with each call. */
+    /** Creates a new instance of the adapter on each call. */
     public T create() {
       return creation.get();
     }
@@ -45,9 +45,9 @@ public final class AdapterCatalog<P extends NamedProvider, T> {
   }
 
   /**
-   * A choice among the installed plugins.
+   * Returns a catalog of the installed plugins.
    *
-   * @param ofPlugin creates the adapter of one
+   * @param ofPlugin creates the adapter from a plugin
    */
   public static <P extends NamedProvider, T> AdapterCatalog<P, T> of(
       Class<P> service, Function<P, T> ofPlugin) {
@@ -57,15 +57,17 @@ public final class AdapterCatalog<P extends NamedProvider, T> {
   /**
    * Adds a built-in adapter.
    *
-   * @param name in lower case, with hyphens
-   * @return this choice
+   * @param name the adapter's name, in lowercase with hyphens
+   * @return this catalog
    */
   public AdapterCatalog<P, T> or(String name, Supplier<T> creation) {
     builtIn.put(name, creation);
     return this;
   }
 
-  /** Like {@link #or(String, Supplier)}, for several that are created by their names. */
+  /**
+   * Adds several built-in adapters like {@link #or(String, Supplier)}, each created from its name.
+   */
   public AdapterCatalog<P, T> or(List<String> names, Function<String, T> creation) {
     names.forEach(name -> builtIn.put(name, () -> creation.apply(name)));
     return this;
@@ -74,9 +76,8 @@ public final class AdapterCatalog<P extends NamedProvider, T> {
   /**
    * Finds an adapter without creating it.
    *
-   * @param option the key or option with the name, for error messages
-   * @throws SetupException if there is none with this name, there are several, or a plugin cannot
-   *     be loaded
+   * @param option the key or option that specified the name, for error messages
+   * @throws SetupException if the name matches no adapter or several, or a plugin cannot be loaded
    */
   public Chosen<T> find(String option, String name) {
     Supplier<T> own = builtIn.get(Plugins.canonical(name));
@@ -95,7 +96,10 @@ public final class AdapterCatalog<P extends NamedProvider, T> {
             .formatted(option, name, known, plugins.advice("the jar of another one")));
   }
 
-  /** All names, the built-in ones first. If a plugin cannot be loaded, there are only those. */
+  /**
+   * Returns all names, with built-in names first. If a plugin cannot be loaded, only the built-in
+   * names are returned.
+   */
   public List<String> names() {
     try {
       Stream<String> others = plugins.all(service).stream().map(NamedProvider::name).sorted();

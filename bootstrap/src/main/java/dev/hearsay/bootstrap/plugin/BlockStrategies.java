@@ -8,11 +8,14 @@ import dev.hearsay.domain.routing.PushingNode;
 import dev.hearsay.domain.routing.StrategyProvider;
 import java.nio.file.Path;
 
-/** The ways to push blocks, by name: the built-in ones, and those of {@link Plugins}. */
+/**
+ * The block push strategies by name, including both built-in strategies and those from {@link
+ * Plugins}.
+ */
 public final class BlockStrategies {
   private BlockStrategies() {}
 
-  /** The adapters by name. */
+  /** Returns the catalog of strategies. */
   public static AdapterCatalog<StrategyProvider, StrategyProvider> choice() {
     return AdapterCatalog.<StrategyProvider, StrategyProvider>of(
             StrategyProvider.class, PluginStrategy::new)
@@ -24,17 +27,17 @@ public final class BlockStrategies {
   /**
    * Finds a strategy.
    *
-   * @param option the key or option with the name, for error messages
-   * @throws SetupException if there is none with this name
+   * @param option the key or option that specified the name, for error messages
+   * @throws SetupException if no strategy has this name
    */
   public static StrategyProvider find(String option, String name) {
     return choice().find(option, name).create();
   }
 
   /**
-   * Finds the strategy of a recorded node that is not built in.
+   * Finds the plugin strategy that a recorded node used.
    *
-   * @throws SetupException if it is not there
+   * @throws SetupException if the strategy is not installed
    */
   public static StrategyProvider ofRecording(Path recording, String name) {
     String what = recording + " needs the strategy by which its node pushed blocks";
@@ -47,7 +50,7 @@ public final class BlockStrategies {
                     "%s: there is no '%s'; %s".formatted(what, name, plugins.advice("its jar")))));
   }
 
-  /** Reports what a plugin complains about like the complaints of adapters. */
+  /** Wraps a plugin strategy so that its errors are reported like those of other adapters. */
   private record PluginStrategy(StrategyProvider provider) implements StrategyProvider {
     @Override
     public String name() {

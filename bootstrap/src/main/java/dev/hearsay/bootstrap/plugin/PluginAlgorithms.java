@@ -9,7 +9,10 @@ import dev.hearsay.domain.provider.CryptoProvider;
 import java.util.Iterator;
 import java.util.List;
 
-/** The algorithms of identity keys, by name: those of Fabric, and those of {@link Plugins}. */
+/**
+ * The identity key algorithms by name, including both Fabric's algorithms and those from {@link
+ * Plugins}.
+ */
 public final class PluginAlgorithms implements SignatureAlgorithms {
 
   private static AdapterCatalog<SignatureAlgorithmProvider, SignatureAlgorithm> choice() {
@@ -31,7 +34,7 @@ public final class PluginAlgorithms implements SignatureAlgorithms {
     return choice().find(option, name).create();
   }
 
-  /** The algorithm of the keys that a crypto plugin expects. */
+  /** Returns the key algorithm that a crypto plugin expects. */
   public static SignatureAlgorithm of(CryptoProvider crypto) {
     return crypto instanceof SignatureAlgorithmProvider provider
         ? provider.algorithm()

@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of this program, as plugins see it.
+ * The description of a node that is passed to plugins.
  *
- * @param credentials null without TLS
+ * @param credentials the TLS credentials, or null if TLS is disabled
  */
 public record PluginContext(
     OrgId org,

@@ -7,30 +7,30 @@ import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.MetricsProvider;
 
-/** The listeners to the events of nodes that {@link Plugins} have, by name. None is built in. */
+/** The event listeners that {@link Plugins} provide, by name. There are no built-in listeners. */
 public final class PluginMetrics {
   private PluginMetrics() {}
 
-  /** The adapters by name. */
+  /** Returns the catalog of metrics providers. */
   public static AdapterCatalog<MetricsProvider, MetricsProvider> choice() {
     return AdapterCatalog.of(MetricsProvider.class, provider -> provider);
   }
 
   /**
-   * Finds the provider of metrics.
+   * Finds a metrics provider.
    *
-   * @param option the key or option with the name, for error messages
-   * @throws dev.hearsay.application.base.SetupException if there is none with this name
+   * @param option the key or option that specified the name, for error messages
+   * @throws dev.hearsay.application.base.SetupException if no provider has this name
    */
   public static MetricsProvider find(String option, String name) {
     return choice().find(option, name).create();
   }
 
   /**
-   * Creates metrics.
+   * Creates a metrics listener.
    *
-   * @param closer closes them, if they can be closed
-   * @throws dev.hearsay.application.base.SetupException if they cannot be used
+   * @param closer closes the listener, if it is closeable
+   * @throws dev.hearsay.application.base.SetupException if the listener cannot be used
    */
   public static GossipMetrics open(MetricsProvider provider, ConfiguredNode node, Closer closer) {
     GossipMetrics created = Plugins.create(provider, node);

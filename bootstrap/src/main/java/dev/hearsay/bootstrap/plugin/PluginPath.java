@@ -16,17 +16,20 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * Where the jars of plugins are.
+ * The locations of plugin JARs.
  *
- * @param folder all jars in it are used; it may not exist
- * @param classPath further jars and folders with classes, in the syntax of Java's class path;
- *     {@code folder/*} stands for all jars in a folder
+ * @param folder the directory from which all JARs are loaded; it does not have to exist
+ * @param classPath additional JARs and class directories, in Java class path syntax; {@code
+ *     folder/*} matches all JARs in a directory
  */
 record PluginPath(Path folder, String classPath) {
   private static final String VARIABLE = "HEARSAY_CLASSPATH";
   private static final String ALL_JARS = "*";
 
-  /** The folder {@code plugins} beside the program's jar, and {@code HEARSAY_CLASSPATH}. */
+  /**
+   * Returns the default locations: the {@code plugins} directory next to Hearsay's JAR, and {@code
+   * HEARSAY_CLASSPATH}.
+   */
   static PluginPath ofProgram() {
     String more = System.getenv(VARIABLE);
     return new PluginPath(program().resolveSibling("plugins"), more == null ? "" : more);
@@ -41,9 +44,9 @@ record PluginPath(Path folder, String classPath) {
   }
 
   /**
-   * The jars and folders with classes, as a class loader takes them.
+   * Returns the JARs and class directories as URLs for a class loader.
    *
-   * @throws SetupException if one of them does not exist or is no jar
+   * @throws SetupException if an entry does not exist or is not a JAR
    */
   URL[] urls() {
     List<Path> files = new ArrayList<>(jarsIn(folder));
@@ -72,7 +75,10 @@ record PluginPath(Path folder, String classPath) {
     }
   }
 
-  /** Class loaders ignore what they cannot read, so it is tried here. */
+  /**
+   * Returns the URL of an entry after checking that it is readable, because class loaders silently
+   * ignore unreadable entries.
+   */
   private static URL url(Path file) {
     if (Files.notExists(file)) {
       throw new SetupException("%s: there is no %s; correct the path".formatted(VARIABLE, file));
@@ -92,7 +98,7 @@ record PluginPath(Path folder, String classPath) {
     }
   }
 
-  /** Tells the operator where to put a jar. */
+  /** Returns advice for the operator on where to put a JAR. */
   String advice(String jar) {
     return "put %s into %s, or name it in %s".formatted(jar, folder, VARIABLE);
   }

@@ -21,15 +21,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the providers of adapters: from the jars of {@link PluginPath}, and the examples that come
- * with the program. Jars are not opened before a name needs them. Thread-safe.
+ * Loads adapter providers from the JARs in {@link PluginPath} and from the examples bundled with
+ * Hearsay. JARs are not opened until a lookup needs them. Thread-safe.
  *
- * <p>All plugins share one class loader. A class that the program has, too, is that of the program.
+ * <p>All plugins share one class loader. If a class exists in both a plugin and Hearsay, Hearsay's
+ * version is used.
  */
 public final class Plugins {
   private static final Plugins INSTALLED = new Plugins(PluginPath.ofProgram());
 
-  /** An algorithm is cryptography, too, whichever service its jar says that it is. */
+  /** The crypto services, which are searched together regardless of which one a JAR declares. */
   private static final List<Class<? extends NamedProvider>> CRYPTO =
       List.of(CryptoProvider.class, SignatureAlgorithmProvider.class);
 
@@ -40,16 +41,16 @@ public final class Plugins {
     this.path = path;
   }
 
-  /** The plugins of this program. */
+  /** Returns the installed plugins. */
   static Plugins installed() {
     return INSTALLED;
   }
 
   /**
-   * Finds the provider with a name.
+   * Finds the provider with the given name.
    *
-   * @param option the key or option with the name, for error messages
-   * @throws SetupException if there are several, or a plugin cannot be loaded
+   * @param option the key or option that specified the name, for error messages
+   * @throws SetupException if several providers have this name, or a plugin cannot be loaded
    */
   <P extends NamedProvider> Optional<P> find(String option, Class<P> type, String name) {
     List<P> found =
@@ -67,18 +68,21 @@ public final class Plugins {
     return found.stream().findFirst();
   }
 
-  /** Names are compared in this form, like the constants of an enumeration on the command line. */
+  /**
+   * Returns the form in which names are compared, which matches how the CLI compares enum
+   * constants.
+   */
   static String canonical(String name) {
     return name.toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Says where to put {@code jar}, for an error message. */
+  /** Returns advice on where to put {@code jar}, for an error message. */
   String advice(String jar) {
     return path.advice(jar);
   }
 
   /**
-   * The providers of all adapters of a kind.
+   * Returns all providers of one type.
    *
    * @throws SetupException if a plugin cannot be loaded
    */
@@ -115,18 +119,23 @@ public final class Plugins {
   /**
    * Creates an adapter.
    *
-   * @throws SetupException if it cannot be used with this configuration, or lacks a class
-   * @throws dev.hearsay.domain.port.CommException likewise
+   * @throws SetupException if the adapter cannot be used with this configuration, or a class that
+   *     it needs is missing
+   * @throws dev.hearsay.domain.port.CommException if the provider reports such a problem as a
+   *     transport error
    */
   public static <T> T create(AdapterProvider<T> provider, ConfiguredNode node) {
     return create(provider, () -> provider.create(node));
   }
 
-  /** Like {@link #create(AdapterProvider, ConfiguredNode)}, for providers of any kind. */
+  /**
+   * Creates an object like {@link #create(AdapterProvider, ConfiguredNode)}, for any kind of
+   * provider.
+   */
   static <T> T create(NamedProvider provider, Supplier<T> creation) {
     Thread thread = Thread.currentThread();
     ClassLoader former = thread.getContextClassLoader();
-    // many libraries look for their own plugins there
+    // Many libraries use the context class loader to find their own plugins.
     thread.setContextClassLoader(provider.getClass().getClassLoader());
     try {
       return creation.get();

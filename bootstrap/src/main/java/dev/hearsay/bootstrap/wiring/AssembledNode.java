@@ -14,7 +14,7 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.provider.CryptoAdapter;
 
-/** A gossip node with its adapters, ready to be started once. It commits no blocks. */
+/** A gossip node with its adapters, which can be started once. It does not commit blocks. */
 public final class AssembledNode {
   private final NodeSettings settings;
   private final SelfDescription self;
@@ -35,36 +35,37 @@ public final class AssembledNode {
     this.loop = loop;
   }
 
-  /** How the node describes itself. */
+  /** Returns the node's description of itself. */
   public SelfDescription self() {
     return self;
   }
 
-  /** The adapters of the node. */
+  /** Returns the node's adapters. */
   public NodePorts ports() {
     return ports;
   }
 
-  /** The crypto service of the node. */
+  /** Returns the node's crypto service. */
   public MessageCryptoService crypto() {
     return ports.crypto();
   }
 
-  /** All crypto ports of the node. */
+  /** Returns all of the node's crypto ports. */
   public CryptoAdapter cryptoAdapter() {
     return new CryptoAdapter(ports.crypto(), ports.advisor(), ports.channels());
   }
 
   /**
-   * Starts the node. It serves when this method returns; the caller closes it.
+   * Starts the node, which is accepting connections when this method returns. The caller must close
+   * it.
    *
-   * @throws dev.hearsay.domain.port.CommException if the transport cannot serve
+   * @throws dev.hearsay.domain.port.CommException if the transport cannot start
    */
   public GossipService start() {
     return start(GossipNode::new);
   }
 
-  /** Like {@link #start()}, with a node created by {@code maker}. */
+  /** Starts the node like {@link #start()}, using {@code maker} to create it. */
   public GossipService start(NodeMaker maker) {
     try {
       return RunningNode.start(settings, self, ports, runtime, maker, loop);

@@ -17,8 +17,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Creates a node and its adapters from Guice modules. There are no implicit bindings and no proxies
- * for circular dependencies.
+ * Creates a node and its adapters from Guice modules. Implicit bindings and proxies for circular
+ * dependencies are disabled.
  */
 public final class Assembly {
   private Assembly() {}
@@ -26,9 +26,9 @@ public final class Assembly {
   /**
    * Creates a node without starting it.
    *
-   * @param modules a {@link NodeModule} and one for each adapter
-   * @throws RuntimeException the exception of the first adapter that could not be created
-   * @throws CreationException if a binding is missing or duplicate, which is a bug
+   * @param modules a {@link NodeModule} and one module for each adapter
+   * @throws RuntimeException the exception thrown by the first adapter that could not be created
+   * @throws CreationException if a binding is missing or duplicated, which is a bug
    */
   public static AssembledNode assemble(List<? extends Module> modules) {
     try {
@@ -40,20 +40,22 @@ public final class Assembly {
   }
 
   /**
-   * Creates the node of a {@link HearsayModule} without starting it. Ask the injector for {@link
-   * NodeStartup}. An adapter is not created if all its ports are overridden.
+   * Creates the node of a {@link HearsayModule} without starting it. Get the {@link NodeStartup}
+   * from the returned injector. An adapter is not created if all its ports are overridden.
    *
-   * @throws RuntimeException the exception of the first adapter that could not be created
-   * @throws CreationException if a binding is missing or duplicate, which is a bug
+   * @throws RuntimeException the exception thrown by the first adapter that could not be created
+   * @throws CreationException if a binding is missing or duplicated, which is a bug
    */
   public static Injector injector(Module node) {
-    // this stage creates singletons on demand, and stops at the first one that fails
+    // This stage creates singletons on demand and stops at the first one that fails.
     Injector injector = Guice.createInjector(Stage.DEVELOPMENT, node, new Strict());
     var ignored = provide(injector.getProvider(NodeStartup.class));
     return injector;
   }
 
-  /** Creates an object, and throws the adapter's own exception instead of Guice's if that fails. */
+  /**
+   * Creates an object. On failure, throws the adapter's own exception instead of Guice's wrapper.
+   */
   static <T> T provide(Provider<T> object) {
     try {
       return object.get();

@@ -11,11 +11,17 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import java.util.function.Supplier;
 
-/** Binds the crypto ports to Fabric's membership service providers, with Bouncy Castle. */
+/**
+ * Binds the crypto ports to the Bouncy Castle implementation of Fabric's membership service
+ * providers.
+ */
 public final class BcCryptoModule extends AbstractModule {
   private final Supplier<BcCrypto> crypto;
 
-  /** The identity of one node and the authorities that it trusts; supplied once. */
+  /**
+   * Creates the module for one node. The supplier is called once, and provides the node's identity
+   * and trusted CAs.
+   */
   public BcCryptoModule(Supplier<BcCrypto> crypto) {
     this.crypto = crypto;
   }

@@ -7,11 +7,11 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import dev.hearsay.domain.provider.CryptoAdapter;
 
-/** Binds the crypto ports to adapters that exist already. */
+/** Binds the crypto ports to existing adapters. */
 public final class CryptoAdapterModule extends AbstractModule {
   private final CryptoAdapter crypto;
 
-  /** The cryptography of one node. */
+  /** Creates the module for one node's crypto adapter. */
   public CryptoAdapterModule(CryptoAdapter crypto) {
     this.crypto = crypto;
   }

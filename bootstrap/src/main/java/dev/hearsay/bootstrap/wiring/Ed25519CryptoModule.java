@@ -18,9 +18,9 @@ public final class Ed25519CryptoModule extends AbstractModule {
   private final InstantSource clock;
 
   /**
-   * The identity of one node and the authorities that it trusts.
+   * Creates the module for one node's identity and trusted CAs.
    *
-   * @param clock to check whether the node's certificate has expired
+   * @param clock the clock used to check whether the node's certificate has expired
    */
   public Ed25519CryptoModule(Ed25519Settings settings, InstantSource clock) {
     this.settings = settings;

@@ -21,7 +21,7 @@ public final class GrpcOrdererModule extends AbstractModule {
   /**
    * Creates the module for one node.
    *
-   * @param transports threads that all nodes of the process share
+   * @param transports the threads that all nodes in the process share
    */
   public GrpcOrdererModule(GrpcOrdererSettings settings, GrpcTransports transports) {
     this.settings = settings;
@@ -29,9 +29,9 @@ public final class GrpcOrdererModule extends AbstractModule {
   }
 
   /**
-   * Not a singleton, so that only a node that may lead creates a client. {@code
-   * peer.maxRecvMsgSize} does not limit its blocks, because the channel would stall at the first
-   * larger one.
+   * Provides the client. It is not a singleton, so that only a node that can become a leader
+   * creates one. {@code peer.maxRecvMsgSize} does not apply to its blocks, because the channel
+   * would stall at the first larger block.
    */
   @Provides
   OrdererClient client(NodePorts node) {

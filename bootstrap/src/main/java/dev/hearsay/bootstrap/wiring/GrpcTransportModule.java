@@ -18,9 +18,9 @@ public final class GrpcTransportModule extends AbstractModule {
   private final GrpcTransports transports;
 
   /**
-   * The transport of one node.
+   * Creates the module for one node.
    *
-   * @param transports threads that all nodes of the process share
+   * @param transports the threads that all nodes in the process share
    */
   public GrpcTransportModule(GrpcSettings settings, GrpcTransports transports) {
     this.settings = settings;

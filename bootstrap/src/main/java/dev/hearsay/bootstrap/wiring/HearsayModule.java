@@ -46,12 +46,12 @@ public final class HearsayModule extends AbstractModule {
   /**
    * Creates the module for one node.
    *
-   * @param runtime threads that all nodes of the process share
+   * @param runtime the threads that all nodes in the process share
    * @param adapters one module each for crypto ({@link BcCryptoModule}), the transport ({@link
-   *     GrpcTransportModule}) and the ledger ({@link LedgerModule}). Optional: the orderer client
-   *     ({@link GrpcOrdererModule}), which a leader needs; private data ({@link
-   *     PrivateDataModule}); and listeners ({@link MetricsModule}, {@link LogModule}, {@link
-   *     ListenerModule})
+   *     GrpcTransportModule}) and the ledger ({@link LedgerModule}). Optional modules add the
+   *     orderer client that a leader needs ({@link GrpcOrdererModule}), private data ({@link
+   *     PrivateDataModule}), and listeners ({@link MetricsModule}, {@link LogModule}, {@link
+   *     ListenerModule}).
    */
   public HearsayModule(
       NodePlan plan, StartupPlan startup, NodeRuntime runtime, List<? extends Module> adapters) {

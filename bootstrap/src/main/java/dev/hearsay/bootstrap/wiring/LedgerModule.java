@@ -23,13 +23,13 @@ public final class LedgerModule extends AbstractModule {
     this.store = store;
   }
 
-  /** Keeps one block log for each channel in a directory. */
+  /** Returns a module that keeps one block log per channel in a directory. */
   public static LedgerModule inDirectory(Path directory) {
     return new LedgerModule((crypto, format) -> new BlockLogDirectory(directory, crypto, format));
   }
 
   /**
-   * Keeps the only channel in this file.
+   * Returns a module that keeps the blocks of a single channel in the given file.
    *
    * @param option the option that specifies the file, for error messages
    */
@@ -37,7 +37,7 @@ public final class LedgerModule extends AbstractModule {
     return new LedgerModule((crypto, format) -> new BlockLogFile(file, option, crypto, format));
   }
 
-  /** Stores no blocks. */
+  /** Returns a module that stores no blocks. */
   public static LedgerModule none() {
     return new LedgerModule((crypto, format) -> LedgerStore.none());
   }

@@ -9,13 +9,13 @@ import dev.hearsay.domain.port.GossipMetrics;
 import java.util.List;
 
 /**
- * Adds listeners to a node's events, such as a live view. A listener that also implements {@link
- * CommitListener} observes the committed blocks as well.
+ * Adds listeners, such as a live view, for a node's events. A listener that also implements {@link
+ * CommitListener} is notified of committed blocks as well.
  */
 public final class ListenerModule extends AbstractModule {
   private final List<GossipMetrics> listeners;
 
-  /** Listeners that receive each event in this order. */
+  /** Creates a module whose listeners receive each event in the given order. */
   public ListenerModule(List<? extends GossipMetrics> listeners) {
     this.listeners = List.copyOf(listeners);
   }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class LogModule extends AbstractModule {
   private final Logger logger;
 
-  /** Logs to the logger with this name. */
+  /** Creates a module that logs to the logger with the given name. */
   public LogModule(String name) {
     this.logger = LoggerFactory.getLogger(name);
   }

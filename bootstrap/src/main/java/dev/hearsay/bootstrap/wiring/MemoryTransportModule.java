@@ -11,17 +11,17 @@ import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import java.util.List;
 
-/** Binds the transport to links within the process. */
+/** Binds the transport to in-process links. */
 public final class MemoryTransportModule extends AbstractModule {
   private final MemoryNetwork network;
   private final String name;
   private final List<Endpoint> endpoints;
 
   /**
-   * The transport of one node.
+   * Creates the module for one node.
    *
-   * @param name unique in the network
-   * @param endpoints where other nodes dial it
+   * @param name the node's name, which must be unique in the network
+   * @param endpoints the endpoints at which other nodes reach the node
    */
   public MemoryTransportModule(MemoryNetwork network, String name, List<Endpoint> endpoints) {
     this.network = network;
@@ -35,7 +35,7 @@ public final class MemoryTransportModule extends AbstractModule {
     return network.join(name, endpoints.toArray(Endpoint[]::new));
   }
 
-  /** Does nothing, since these links have no certificates. */
+  /** Provides a no-op implementation, because these links do not use certificates. */
   @Provides
   @Singleton
   TlsTrust tls() {

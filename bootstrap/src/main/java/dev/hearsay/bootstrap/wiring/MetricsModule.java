@@ -11,7 +11,9 @@ import dev.hearsay.metrics.PrometheusGossipMetrics;
 public final class MetricsModule extends AbstractModule {
   private final PrometheusGossipMetrics metrics;
 
-  /** Counts into {@code metrics}, which the caller serves. */
+  /**
+   * Creates a module that records into {@code metrics}. The caller is responsible for serving them.
+   */
   public MetricsModule(PrometheusGossipMetrics metrics) {
     this.metrics = metrics;
   }

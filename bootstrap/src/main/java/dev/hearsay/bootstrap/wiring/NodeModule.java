@@ -37,9 +37,9 @@ public final class NodeModule extends AbstractModule {
   record EventSink(GossipMetrics metrics) {}
 
   /**
-   * A node.
+   * Creates the module for one node.
    *
-   * @param runtime threads that all nodes of the process share
+   * @param runtime the threads that all nodes in the process share
    */
   public NodeModule(NodePlan plan, NodeRuntime runtime) {
     this.plan = plan;
@@ -49,8 +49,8 @@ public final class NodeModule extends AbstractModule {
   @Override
   protected void configure() {
     Multibinder.newSetBinder(binder(), GossipMetrics.class);
-    // HearsayModule binds these two. This module must not, since applications that use it alone may
-    // have their own bindings of the ports behind them.
+    // HearsayModule binds these two. This module must not, because applications that use it on its
+    // own may have their own bindings for the underlying ports.
     OptionalBinder.newOptionalBinder(binder(), LoopPorts.class);
     OptionalBinder.newOptionalBinder(binder(), EventSink.class);
   }
@@ -78,7 +78,10 @@ public final class NodeModule extends AbstractModule {
         plan.externalEndpoint(), plan.internalEndpoint(), Bytes.EMPTY, crypto.self());
   }
 
-  /** The ports come first, so that bad TLS files are reported without waiting for an HSM. */
+  /**
+   * Provides the node. The ports are injected first, so that bad TLS files are reported without
+   * waiting for an HSM.
+   */
   @Provides
   @Singleton
   AssembledNode node(NodePorts ports, SelfDescription self, Optional<LoopPorts> loop) {

@@ -8,10 +8,10 @@ import dev.hearsay.domain.id.Endpoint;
 /**
  * The settings and endpoints of a node.
  *
- * @param settings timing and limits
- * @param internalEndpoint where its own organization reaches it
- * @param externalEndpoint where other organizations reach it; {@link Endpoint#NONE} hides it from
- *     them
+ * @param settings the timing settings and limits
+ * @param internalEndpoint the endpoint at which the local organization reaches the node
+ * @param externalEndpoint the endpoint at which other organizations reach the node, or {@link
+ *     Endpoint#NONE} to hide the node from them
  */
 public record NodePlan(
     NodeSettings settings, Endpoint internalEndpoint, Endpoint externalEndpoint) {}

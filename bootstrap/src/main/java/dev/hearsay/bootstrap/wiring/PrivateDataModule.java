@@ -12,7 +12,7 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.TransientStore;
 import java.util.function.Supplier;
 
-/** Binds {@link TransientStore}, and makes a node that has channels keep private data in it. */
+/** Binds {@link TransientStore}, in which a node that has channels keeps its private data. */
 public final class PrivateDataModule extends AbstractModule {
   private final Supplier<TransientStore> store;
   private final long maxBlockRetention;
@@ -26,15 +26,19 @@ public final class PrivateDataModule extends AbstractModule {
   /**
    * Creates the module for one node.
    *
-   * @param store called when the node joins its channels; the caller closes the store
-   * @param maxBlockRetention for how many blocks after its endorsement private data is kept
+   * @param store supplies the store when the node joins its channels; the caller closes the store
+   * @param maxBlockRetention the number of blocks for which private data is kept after its
+   *     endorsement
    */
   public PrivateDataModule(Supplier<TransientStore> store, long maxBlockRetention) {
     this.store = store;
     this.maxBlockRetention = maxBlockRetention;
   }
 
-  /** Not a singleton, so that a node without channels opens no file. */
+  /**
+   * Provides the store. It is not a singleton, so that a node without channels does not open a
+   * file.
+   */
   @Provides
   TransientStore store() {
     return store.get();

@@ -11,11 +11,11 @@ import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.testkit.examples.tls.TlsComm;
 import dev.hearsay.testkit.examples.tls.TlsSettings;
 
-/** Binds the transport to TLS sockets of the JDK. */
+/** Binds the transport to the JDK's TLS sockets. */
 public final class TlsSocketTransportModule extends AbstractModule {
   private final TlsSettings settings;
 
-  /** The transport of one node. */
+  /** Creates the module for one node. */
   public TlsSocketTransportModule(TlsSettings settings) {
     this.settings = settings;
   }

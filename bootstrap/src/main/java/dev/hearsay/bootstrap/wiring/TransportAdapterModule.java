@@ -6,11 +6,11 @@ import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.TransportAdapter;
 
-/** Binds the transport to one that exists already, and was not started yet. */
+/** Binds the transport ports to an existing adapter that has not been started. */
 public final class TransportAdapterModule extends AbstractModule {
   private final TransportAdapter transport;
 
-  /** The transport of one node. */
+  /** Creates the module for one node's transport. */
   public TransportAdapterModule(TransportAdapter transport) {
     this.transport = transport;
   }

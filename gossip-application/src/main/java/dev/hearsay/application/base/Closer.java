@@ -24,9 +24,8 @@ public final class Closer implements AutoCloseable {
   /**
    * Closes all resources, even if one of them fails. Closing twice has no effect.
    *
-   * @throws IllegalStateException if one of them could not be closed; its cause is the exception of
-   *     the last one
-   * @throws Error if closing one of them threw it
+   * @throws IllegalStateException if a resource could not be closed; the cause is the last failure
+   * @throws Error if closing a resource threw an error
    */
   @Override
   public void close() {

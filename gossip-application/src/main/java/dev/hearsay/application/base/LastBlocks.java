@@ -10,10 +10,10 @@ import java.util.SequencedCollection;
 import java.util.function.ToIntFunction;
 
 /**
- * The blocks that were added last, limited in number and in bytes. The oldest ones are dropped; the
- * last one always stays, however large. Not thread-safe.
+ * A buffer of the most recently added blocks, limited by count and by total size. The oldest blocks
+ * are evicted first, but the newest block is always kept, regardless of its size. Not thread-safe.
  *
- * @param <B> a block, with whatever its owner knows of it
+ * @param <B> the type that holds a block and any associated data
  */
 @InternalApi
 public final class LastBlocks<B> {
@@ -24,9 +24,9 @@ public final class LastBlocks<B> {
   private long bytes;
 
   /**
-   * No blocks yet.
+   * Creates an empty buffer.
    *
-   * @param size returns the bytes of a block
+   * @param size a function that returns the size of a block in bytes
    */
   public LastBlocks(int maxBlocks, long maxBytes, ToIntFunction<B> size) {
     this.maxBlocks = maxBlocks;
@@ -43,7 +43,7 @@ public final class LastBlocks<B> {
     }
   }
 
-  /** The blocks that are left, the oldest first; a view that follows later changes. */
+  /** Returns a live view of the retained blocks, oldest first. */
   public SequencedCollection<B> all() {
     return Collections.unmodifiableSequencedCollection(blocks);
   }

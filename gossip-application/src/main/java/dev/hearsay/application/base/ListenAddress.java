@@ -9,8 +9,9 @@ import java.util.Optional;
 /**
  * An address on which a server listens.
  *
- * @param host the name or address of an interface, {@code 0.0.0.0} for all; IPv6 without brackets
- * @param port the port, 0 for any free one
+ * @param host the host name or IP address to bind to, or {@code 0.0.0.0} for all interfaces; IPv6
+ *     addresses have no brackets
+ * @param port the port, or 0 for any free port
  */
 @InternalApi
 public record ListenAddress(String host, int port) {
@@ -18,8 +19,8 @@ public record ListenAddress(String host, int port) {
   private static final String ANY_PORT = ":0";
 
   /**
-   * Parses {@code host:port}, or {@code :port} for all interfaces; empty if {@code text} is not of
-   * that form.
+   * Parses {@code host:port}, or {@code :port} for all interfaces. Returns empty if {@code address}
+   * has neither form.
    */
   public static Optional<ListenAddress> parse(String address) {
     String text = withHost(address);
@@ -30,7 +31,7 @@ public record ListenAddress(String host, int port) {
         : Optional.empty();
   }
 
-  /** The address with {@code 0.0.0.0} as its host if it has only a port. */
+  /** Returns the address, with {@code 0.0.0.0} added as the host if it consists of only a port. */
   public static String withHost(String address) {
     return address.startsWith(":") && address.indexOf(':', 1) < 0
         ? ALL_INTERFACES + address

@@ -6,18 +6,19 @@ import dev.hearsay.domain.id.Endpoint;
 import java.util.List;
 
 /**
- * Endpoints of the node and its bootstrap peers.
+ * The endpoints of the node and its bootstrap peers.
  *
- * @param internal where its own organization reaches it
- * @param alternatives what {@code internal} could be instead, if it was detected on a machine with
- *     several addresses
- * @param external where other organizations reach it; {@link Endpoint#NONE} hides it from them
- * @param bootstrap peers of its own organization that it contacts at start
+ * @param internal the endpoint at which the local organization reaches the node
+ * @param alternatives other candidates for {@code internal}, if it was detected automatically on a
+ *     machine with several addresses
+ * @param external the endpoint at which other organizations reach the node, or {@link
+ *     Endpoint#NONE} to hide the node from them
+ * @param bootstrap the peers in the local organization that the node contacts at startup
  */
 @InternalApi
 public record NodeEndpoints(
     Endpoint internal, List<Endpoint> alternatives, Endpoint external, List<Endpoint> bootstrap) {
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies of the lists. */
   public NodeEndpoints {
     alternatives = List.copyOf(alternatives);
     bootstrap = List.copyOf(bootstrap);

@@ -12,7 +12,8 @@ public final class Pacer {
   private Pacer() {}
 
   /**
-   * Waits for at most {@code nanos} nanoseconds; returns at once if that is not positive.
+   * Waits for at most {@code nanos} nanoseconds. Returns immediately if {@code nanos} is not
+   * positive.
    *
    * @throws InterruptedException if the thread was interrupted
    */
@@ -26,7 +27,7 @@ public final class Pacer {
   }
 
   /**
-   * Waits for {@code time}.
+   * Waits until {@code time} has elapsed.
    *
    * @throws InterruptedException if the thread was interrupted
    */

@@ -3,25 +3,25 @@
 package dev.hearsay.application.base;
 
 /**
- * A setting, an option or a file that the operator supplied cannot be used. The message is one
- * line: the file or environment variable, the key, its value, what is wrong with it, and how to fix
- * it.
+ * Thrown when a setting, option or file that the operator supplied cannot be used. The message is a
+ * single line that gives the file or environment variable, the key, its value, the problem and the
+ * fix.
  */
 public class SetupException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Creates an exception with one line for the operator; line breaks become spaces. */
+  /** Creates an exception with a one-line message for the operator. Line breaks become spaces. */
   public SetupException(String line) {
     super(onOneLine(line));
   }
 
-  /** Creates an exception with one line for the operator and its cause. */
+  /** Creates an exception with a one-line message for the operator and a cause. */
   public SetupException(String line, Throwable cause) {
     super(onOneLine(line), cause);
   }
 
   private static String onOneLine(String text) {
-    // the lookbehind scans each run of spaces only once
+    // The lookbehind ensures that each run of whitespace is scanned only once.
     return text.strip().replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", " ");
   }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Small types that the use cases and the adapters around them share. */
+/** Small types shared by the use cases and the adapters. */
 @NullMarked
 package dev.hearsay.application.base;
 

@@ -13,7 +13,8 @@ import java.util.Optional;
 
 /**
  * The configuration that is in effect after the last block of a ledger. The next configuration is
- * validated against it, in full only if no block between the two is missing.
+ * validated against this one. Full validation is possible only if no block between the two is
+ * missing.
  */
 final class ActiveConfiguration {
   private final BlockFormat format;
@@ -23,7 +24,9 @@ final class ActiveConfiguration {
 
   private volatile OrderingService orderers;
 
-  /** The last block that follows the configuration without a gap. */
+  /**
+   * The number of the last block in the unbroken sequence that starts at the configuration block.
+   */
   private long last;
 
   ActiveConfiguration(BlockFormat format, long number, Bytes block, ChannelConfig config) {
@@ -39,17 +42,20 @@ final class ActiveConfiguration {
     return config;
   }
 
-  /** The number of the block that contains it. */
+  /** Returns the number of the block that contains the configuration. */
   long number() {
     return number;
   }
 
-  /** The orderers that it lists. Thread-safe. */
+  /** Returns the orderers listed in the configuration. Thread-safe. */
   OrderingService orderers() {
     return orderers;
   }
 
-  /** Validates the configuration in the next block; empty if it has none, or an outdated one. */
+  /**
+   * Validates the configuration in the next block. Returns empty if the block has no configuration
+   * or an outdated one.
+   */
   Optional<ConfigDecision> validate(long next, Bytes candidate, MessageCryptoService crypto) {
     if (!BlockNumbers.isBelow(number, next)) {
       return Optional.empty();

@@ -31,9 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the {@link Committer} of each channel, and connects it to the current gossip node. A process
- * runs one node at a time, and replaces it when its certificate is renewed; the committers and
- * their ledgers stay open. Thread-safe.
+ * Owns the {@link Committer} of each channel and connects it to the current gossip node. A process
+ * runs one node at a time and replaces the node when its certificate is renewed. The committers and
+ * their ledgers stay open across the replacement. Thread-safe.
  */
 public final class ChannelManager implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -49,7 +49,7 @@ public final class ChannelManager implements AutoCloseable {
   /** Held while channels are being joined. */
   private final Lock joining = new ReentrantLock();
 
-  /** The node that receives the blocks; null while there is none. */
+  /** The node that receives the blocks, or null if no node is attached. */
   private @Nullable CurrentNode node;
 
   /** Runs each attempt to resume a stalled channel, after a delay. */
@@ -74,7 +74,7 @@ public final class ChannelManager implements AutoCloseable {
   @InternalApi
   public record JoinedChannel(Committer committer, LedgerFollower follower) {
 
-    /** Why the channel commits no more blocks; empty if it does. */
+    /** Returns the failure that stopped the channel from committing blocks, if any. */
     public Optional<Throwable> failure() {
       CompletableFuture<Void> end = follower.termination().toCompletableFuture();
       return end.isCompletedExceptionally() ? Optional.of(end.exceptionNow()) : Optional.empty();
@@ -85,7 +85,9 @@ public final class ChannelManager implements AutoCloseable {
     }
   }
 
-  /** Creates a manager for these channels. No ledger is opened before a node joins them. */
+  /**
+   * Creates a manager for the given channels. No ledger is opened until a node joins its channel.
+   */
   public ChannelManager(List<? extends JoinBlock> channels) {
     this(
         channels,
@@ -99,12 +101,14 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   /**
-   * Joins the channels one after the other, and returns when the node has joined them all. Stops at
-   * the first one that fails.
+   * Joins the channels one at a time and returns when the node has joined them all. Stops at the
+   * first failure.
    *
-   * @param ports the node's adapters; its ledger store opens only ledgers that are not open yet
-   * @param listeners observe all blocks that this node commits
-   * @param whenJoined gets each channel that the node has joined, and again after a stall
+   * @param ports the node's adapters; the ledger store is used only for ledgers that are not open
+   *     yet
+   * @param listeners the listeners to notify of every block that this node commits
+   * @param whenJoined called for each channel that the node joins, and again when a stalled channel
+   *     resumes
    * @throws SetupException if the heap is too small for the channels, or a channel or its ledger
    *     cannot be used
    */
@@ -189,7 +193,10 @@ public final class ChannelManager implements AutoCloseable {
         cause);
   }
 
-  /** A refused block, or a full disk under an optional ledger, affects only its channel. */
+  /**
+   * Handles a channel's failure. A rejected block, or a full disk in the case of an optional
+   * ledger, affects only that channel.
+   */
   private void failed(OpenChannel channel, GossipService service, Throwable reason) {
     if (reason instanceof LedgerWriteException && channel.isOptional()) {
       ChannelId name = channel.start().channel();
@@ -211,9 +218,9 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   /**
-   * Joins a stalled channel again, and schedules another attempt if that fails for any reason.
+   * Rejoins a stalled channel, and schedules another attempt if that fails for any reason.
    *
-   * @param reported the last reason that was logged
+   * @param reported the last failure reason that was logged
    */
   private void resume(OpenChannel channel, String reported) {
     ChannelId name = channel.start().channel();
@@ -242,10 +249,11 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   /**
-   * Opens the ledgers and checks the configurations of the channels, without a running node.
+   * Opens the ledgers and checks the channel configurations without a running node.
    *
-   * @param trust accepts a configuration, or throws an {@link IllegalArgumentException}
-   * @throws SetupException if a node with these adapters could not join a channel
+   * @param trust a callback that accepts a configuration or throws an {@link
+   *     IllegalArgumentException}
+   * @throws SetupException if a node with these adapters would be unable to join a channel
    */
   @InternalApi
   public void check(CommitPorts ports, Consumer<ChannelConfig> trust) {
@@ -263,37 +271,37 @@ public final class ChannelManager implements AutoCloseable {
     }
   }
 
-  /** Whether there is no channel to join. */
+  /** Returns whether there are no channels to join. */
   @InternalApi
   public boolean isEmpty() {
     return joinBlocks.isEmpty();
   }
 
-  /** The channel with this name; empty if no node has joined it. */
+  /** Returns the channel with the given name, or empty if no node has joined it. */
   @InternalApi
   public Optional<JoinedChannel> find(ChannelId channel) {
     return Optional.ofNullable(joined.get(channel));
   }
 
-  /** The channels that a node has joined. */
+  /** Returns the channels that have been joined. */
   @InternalApi
   public List<JoinedChannel> all() {
     return List.copyOf(joined.values());
   }
 
   /**
-   * Fails when the ledger of a channel fails, and never completes otherwise. A refused block is not
-   * such a failure: it stops only its channel.
+   * Returns a stage that completes exceptionally when a channel's ledger fails, and never completes
+   * otherwise. A rejected block does not count as a failure, because it stops only its own channel.
    */
   public CompletionStage<Void> failure() {
     return failure;
   }
 
   /**
-   * Disconnects the current node from the committers, so that another node can continue. Call this
-   * before the node is closed, because committing a configuration block needs the node.
+   * Disconnects the current node from the committers so that another node can take over. Call this
+   * before closing the node, because committing a configuration block requires the node.
    *
-   * @throws IllegalStateException if a channel does not finish its last block in time
+   * @throws IllegalStateException if a channel does not finish committing its last block in time
    */
   @InternalApi
   public void detach() {
@@ -306,14 +314,14 @@ public final class ChannelManager implements AutoCloseable {
     end(joined.values().stream().map(JoinedChannel::follower).toList());
   }
 
-  /** Returns when the followers have stored their last blocks. */
+  /** Closes the followers and waits until they have stored their last blocks. */
   private static void end(List<LedgerFollower> followers) {
     followers.forEach(LedgerFollower::close);
     for (LedgerFollower follower : followers) {
       try {
         follower.termination().toCompletableFuture().get(LAST_BLOCK_SECONDS, TimeUnit.SECONDS);
       } catch (ExecutionException reported) {
-        // failure() has it
+        // Already reported through failure().
       } catch (TimeoutException e) {
         throw new IllegalStateException(
             "the ledger of a channel does not finish its last block", e);

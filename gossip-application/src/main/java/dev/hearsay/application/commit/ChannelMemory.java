@@ -11,22 +11,28 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The heap that channels take as long as a node runs, blocks aside: their configurations, and the
- * state and metrics of each. Without it, a node would collect garbage for ever instead of starting.
+ * An estimate of the heap that channels occupy while a node runs: each channel's configuration,
+ * state and metrics, but not its blocks. Without this check, a node with too little heap would
+ * collect garbage forever instead of starting.
  */
 final class ChannelMemory {
   private static final long NODE_BYTES = 20_000_000;
   private static final long CHANNEL_BYTES = 34_000;
 
-  /** The definition of an organization is there as it came, in the block, and as certificates. */
+  /**
+   * The overhead factor for an organization's definition, which is held in its original form, in
+   * the block, and as certificates.
+   */
   private static final double COPIES = 3.6;
 
-  /** A larger heap than this leaves room for blocks and garbage. */
+  /**
+   * A heap of more than this multiple of the estimate leaves enough room for blocks and garbage.
+   */
   private static final int COMFORTABLE = 2;
 
   private ChannelMemory() {}
 
-  /** The bytes that a node with these channels keeps while no blocks come. */
+  /** Returns the number of bytes that an idle node with these channels retains. */
   static long of(List<ChannelConfig> channels) {
     long organizations =
         channels.stream()
@@ -39,9 +45,9 @@ final class ChannelMemory {
   }
 
   /**
-   * Checks that the heap of this process can hold channels.
+   * Checks that this process has enough heap for the channels.
    *
-   * @throws SetupException if it cannot, with the heap that is needed
+   * @throws SetupException if the heap is too small; the message gives the required size
    */
   static void require(List<ChannelConfig> channels) {
     long needed = of(channels);
@@ -52,8 +58,9 @@ final class ChannelMemory {
   }
 
   /**
-   * The largest part of the heap, which is for objects that stay if the collector divides it. A
-   * twentieth is left, or it would hardly do anything else than collect.
+   * Returns the space available for long-lived objects. This is the largest heap pool, in case the
+   * collector divides the heap, less 5%. Without that reserve, the JVM would do little but collect
+   * garbage.
    */
   private static long lastingBytes() {
     long largest =

@@ -6,11 +6,11 @@ import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.MessageCryptoService;
 
 /**
- * The adapters with which a node commits blocks.
+ * The adapters that a node uses to commit blocks.
  *
- * @param crypto links blocks and verifies configuration updates
- * @param format reads blocks
- * @param ledgers opens the ledger of each channel
+ * @param crypto the service that computes block hashes and verifies configuration updates
+ * @param format the block parser
+ * @param ledgers the store that opens each channel's ledger
  */
 @InternalApi
 public record CommitPorts(MessageCryptoService crypto, BlockFormat format, LedgerStore ledgers) {}

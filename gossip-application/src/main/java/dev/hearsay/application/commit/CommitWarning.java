@@ -4,19 +4,17 @@ package dev.hearsay.application.commit;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.OrgId;
 
-/**
- * Something that the operator should know about a block that is committed. Numbers are unsigned.
- */
+/** A warning for the operator about a block that is being committed. Block numbers are unsigned. */
 @InternalApi
 public sealed interface CommitWarning {
 
-  /** A configuration takes effect, although only the orderers vouch for it. */
+  /** A configuration takes effect even though only the orderers vouch for it. */
   record Unproven(long block, String reason) implements CommitWarning {}
 
-  /** A configuration is ignored, because its transaction is invalid. */
+  /** A configuration is ignored because its transaction is invalid. */
   record Ignored(long block, String reason) implements CommitWarning {}
 
-  /** The node has left the channel, because its organization was removed. */
+  /** The node has left the channel because its organization was removed. */
   record Removed(long block, OrgId org) implements CommitWarning {}
 
   /** A block depends on a configuration block that the node has not received. */

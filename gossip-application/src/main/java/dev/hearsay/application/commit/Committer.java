@@ -27,21 +27,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits the blocks of one channel, in order. The configuration in a block takes effect before the
- * next block is accepted, as in every peer of the channel (channel configuration §1.1). For each
- * block, the caller
+ * Commits the blocks of one channel in order. The configuration in a block takes effect before the
+ * next block is accepted, as it does on every peer in the channel (channel configuration §1.1). For
+ * each block, the caller:
  *
  * <ol>
  *   <li>calls {@link #validate}, which checks the hash chain and any configuration update;
- *   <li>has the node carry out the resulting {@link ChannelChange}, and waits for it;
+ *   <li>applies the resulting {@link ChannelChange} to the node and waits for it to complete;
  *   <li>calls {@link #commit}, which appends the block to the ledger.
  * </ol>
  *
- * <p>The join block may be newer than the ledger. It then decides who the members are, and the
- * ledger's own configurations verify the blocks until the ledger has caught up with it.
+ * <p>The join block may be newer than the ledger. In that case, the join block determines the
+ * channel's members, while blocks are verified against the ledger's own configurations until the
+ * ledger has caught up.
  *
- * <p>A committer outlives the gossip nodes of its process, which {@link #attach} to it one after
- * the other. One thread at a time may use it, unless a method says otherwise.
+ * <p>A committer outlives the gossip nodes in its process, which {@link #attach} to it one at a
+ * time. Unless noted otherwise, its methods must not be called concurrently.
  */
 @InternalApi
 public final class Committer implements AutoCloseable {
@@ -56,41 +57,49 @@ public final class Committer implements AutoCloseable {
   private MessageCryptoService crypto;
   private List<CommitListener> listeners = List.of();
 
-  /** The newest known configuration, with which nodes join the channel. */
+  /** The newest known configuration, which nodes use to join the channel. */
   private final ActiveConfiguration newest;
 
-  /** In effect after the last block: the same object as {@link #newest}, unless the ledger lags. */
+  /**
+   * The configuration in effect after the last block. This is the same object as {@link #newest}
+   * unless the ledger lags behind.
+   */
   private ActiveConfiguration active;
 
-  /** Appends the block that the ledger could not store; null if there is none. */
+  /**
+   * The action that appends the block that the ledger failed to store, or null if there is none.
+   */
   private @Nullable Runnable unstored;
 
   /** The ledger height at which {@link #unstored} was first attempted. */
   private long unstoredAt;
 
-  /** The last configuration block that was reported as missing; 0 if none was. */
+  /**
+   * The number of the last configuration block that was reported missing, or 0 if there is none.
+   */
   private long reportedMissing;
 
   private volatile Position position;
 
   /**
-   * How far the channel has been committed.
+   * The commit progress of the channel.
    *
    * @param height the number of the next block, unsigned
-   * @param lastHash the hash of the last block; empty if the crypto adapter computes none
+   * @param lastHash the hash of the last block, or empty if the crypto adapter does not compute
+   *     hashes
    * @param lastConfig the number of the last configuration block
    */
   public record Position(long height, Bytes lastHash, long lastConfig) {}
 
-  /** What the node must do before a block is committed. */
+  /** A change that the node must apply before a block is committed. */
   public sealed interface ChannelChange {
-    /** Nothing. */
+    /** No change is needed. */
     record None() implements ChannelChange {}
 
-    /** Join the channel again with this configuration. */
+    /** The node must rejoin the channel with this configuration. */
     record Reconfigure(ChannelConfig config) implements ChannelChange {}
 
-    /** Leave the channel, because the node's organization was removed from it. */
+    /** The node must leave the channel because its organization was removed. */
     record Leave() implements ChannelChange {}
   }
 
@@ -111,14 +120,14 @@ public final class Committer implements AutoCloseable {
       this.hash = hash;
     }
 
-    /** What the node must do before the block is committed. */
+    /** Returns the change that the node must apply before the block is committed. */
     public ChannelChange change() {
       return change;
     }
   }
 
   /**
-   * Opens the ledger of a channel, or its replacement, and continues after its last block.
+   * Opens a channel's ledger, or a replacement if it is unusable, and resumes after its last block.
    *
    * @throws SetupException if the ledger, or a configuration in it, cannot be used
    */
@@ -127,7 +136,8 @@ public final class Committer implements AutoCloseable {
   }
 
   /**
-   * Like {@link #open(JoinBlock, CommitPorts)}, but warnings go to a consumer instead of the log.
+   * Opens a ledger like {@link #open(JoinBlock, CommitPorts)}, but sends warnings to a consumer
+   * instead of the log.
    */
   public static Committer open(
       JoinBlock start, CommitPorts ports, Consumer<CommitWarning> warnings) {
@@ -173,14 +183,15 @@ public final class Committer implements AutoCloseable {
     continueFromLedger();
   }
 
-  // ---- committing a block
+  // ---- Committing a block
 
   /**
-   * Validates the next block, whose orderer signatures the node has verified.
+   * Validates the next block. The node must already have verified its orderer signatures.
    *
-   * @param number {@link Position#height}, or higher if the blocks in between were skipped
-   * @throws RefusedBlockException if it does not continue the hash chain, or has a configuration
-   *     that is not allowed; the ledger ends before this block
+   * @param number the block number: {@link Position#height}, or higher if the blocks in between
+   *     were skipped
+   * @throws RefusedBlockException if the block does not continue the hash chain or contains a
+   *     configuration that is not allowed; the ledger stops before this block
    */
   public ValidatedBlock validate(long number, Bytes block) {
     BlockLink link = crypto.linkOf(block);
@@ -201,10 +212,10 @@ public final class Committer implements AutoCloseable {
   }
 
   /**
-   * Appends a block after its {@link ChannelChange} was carried out. The block need not be durable
-   * before the next {@link #force}.
+   * Appends a block after its {@link ChannelChange} has been applied. The block may not be durable
+   * until the next call to {@link #force}.
    *
-   * @throws LedgerWriteException if the ledger cannot store it; see {@link #recover}
+   * @throws LedgerWriteException if the ledger cannot store the block; see {@link #recover}
    */
   public void commit(ValidatedBlock next) {
     long number = next.number;
@@ -238,7 +249,7 @@ public final class Committer implements AutoCloseable {
     write(ledger::force);
   }
 
-  /** The exception that ends the ledger before a block whose configuration cannot be used. */
+  /** Creates the exception that stops the ledger before a block with an unusable configuration. */
   public RefusedBlockException refusal(ValidatedBlock block, String reason) {
     return new RefusedBlockException(
         "block %s of channel '%s' has a configuration that is refused: %s"
@@ -268,7 +279,10 @@ public final class Committer implements AutoCloseable {
     return decision.adopted();
   }
 
-  /** A configuration that is older than the join block only verifies the blocks that follow it. */
+  /**
+   * Returns the change that a new configuration requires. A configuration older than the join block
+   * is used only to verify the blocks that follow it.
+   */
   private ChannelChange changeFor(ValidatedBlock block, ChannelConfig config) {
     if (!isBehind()) {
       if (isMember(config)) {
@@ -291,7 +305,10 @@ public final class Committer implements AutoCloseable {
     }
   }
 
-  /** Each block refers to the last configuration block before it, which reveals a missing one. */
+  /**
+   * Warns if a configuration block is missing. This can be detected because each block refers to
+   * the most recent configuration block.
+   */
   private void warnOfMissingConfiguration(BlockSummary block) {
     long expected = block.lastConfiguration();
     if (BlockNumbers.isBelow(position.lastConfig(), expected) && expected != reportedMissing) {
@@ -332,7 +349,9 @@ public final class Committer implements AutoCloseable {
     }
   }
 
-  /** Keeps a block that does not fit on the disk until {@link #recover} succeeds. */
+  /**
+   * Appends a block. If the disk is full, the block is retained until {@link #recover} succeeds.
+   */
   private void append(Runnable append) {
     unstored = append;
     unstoredAt = ledger.height();
@@ -348,14 +367,14 @@ public final class Committer implements AutoCloseable {
     }
   }
 
-  // ---- continuing after a restart
+  // ---- Resuming after a restart
 
   /**
    * Prepares a new gossip node to verify the next blocks. The node then joins the channel with
    * {@link #config()}. The previous node must no longer pass blocks to this committer.
    *
    * @param nodeCrypto the crypto service of the new node
-   * @param observers observe the blocks that are committed from now on
+   * @param observers the listeners to notify of blocks committed from now on
    * @throws IllegalArgumentException if the crypto service cannot use a stored configuration
    */
   public void attach(MessageCryptoService nodeCrypto, List<CommitListener> observers) {
@@ -416,7 +435,10 @@ public final class Committer implements AutoCloseable {
         blocks.summary(block).number() + 1, crypto.linkOf(block).hash(), lastConfig);
   }
 
-  /** The numbers of the stored configuration blocks above a number, ascending. */
+  /**
+   * Returns the numbers of the stored configuration blocks after {@code number}, in ascending
+   * order.
+   */
   private List<Long> configurationsAfter(long number) {
     List<Long> later = new ArrayList<>();
     long next = position.lastConfig();
@@ -432,7 +454,10 @@ public final class Committer implements AutoCloseable {
     return later;
   }
 
-  /** A valid configuration is stored as invalid if the node had joined with a later one. */
+  /**
+   * Validates a stored configuration again. This is needed because a valid configuration is stored
+   * as invalid if the node had joined with a later one.
+   */
   private void revalidate(long number, long firstStored) {
     crypto.verifyPast(active.config(), newest.number());
     active.passed(firstStored, number - 1);
@@ -449,47 +474,49 @@ public final class Committer implements AutoCloseable {
     return active != newest;
   }
 
-  /** The ledger has reached the join block. */
+  /** Switches to the newest configuration once the ledger has reached the join block. */
   private void catchUp() {
     active = newest;
     position = new Position(position.height(), position.lastHash(), newest.number());
     crypto.verifyPresent(channel);
   }
 
-  // ---- state
+  // ---- State
 
-  /** The newest known configuration, with which a node joins the channel. */
+  /** Returns the newest known configuration, which a node uses to join the channel. */
   public ChannelConfig config() {
     return newest.config();
   }
 
-  /** Whether a configuration lists the node's organization as a member of the channel. */
+  /** Returns whether a configuration lists the local organization as a member of the channel. */
   public boolean isMember(ChannelConfig config) {
     return config.applicationOrgs().stream().anyMatch(member -> member.org().equals(org));
   }
 
-  /** How far the channel has been committed. Thread-safe. */
+  /** Returns the commit progress of the channel. Thread-safe. */
   public Position position() {
     return position;
   }
 
-  /** The number of the first stored block; empty if none is stored. Thread-safe. */
+  /**
+   * Returns the number of the first stored block, or empty if no blocks are stored. Thread-safe.
+   */
   public OptionalLong firstStored() {
     long first = ledger.first();
     return first == ledger.height() ? OptionalLong.empty() : OptionalLong.of(first);
   }
 
-  /** The orderers in the newest configuration. Thread-safe. */
+  /** Returns the orderers in the newest configuration. Thread-safe. */
   public OrderingService orderers() {
     return newest.orderers();
   }
 
-  /** A stored block; empty if the ledger does not have it. Thread-safe. */
+  /** Returns a stored block, or empty if it is not in the ledger. Thread-safe. */
   public Optional<Bytes> read(long number) {
     return ledger.read(number);
   }
 
-  /** Closes the ledger. No node may pass blocks to this committer any more. */
+  /** Closes the ledger. No node may pass blocks to this committer afterward. */
   @Override
   public void close() {
     ledger.close();

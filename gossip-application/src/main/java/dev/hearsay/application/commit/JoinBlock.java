@@ -7,25 +7,25 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * The configuration block from which a node joins a channel: the genesis block, or a later one. It
- * is trusted, so its signatures are not verified.
+ * The configuration block from which a node joins a channel: the genesis block or a later one. The
+ * block is trusted, so its signatures are not verified.
  */
 public interface JoinBlock {
 
-  /** The configuration in the block. */
+  /** Returns the configuration in the block. */
   ChannelConfig config();
 
   /**
-   * The serialized block.
+   * Returns the serialized block.
    *
-   * @throws SetupException if it can no longer be read
+   * @throws SetupException if the block can no longer be read
    */
   Bytes block();
 
-  /** Where the block comes from, such as the name of a file, for error messages. */
+  /** Returns the origin of the block, such as a file name, for use in error messages. */
   String source();
 
-  /** The name of the channel. */
+  /** Returns the name of the channel. */
   default ChannelId channel() {
     return config().channel();
   }

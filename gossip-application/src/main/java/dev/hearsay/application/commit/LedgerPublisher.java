@@ -16,14 +16,14 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
-/** Publishes blocks of an operator or a program through a node. Thread-safe. */
+/** Publishes blocks through a node on behalf of an operator or an application. Thread-safe. */
 public final class LedgerPublisher {
   private final GossipService service;
   private final MessageCryptoService crypto;
   private final BlockFormat format;
   private final ChannelManager channels;
 
-  /** Publishes through a node that has joined {@code channels}. */
+  /** Creates a publisher for a node that has joined {@code channels}. */
   @InternalApi
   public LedgerPublisher(GossipService service, CommitPorts ports, ChannelManager channels) {
     this.service = service;
@@ -33,11 +33,11 @@ public final class LedgerPublisher {
   }
 
   /**
-   * Verifies a block as other peers will, and publishes it. Returns when the network can take the
-   * next one.
+   * Verifies a block the same way other peers will, and publishes it. Returns when the network is
+   * ready for the next block.
    *
-   * @return why the block was rejected; empty if it was published
-   * @throws ForkedBlockException if it does not continue the chain of the channel
+   * @return the reason why the block was rejected, or empty if it was published
+   * @throws ForkedBlockException if the block does not continue the channel's chain
    */
   public Optional<String> publish(ChannelId channel, Bytes block) {
     Optional<BlockSummary> summary = format.summarize(block);
@@ -59,7 +59,9 @@ public final class LedgerPublisher {
     };
   }
 
-  /** Why the channel has stopped before a refused block; empty if it has not. */
+  /**
+   * Returns the reason if the channel has stopped because of a rejected block, or empty otherwise.
+   */
   private static Optional<String> refusal(JoinedChannel joined) {
     return joined
         .failure()
@@ -86,7 +88,10 @@ public final class LedgerPublisher {
     }
   }
 
-  /** The node drops blocks below its height without a look at them. */
+  /**
+   * Checks that the block matches any stored block with the same number. The node would not notice
+   * a conflict, because it drops blocks below its height without inspecting them.
+   */
   private void requireSameAsStored(ChannelId channel, long number, Bytes block) {
     channels
         .find(channel)

@@ -12,31 +12,36 @@ import dev.hearsay.domain.port.Ledger;
 public interface LedgerStore {
 
   /**
-   * Opens the ledger of a channel that the node is about to join. The ledger is empty, or has
-   * earlier blocks of this channel.
+   * Opens the ledger of a channel that the node is about to join. The ledger is either empty or
+   * contains earlier blocks of this channel.
    *
    * @throws SetupException if the ledger cannot be used
    */
   Ledger open(JoinBlock channel);
 
   /**
-   * Whether the node keeps these ledgers by default, without being asked to. A problem with such a
-   * ledger affects only its channel; a problem with any other ledger stops the node.
+   * Returns whether the node keeps these ledgers by default rather than on request. A problem with
+   * an optional ledger affects only its channel, whereas a problem with any other ledger stops the
+   * node.
    */
   default boolean isOptional() {
     return false;
   }
 
   /**
-   * Opens a replacement for a ledger that could not be used and is closed.
+   * Opens a replacement for a ledger that turned out to be unusable and has been closed.
    *
-   * @throws SetupException {@code failure}, if the operator has to decide; this is the default
+   * @throws SetupException if the operator has to decide what to do; the default implementation
+   *     always throws {@code failure}
    */
   default Ledger replace(JoinBlock channel, SetupException failure) {
     throw failure;
   }
 
-  /** Stores no blocks, so a new process starts again after the join block. */
+  /**
+   * Returns a store that keeps no blocks, so that a restarted process begins again after the join
+   * block.
+   */
   static LedgerStore none() {
     return channel -> new NoLedger();
   }

@@ -5,7 +5,7 @@ package dev.hearsay.application.commit;
 import dev.hearsay.domain.InternalApi;
 import java.io.UncheckedIOException;
 
-/** A ledger cannot store blocks, usually because the disk is full. */
+/** Thrown when a ledger cannot store blocks, usually because the disk is full. */
 @InternalApi
 public final class LedgerWriteException extends UncheckedIOException {
   private static final long serialVersionUID = 1L;

@@ -16,17 +16,17 @@ import java.util.Optional;
 public final class StoredBlocks {
   private final BlockFormat format;
 
-  /** Reads blocks in this format. */
+  /** Creates a reader for blocks in the given format. */
   public StoredBlocks(BlockFormat format) {
     this.format = format;
   }
 
   /**
-   * Whether a stored block has a configuration that took effect. A ledger that rebuilds its index
-   * calls this for each block, except for blocks that were appended as invalid.
+   * Returns whether a stored block contains a configuration that took effect. A ledger that
+   * rebuilds its index calls this for each block, except for blocks that were appended as invalid.
    *
    * @param before the ledger up to the previous block
-   * @throws SetupException if the block has a configuration that this version cannot use
+   * @throws SetupException if the block contains a configuration that this version cannot use
    */
   public boolean tookEffect(Ledger before, Bytes block) {
     return configuration(block)

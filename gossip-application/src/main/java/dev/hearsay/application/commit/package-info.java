@@ -8,7 +8,8 @@
  *   <li>{@link dev.hearsay.application.commit.Committer} validates and commits the blocks of one
  *       channel. It has no thread and never waits for the node, so the simulator runs it unchanged.
  *   <li>{@link dev.hearsay.application.commit.ChannelManager} joins a running node to its channels,
- *       feeds each committer from its own thread, and resumes a channel after a full disk.
+ *       feeds each committer from a dedicated thread, and resumes a channel that stalled on a full
+ *       disk.
  *   <li>{@link dev.hearsay.application.commit.CommitPorts} lists the adapters that they need.
  * </ul>
  */

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the blocks that orderers send for one channel: verifies each, publishes it if wanted, and
- * appends it to the ledger. Used by one thread.
+ * Handles the blocks that orderers send for one channel. It verifies each block, publishes it if
+ * block gossip is enabled, and appends it to the ledger. Confined to one thread.
  */
 final class BlockHandler implements AutoCloseable {
 
@@ -33,7 +33,7 @@ final class BlockHandler implements AutoCloseable {
   private final LedgerFollower ledger;
   private final boolean gossipsBlocks;
 
-  /** The number of the block after the last one that was added here, and the hash of that one. */
+  /** The number of the block after the last one added here, whose hash is {@code lastHash}. */
   private long next;
 
   private Bytes lastHash = Bytes.EMPTY;
@@ -61,7 +61,7 @@ final class BlockHandler implements AutoCloseable {
     return service.metrics();
   }
 
-  /** Fails the ledger, whose owner then learns that no more blocks are fetched. */
+  /** Fails the ledger, which tells its owner that blocks are no longer being fetched. */
   void abort(Throwable cause) {
     ledger.abort(cause);
   }
@@ -70,7 +70,10 @@ final class BlockHandler implements AutoCloseable {
     return ledger.height();
   }
 
-  /** The greatest height that a peer of the channel publishes; 0 if this node has left it. */
+  /**
+   * Returns the greatest height advertised by a peer in the channel, or 0 if this node has left the
+   * channel.
+   */
   long statedHeight() {
     try {
       return statedHeight(service, channel());
@@ -80,9 +83,9 @@ final class BlockHandler implements AutoCloseable {
   }
 
   /**
-   * The greatest height that a peer of a channel publishes.
+   * Returns the greatest height advertised by a peer in a channel.
    *
-   * @throws UnknownChannelException if the node has left it
+   * @throws UnknownChannelException if the node has left the channel
    */
   static long statedHeight(GossipService service, ChannelId channel) {
     long greatest = 0;
@@ -93,13 +96,14 @@ final class BlockHandler implements AutoCloseable {
   }
 
   /**
-   * Appends a block, which {@link #force} makes durable.
+   * Appends a block. Call {@link #force} to make it durable.
    *
-   * @param isOld whether the orderer had further blocks when it sent this one
-   * @return why it was rejected; empty if it was not
+   * @param isOld whether the orderer already had later blocks when it sent this one
+   * @return the reason why the block was rejected, or empty if it was accepted
    */
   Optional<String> add(long number, Bytes block, boolean isOld) {
-    // the node never delivers what it has published itself, so only a ledger that runs can get it
+    // The node never delivers blocks that it published itself, so the ledger must be running to
+    // receive this one.
     if (ledger.termination().toCompletableFuture().isDone()) {
       throw new IllegalStateException("the ledger has ended");
     }
@@ -127,20 +131,26 @@ final class BlockHandler implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Whether the orderers signed this header, and it continues the ledger. */
+  /** Returns whether the header is signed by the orderers and continues the ledger. */
   boolean isHeaderOfNext(long number, Bytes header) {
     return continuesLedger(number, crypto.linkOf(header))
         && crypto.verifyHeader(channel(), number, header) instanceof BlockVerdict.Valid;
   }
 
-  /** Not every ledger knows the hash of its last block. */
+  /**
+   * Checks the hash chain. Falls back to {@code lastHash}, because not every ledger tracks the hash
+   * of its last block.
+   */
   private boolean continuesLedger(long number, BlockLink link) {
     Bytes known = ledger.lastHash();
     Bytes expected = known.isEmpty() && number == next ? lastHash : known;
     return expected.isEmpty() || !link.isKnown() || link.previousHash().equals(expected);
   }
 
-  /** Others may read what is stored while this waits. */
+  /**
+   * Waits for lagging peers. Added blocks are made durable first, so that others can read them
+   * during the wait.
+   */
   private void awaitPeers(long number, boolean isOld) {
     if (!isOld) {
       pace.readStatedHeights();
@@ -156,7 +166,7 @@ final class BlockHandler implements AutoCloseable {
     }
   }
 
-  /** Returns when the network can take the next block. */
+  /** Publishes a block and waits until the network is ready for the next one. */
   private void gossip(long number, Bytes block) {
     try {
       service.gossipBlock(channel(), number, block).toCompletableFuture().join();
@@ -174,7 +184,7 @@ final class BlockHandler implements AutoCloseable {
     }
   }
 
-  /** Makes the blocks durable that were added, and reports the height. */
+  /** Makes the added blocks durable and reports the new height. */
   void force() {
     if (hasUnforced) {
       ledger.force();
@@ -182,7 +192,7 @@ final class BlockHandler implements AutoCloseable {
     }
   }
 
-  /** Ends all waiting for peers. Called by any thread. */
+  /** Cancels any wait for peers. May be called from any thread. */
   @Override
   public void close() {
     pace.close();

@@ -40,10 +40,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes part in the {@link LeaderElection} of one channel, and fetches its blocks while this node
- * leads. It has a virtual thread of its own.
+ * Participates in the {@link LeaderElection} of one channel and fetches the channel's blocks while
+ * this node is the leader. Each candidate has its own virtual thread.
  *
- * <p>While the node is not in the channel, this candidate rests.
+ * <p>The candidate is idle while the node is not in the channel.
  */
 final class ChannelCandidate implements AutoCloseable {
 
@@ -61,7 +61,7 @@ final class ChannelCandidate implements AutoCloseable {
   private final LeaderElection election;
   private final Subscription<ChannelMessage> messages;
 
-  /** A candidate that does nothing before {@link #start}. */
+  /** Creates a candidate that does nothing until {@link #start} is called. */
   ChannelCandidate(
       GossipService service,
       OrdererDelivery delivery,
@@ -91,7 +91,7 @@ final class ChannelCandidate implements AutoCloseable {
             MessageFilter.<ChannelMessage>everything().in(channel).saying(LeadershipMessage.class));
   }
 
-  /** Starts to take part. */
+  /** Starts participating in the election. */
   void start() {
     service.metrics().on(new GossipEvent.LeaderChanged(channel, false));
     execute(election::start);
@@ -102,7 +102,10 @@ final class ChannelCandidate implements AutoCloseable {
     execute(now -> election.timer(timer, now));
   }
 
-  /** Waits for the step, so that more messages wait in the subscription, which has a limit. */
+  /**
+   * Handles a message synchronously, so that any backlog builds up in the subscription, which is
+   * bounded.
+   */
   private void received(ChannelMessage message) {
     if (message.content() instanceof LeadershipMessage leadership) {
       execute(
@@ -115,7 +118,7 @@ final class ChannelCandidate implements AutoCloseable {
     execute(thread, step);
   }
 
-  /** Runs a step on the thread of this candidate. */
+  /** Runs a step on this candidate's thread. */
   private void execute(Executor executor, Consumer<Now> step) {
     try {
       executor.execute(() -> {
@@ -126,7 +129,7 @@ final class ChannelCandidate implements AutoCloseable {
         }
       });
     } catch (RejectedExecutionException closed) {
-      // a timer or message came too late
+      // The timer or message arrived after the candidate was closed.
     }
   }
 
@@ -158,7 +161,10 @@ final class ChannelCandidate implements AutoCloseable {
     }
   }
 
-  /** Ends the candidacy. When this method returns, the ledger gets no more blocks from here. */
+  /**
+   * Withdraws from the election. After this method returns, the candidate adds no more blocks to
+   * the ledger.
+   */
   @Override
   public void close() {
     messages.close();
@@ -166,7 +172,7 @@ final class ChannelCandidate implements AutoCloseable {
     thread.close();
   }
 
-  /** The peers of the own organization in the channel, as the node sees them. */
+  /** The node's view of the local organization's peers in the channel. */
   private final class Peers implements ElectionPeers {
 
     /**
@@ -183,8 +189,8 @@ final class ChannelCandidate implements AutoCloseable {
     }
 
     /**
-     * {@inheritDoc} If this node passes no blocks on either, it would not help its organization, so
-     * it sees none.
+     * {@inheritDoc} A node that does not forward blocks reports no blocks, because electing it
+     * would not help its organization either.
      */
     @Override
     public BlockProgress blocks() {
@@ -199,7 +205,7 @@ final class ChannelCandidate implements AutoCloseable {
           view.map(ChannelView::pushedBlocks).orElse(0L));
     }
 
-    /** {@inheritDoc} Fails like {@link #alive}. */
+    /** {@inheritDoc} Throws the same exception as {@link #alive}. */
     @Override
     public void gossip(LeadershipMessage message) {
       if (alive().isEmpty()) {

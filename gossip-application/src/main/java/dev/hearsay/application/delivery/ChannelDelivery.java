@@ -30,14 +30,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link BlockStream} of one channel on a virtual thread, until it is stopped, gives up,
+ * Runs the {@link BlockStream} of one channel on a virtual thread until it is stopped, it gives up,
  * or the ledger fails. An {@link Error} on that thread fails the ledger.
  */
 final class ChannelDelivery {
 
   private static final Logger LOG = LoggerFactory.getLogger(OrdererDelivery.class);
 
-  /** The most events that are handled before the blocks among them are made durable. */
+  /** The maximum number of events to handle before making their blocks durable. */
   private static final int MAX_GROUP = 64;
 
   private static final int KEY_BITS = 32;
@@ -50,7 +50,9 @@ final class ChannelDelivery {
   private final DeliveryLog log;
   private final Supplier<Now> clock = new SystemTime();
 
-  /** Bounded by what was requested of the orderer. */
+  /**
+   * Pending events. The queue is bounded in practice by how much was requested from the orderer.
+   */
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
   private long lastDelivery;
@@ -59,17 +61,17 @@ final class ChannelDelivery {
   private volatile boolean isDone;
   private volatile @Nullable Thread thread;
 
-  /** Something that happens to the stream. */
+  /** An event for the stream to handle. */
   @FunctionalInterface
   private interface Event {
     void apply(BlockStream stream, Now now);
   }
 
   /**
-   * A delivery that is not started yet.
+   * Creates a delivery without starting it.
    *
-   * @param key is in the numbers of all deliveries that this object asks for
-   * @param gaveUp called if it ends by itself; null for a static leader
+   * @param key the prefix of the IDs of all deliveries that this object requests
+   * @param gaveUp called if the delivery stops on its own; null for a static leader
    */
   ChannelDelivery(
       int key,
@@ -88,20 +90,20 @@ final class ChannelDelivery {
     return handler.channel();
   }
 
-  /** How the blocks come. Thread-safe. */
+  /** Returns the current delivery status. Thread-safe. */
   DeliveryView view() {
     return view;
   }
 
-  /** Whether a delivery of this number was asked for here. */
+  /** Returns whether this object requested the delivery with the given ID. */
   boolean hasAskedFor(long delivery) {
     return delivery >>> KEY_BITS == key;
   }
 
   /**
-   * Starts to fetch blocks.
+   * Starts fetching blocks.
    *
-   * @param onEnd called when no more blocks are added to the ledger
+   * @param onEnd called once no more blocks will be added to the ledger
    */
   void start(
       DeliverySettings settings, OrdererClient client, SystemScheduler scheduler, Runnable onEnd) {
@@ -140,7 +142,7 @@ final class ChannelDelivery {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (RefusedBlockException refused) {
-      // the ledger has told why it ends
+      // The ledger has already reported why it stopped.
     } catch (RuntimeException failure) {
       LOG.error("channel '{}': no more blocks are fetched", channel(), failure);
     } finally {
@@ -149,7 +151,10 @@ final class ChannelDelivery {
     }
   }
 
-  /** Blocks that arrived together share the cost of making them durable. */
+  /**
+   * Handles a batch of events, so that blocks that arrived together share the cost of being made
+   * durable.
+   */
   private void handle(Event first, BlockStream stream) {
     Event next = first;
     for (int handled = 1; next != null && !stopping; handled++) {
@@ -162,13 +167,13 @@ final class ChannelDelivery {
     log.report(view);
   }
 
-  /** A block arrived. Never blocks. */
+  /** Queues a block that has arrived. Never blocks. */
   void received(long delivery, Bytes block) {
     Now arrival = clock.get();
     events.add((stream, now) -> stream.received(delivery, block, arrival, now));
   }
 
-  /** A delivery ended. Never blocks. */
+  /** Queues the notification that a delivery has ended. Never blocks. */
   void ended(long delivery, DeliveryEnd cause, String detail) {
     events.add((stream, now) -> {
       LOG.debug("channel '{}': a connection to an orderer has ended: {}", channel(), detail);
@@ -176,7 +181,7 @@ final class ChannelDelivery {
     });
   }
 
-  /** Ends this delivery, and waits until the ledger has its last block, unless that takes long. */
+  /** Stops this delivery and waits, with a timeout, until the ledger has stored the last block. */
   void stop() {
     stopping = true;
     handler.close();
@@ -194,7 +199,7 @@ final class ChannelDelivery {
     }
   }
 
-  /** The ledger, as the stream sees it. */
+  /** The stream's view of the ledger. */
   private final class Owner implements DeliveryOwner {
     @Override
     public long height() {

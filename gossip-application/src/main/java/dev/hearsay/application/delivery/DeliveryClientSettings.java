@@ -11,13 +11,13 @@ import dev.hearsay.domain.id.Endpoint;
 import java.util.List;
 
 /**
- * How a node gets blocks from orderers.
+ * The settings for fetching blocks from orderers.
  *
- * @param leadership whether it does
- * @param election the times of the leader election
- * @param patience how it deals with orderers that do not send
- * @param overrides other addresses for orderers than those in the configurations of channels
- * @param gossipsBlocks whether it passes the blocks on to its organization
+ * @param leadership whether and when the node fetches blocks
+ * @param election the timing settings of the leader election
+ * @param patience the settings for handling orderers that send no blocks
+ * @param overrides the orderer addresses that replace those in the channel configurations
+ * @param gossipsBlocks whether the node forwards the blocks to its organization
  */
 public record DeliveryClientSettings(
     Leadership leadership,
@@ -25,18 +25,18 @@ public record DeliveryClientSettings(
     DeliverySettings patience,
     List<OrdererOverride> overrides,
     boolean gossipsBlocks) {
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the overrides. */
   public DeliveryClientSettings {
     overrides = List.copyOf(overrides);
   }
 
-  /** Fabric's defaults, with this kind of leadership. */
+  /** Returns Fabric's defaults with the given leadership mode. */
   public static DeliveryClientSettings defaults(Leadership leadership) {
     return new DeliveryClientSettings(
         leadership, ElectionSettings.defaults(), DeliverySettings.defaults(), List.of(), true);
   }
 
-  /** The orderers of a channel, each where this node reaches it. */
+  /** Returns a channel's orderers with the address overrides applied. */
   public OrderingService overridden(OrderingService configured) {
     return new OrderingService(
         configured.consensusType(), configured.orderers().stream().map(this::overridden).toList());
@@ -50,25 +50,26 @@ public record DeliveryClientSettings(
         .orElse(configured);
   }
 
-  /** Whether a node fetches the blocks of its channels from orderers. */
+  /** The mode that determines whether a node fetches its channels' blocks from orderers. */
   public enum Leadership {
-    /** It does not; its blocks come from other peers. */
+    /** The node never fetches blocks from orderers. It receives them from other peers. */
     NONE,
-    /** It always does. */
+    /** The node always fetches blocks from orderers. */
     STATIC,
-    /** It does while the peers of its organization have elected it. */
+    /** The node fetches blocks from orderers while it is the elected leader of its organization. */
     ELECTED
   }
 
   /**
-   * Another address for an orderer.
+   * An address override for an orderer.
    *
-   * @param from the address in the configuration of a channel
-   * @param to where this node reaches the orderer
-   * @param tlsRoots who vouches for it there, in PEM; empty: those in the configuration
+   * @param from the address in the channel configuration
+   * @param to the address at which this node reaches the orderer
+   * @param tlsRoots the PEM-encoded TLS root certificates for the new address, or empty to use the
+   *     ones in the channel configuration
    */
   public record OrdererOverride(Endpoint from, Endpoint to, List<Bytes> tlsRoots) {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the root certificates. */
     public OrdererOverride {
       tlsRoots = List.copyOf(tlsRoots);
     }

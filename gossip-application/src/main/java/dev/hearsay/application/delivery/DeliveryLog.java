@@ -11,7 +11,7 @@ import dev.hearsay.domain.port.GossipMetrics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells operators who sends the blocks of a channel, and what to do if nobody does. */
+/** Tells operators which orderer is sending a channel's blocks, and what to do if none is. */
 final class DeliveryLog {
 
   private static final Logger LOG = LoggerFactory.getLogger(OrdererDelivery.class);
@@ -27,7 +27,10 @@ final class DeliveryLog {
     this.metrics = metrics;
   }
 
-  /** Reports who sends blocks; to the log only once there was one, and if it is another one. */
+  /**
+   * Reports the current orderer to the metrics. Logs it only when a block has arrived and the
+   * orderer has changed.
+   */
   void report(DeliveryView view) {
     Endpoint connected = view.isConnected() ? view.orderer() : Endpoint.NONE;
     metrics.fetching(channel, connected, view.lastBlock());
@@ -38,7 +41,7 @@ final class DeliveryLog {
     blocks = view.blocks();
   }
 
-  /** Warns once if the configuration names no orderer. */
+  /** Warns once if the configuration lists no orderers. */
   void read(OrderingService orderers) {
     boolean hasSome = !orderers.orderers().isEmpty();
     if (hasOrderers && !hasSome) {
@@ -48,7 +51,7 @@ final class DeliveryLog {
     hasOrderers = hasSome;
   }
 
-  /** Reports a failure; a repeated one only to those who look closely. */
+  /** Reports a failure. Repeated failures are logged at debug level only. */
   void ended(Orderer orderer, DeliveryEnd cause, String detail, boolean isNew) {
     metrics.ordererFailed(channel, orderer.endpoint(), cause);
     sender = sender.equals(orderer.endpoint()) ? Endpoint.NONE : sender;

@@ -14,12 +14,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches blocks from orderers only in those channels in which this node is the leader of its
- * organization. The peers of the organization elect one, also among Fabric's peers with {@code
- * useLeaderElection}.
+ * Fetches blocks from orderers only for the channels in which this node is the leader of its
+ * organization. The organization's peers elect the leader, and Fabric peers with {@code
+ * useLeaderElection} take part in the same election.
  *
- * <p>A leader that reaches no orderer yields the leadership to another peer. While the leader
- * passes no blocks on, as Fabric's with BFT ordering, another node is elected beside it.
+ * <p>A leader that cannot reach any orderer yields leadership to another peer. As long as the
+ * leader forwards no blocks, which is the case for a Fabric peer with BFT ordering, another node is
+ * elected alongside it.
  *
  * <p>Thread-safe. Close it before the {@link OrdererDelivery}.
  */
@@ -32,10 +33,10 @@ public final class ElectedDelivery implements AutoCloseable {
   private final Map<ChannelId, ChannelCandidate> candidates = new ConcurrentHashMap<>();
 
   /**
-   * Creates an instance that takes part in no election yet.
+   * Creates an instance that does not yet participate in any election.
    *
-   * @param delivery fetches the blocks; not closed with this object
-   * @param settings the same as those of the other peers of the organization
+   * @param delivery the delivery client that fetches the blocks; not closed with this object
+   * @param settings the election settings, which must match those of the organization's other peers
    */
   public ElectedDelivery(
       GossipService service, OrdererDelivery delivery, ElectionSettings settings) {
@@ -45,12 +46,12 @@ public final class ElectedDelivery implements AutoCloseable {
   }
 
   /**
-   * Creates an instance that takes part in no election yet.
+   * Creates an instance that does not yet participate in any election.
    *
    * @deprecated the node counts pushed blocks itself; omit {@code pushed}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // would need a library
+  @SuppressWarnings("InlineMeSuggester") // @InlineMe would require a library.
   public ElectedDelivery(
       GossipService service,
       OrdererDelivery delivery,
@@ -60,10 +61,10 @@ public final class ElectedDelivery implements AutoCloseable {
   }
 
   /**
-   * Takes part in the elections of a channel, and fetches its blocks while this node leads. If it
-   * takes part already, it begins again, with this ledger.
+   * Joins a channel's elections and fetches its blocks while this node is the leader. If the node
+   * is already participating, it starts over with the given ledger.
    *
-   * @param orderers returns those in the newest configuration of the channel; called often
+   * @param orderers supplies the orderers in the channel's newest configuration; called frequently
    */
   public void start(LedgerFollower ledger, Supplier<OrderingService> orderers) {
     ChannelCandidate candidate =
@@ -73,7 +74,10 @@ public final class ElectedDelivery implements AutoCloseable {
     candidate.start();
   }
 
-  /** Takes part no more. When this method returns, no ledger gets blocks from here. */
+  /**
+   * Withdraws from all elections. After this method returns, this object adds no more blocks to any
+   * ledger.
+   */
   @Override
   public void close() {
     candidates.values().forEach(ChannelCandidate::close);

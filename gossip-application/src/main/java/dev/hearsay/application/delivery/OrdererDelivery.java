@@ -23,11 +23,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches blocks from orderers for the ledgers of a node, for each channel from {@link #start} to
- * {@link #stop}. Each channel has a virtual thread, so that none delays another one.
+ * Fetches blocks from orderers into a node's ledgers. Fetching for a channel begins with {@link
+ * #start} and ends with {@link #stop}. Each channel has its own virtual thread, so channels do not
+ * delay each other.
  *
- * <p>A block is stored if its signatures are valid and it continues the ledger. A configuration in
- * it is in force before the next one is verified.
+ * <p>A block is stored if its signatures are valid and it continues the ledger. Any configuration
+ * in the block takes effect before the next block is verified.
  *
  * <p>Thread-safe. Close it before the ledgers and the node.
  */
@@ -43,10 +44,10 @@ public final class OrdererDelivery implements AutoCloseable {
   private final Map<ChannelId, ChannelDelivery> channels = new ConcurrentHashMap<>();
 
   /**
-   * Fetches nothing yet.
+   * Creates an instance that does not fetch any blocks yet.
    *
-   * @param crypto verifies the blocks
-   * @param client was not started; closed with this object
+   * @param crypto the service that verifies the blocks
+   * @param client a client that has not been started; closed with this object
    * @param gossipsBlocks whether the node also publishes the blocks to its organization, as with
    *     Fabric's {@code blockGossipEnabled}
    */
@@ -65,24 +66,24 @@ public final class OrdererDelivery implements AutoCloseable {
   }
 
   /**
-   * Fetches the blocks of a channel as a static leader: however long no orderer can be reached, it
-   * goes on.
+   * Fetches a channel's blocks as a static leader, which keeps trying no matter how long the
+   * orderers are unreachable.
    *
-   * @param orderers returns those in the newest configuration of the channel; called often
-   * @throws IllegalStateException if the blocks of this channel are fetched already
+   * @param orderers supplies the orderers in the channel's newest configuration; called frequently
+   * @throws IllegalStateException if this channel's blocks are already being fetched
    */
   public void start(LedgerFollower ledger, Supplier<OrderingService> orderers) {
     start(ledger, orderers, null);
   }
 
   /**
-   * Fetches the blocks of a channel as a dynamic leader: it gives up if no orderer can be reached
-   * for 30 seconds while others have more blocks, or for the time in the settings.
+   * Fetches a channel's blocks as a dynamic leader. The leader gives up if no orderer is reachable
+   * for the time specified in the settings, or for 30 seconds while other peers have more blocks.
    *
-   * @param orderers returns those in the newest configuration of the channel; called often
-   * @param gaveUp called once if no more blocks are fetched although {@link #stop} was not called;
-   *     it may call methods of this object
-   * @throws IllegalStateException if the blocks of this channel are fetched already
+   * @param orderers supplies the orderers in the channel's newest configuration; called frequently
+   * @param gaveUp called once if fetching stops without a call to {@link #stop}; it may call
+   *     methods of this object
+   * @throws IllegalStateException if this channel's blocks are already being fetched
    */
   public void startUntilGivenUp(
       LedgerFollower ledger, Supplier<OrderingService> orderers, Runnable gaveUp) {
@@ -103,19 +104,21 @@ public final class OrdererDelivery implements AutoCloseable {
   }
 
   /**
-   * Ends the fetching of a channel's blocks, if there is any. When this method returns, its ledger
-   * gets no more blocks from here.
+   * Stops fetching a channel's blocks, if they are being fetched. After this method returns, this
+   * object adds no more blocks to the channel's ledger.
    */
   public void stop(ChannelId channel) {
     Optional.ofNullable(channels.get(channel)).ifPresent(ChannelDelivery::stop);
   }
 
-  /** Whether the node also publishes the blocks to its organization. */
+  /** Returns whether the node also publishes the blocks to its organization. */
   boolean gossipsBlocks() {
     return gossipsBlocks;
   }
 
-  /** How the blocks of each channel come that are fetched now, sorted by channel. */
+  /**
+   * Returns the delivery status of each channel whose blocks are being fetched, sorted by channel.
+   */
   public List<DeliveryView> views() {
     return channels.values().stream()
         .map(ChannelDelivery::view)
@@ -123,7 +126,7 @@ public final class OrdererDelivery implements AutoCloseable {
         .toList();
   }
 
-  /** Ends all fetching, and closes the client. */
+  /** Stops fetching for all channels and closes the client. */
   @Override
   public void close() {
     channels.values().forEach(ChannelDelivery::stop);
@@ -131,7 +134,7 @@ public final class OrdererDelivery implements AutoCloseable {
     scheduler.close();
   }
 
-  /** Passes each event to the channel that asked for the delivery. */
+  /** Routes each event to the channel that requested the delivery. */
   private final class Distributor implements OrdererListener {
     @Override
     public void received(long delivery, Bytes block) {

@@ -6,7 +6,7 @@ import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 
-/** How far a peer has committed, and when to ask it again. */
+/** A peer's commit progress, and the time at which to poll the peer again. */
 final class PeerProgress {
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(1);
@@ -17,7 +17,10 @@ final class PeerProgress {
   private long grownNanos;
   private long dueNanos;
 
-  /** About the time in which it commits the blocks that it may get at once. */
+  /**
+   * The polling interval: roughly the time the peer needs to commit the blocks that it may receive
+   * in one burst.
+   */
   private Duration pause = SHORTEST_PAUSE;
 
   PeerProgress(long height, Now now) {
@@ -30,7 +33,7 @@ final class PeerProgress {
     return height;
   }
 
-  /** It has published, or shown, this height. */
+  /** Records that the peer has advertised or demonstrated this height. */
   void reached(long other, Now now) {
     if (isBelow(height, other)) {
       height = other;
@@ -42,7 +45,7 @@ final class PeerProgress {
     return now.hasPassed(duration, grownNanos);
   }
 
-  /** How long not to ask it; zero or less if it is to be asked. */
+  /** Returns the time until the next poll, which is zero or negative if a poll is due. */
   Duration untilDue(Now now) {
     return Duration.ofNanos(dueNanos - now.elapsedNanos());
   }
@@ -51,7 +54,7 @@ final class PeerProgress {
     dueNanos = now.elapsedNanos() + ANSWER_TIMEOUT.toNanos();
   }
 
-  /** It has answered. If it lacked the block, it is asked less often. */
+  /** Records the peer's response. If the peer did not have the block, it is polled less often. */
   void answered(boolean hasBlock, Now now) {
     Duration next = hasBlock ? pause.multipliedBy(7).dividedBy(8) : pause.multipliedBy(2);
     pause = next.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : next;

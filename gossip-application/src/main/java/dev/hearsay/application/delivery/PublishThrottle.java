@@ -26,19 +26,19 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Has a leader that catches up publish no faster than the peers of its organization commit.
- * Fabric's peers refuse a block that is 20 above their height, and without state transfer they
- * never get it (election and state transfer §B.3).
+ * Keeps a leader that is catching up from publishing blocks faster than the peers in its
+ * organization commit them. Fabric peers reject a block that is 20 or more above their height, and
+ * without state transfer they never receive it (election and state transfer §B.3).
  *
- * <p>Peers state their heights only every few seconds. So those that may lag are asked for a block:
- * the answer shows whether they have it. A peer that lagged from the beginning, or stands still,
- * does not delay the others.
+ * <p>Peers advertise their heights only every few seconds, so the throttle requests a block from
+ * each peer that may be lagging. The response shows whether the peer has that block. A peer that
+ * lagged from the start, or that has stalled, does not delay the others.
  *
- * <p>Used by one thread, except for {@link #close}.
+ * <p>Confined to one thread, except for {@link #close}.
  */
 final class PublishThrottle implements AutoCloseable {
 
-  /** A peer accepts blocks below its height plus this. */
+  /** A peer accepts only blocks whose numbers are below its height plus this window. */
   private static final long WINDOW = 20;
 
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
@@ -47,7 +47,7 @@ final class PublishThrottle implements AutoCloseable {
   private final ChannelId channel;
   private final Supplier<Now> clock = new SystemTime();
 
-  /** The peers that are waited for, while the leader catches up. */
+  /** The peers that the leader waits for while it catches up. */
   private final Map<PkiId, PeerProgress> peers = new HashMap<>();
 
   private boolean begun;
@@ -60,9 +60,9 @@ final class PublishThrottle implements AutoCloseable {
   }
 
   /**
-   * Waits until the peers accept a block.
+   * Waits until the peers are ready to accept a block.
    *
-   * @param beforeWaiting run if there is something to wait for
+   * @param beforeWaiting an action that runs first, and only if a wait is necessary
    */
   void awaitPeers(long number, Runnable beforeWaiting) throws InterruptedException {
     if (!begun) {
@@ -90,13 +90,16 @@ final class PublishThrottle implements AutoCloseable {
     }
   }
 
-  /** Closed soon, since the node itself gets no such answers meanwhile. */
+  /**
+   * Subscribes to state transfer responses. Close the subscription promptly, because the node
+   * itself receives no such responses while it is open.
+   */
   private Subscription<IncomingMessage> answers() {
     return service.acceptPassThrough(
         MessageFilter.<IncomingMessage>everything().in(channel).saying(RemoteStateResponse.class));
   }
 
-  /** Whether a peer that is waited for is far from accepting blocks as they are created. */
+  /** Returns whether any tracked peer is too far behind to accept blocks as they are created. */
   boolean isAnyBehind(long number) {
     return peers.values().stream().anyMatch(peer -> isBelow(peer.height() + WINDOW / 2, number));
   }
@@ -124,7 +127,7 @@ final class PublishThrottle implements AutoCloseable {
     peers.values().removeIf(peer -> peer.isStalled(STALL_TIMEOUT, now));
   }
 
-  /** Returns when to look again. */
+  /** Polls the slow peers that are due, and returns how long to wait before checking again. */
   private Duration askSlowPeers(long number) {
     Now now = clock.get();
     Duration wait = STALL_TIMEOUT;
@@ -157,13 +160,16 @@ final class PublishThrottle implements AutoCloseable {
     }
   }
 
-  /** The leader has caught up: what it publishes now is new to all. */
+  /**
+   * Resets the throttle once the leader has caught up, because its next blocks are new to every
+   * peer.
+   */
   void caughtUp() {
     begun = false;
     peers.clear();
   }
 
-  /** Ends all waiting, now and later. */
+  /** Cancels the current wait and all future waits. */
   @Override
   public void close() {
     closed = true;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Fetches the blocks of a node's channels from the ordering service, as a leader of Fabric does.
+ * Fetches the blocks of a node's channels from the ordering service, as a Fabric leader peer does.
  *
  * <p>Start with {@link dev.hearsay.application.delivery.OrdererDelivery}. It uses only the public
  * API of {@link dev.hearsay.application.service}.

@@ -11,19 +11,21 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the blocks of a {@link BlockLog} begin: a file beside the log, so that opening it does not
- * read all blocks, and none needs memory.
+ * The index of a {@link BlockLog}: a file next to the log that records where each block starts.
+ * With the index, opening the log does not have to read every block, and no per-block state is kept
+ * in memory.
  *
  * <pre>
- *   "HRSYIDX1" | number of entries at the last checkpoint (8 bytes), then for each block:
- *   number (8) | position (8) | configuration (8) | checksum of the record (4)
- *   | CRC-32C over all four (4)
+ * "HRSYIDX1" | number of entries at the last checkpoint (8 bytes), then for each block:
+ *     number (8) | position (8) | configuration (8) | checksum of the record (4)
+ *     | CRC-32C over all four (4)
  * </pre>
  *
- * <p>Behind the last entry is another one without a block. Its position is the length that the log
- * had when it was last forced to the disk. Earlier versions neither need nor write it.
+ * <p>The last block's entry is followed by a marker entry, whose position field holds the length of
+ * the log when it was last forced to disk. Earlier versions neither need nor write the marker.
  *
- * <p>Everything else follows from the log. Several threads can read while one writes.
+ * <p>Everything else can be rebuilt from the log. Multiple threads may read while one thread
+ * writes.
  */
 final class BlockIndex implements AutoCloseable {
 
@@ -33,29 +35,32 @@ final class BlockIndex implements AutoCloseable {
   private static final int ENTRY_BYTES = CONTENT_BYTES + Integer.BYTES;
 
   /**
-   * A block in the log.
+   * The index entry for one block in the log.
    *
-   * @param position of the first byte of its record
-   * @param configuration the place of the newest configuration in force after this block, from 1
-   *     on; 0 if the log has none
-   * @param checksum that of the record
+   * @param position the offset of the first byte of the block's record
+   * @param configuration the 1-based index of the entry whose configuration is in effect after this
+   *     block, or 0 if the log contains no configuration
+   * @param checksum the checksum of the block's record
    */
   record Entry(long number, long position, long configuration, int checksum) {}
 
-  /** The configuration of the entry without a block. */
+  /** The value of the configuration field that identifies the marker entry. */
   private static final long FORCED = -1;
 
-  /** The number of entries, and the last one. */
+  /** The number of entries and the last entry. */
   private record End(long size, @Nullable Entry last) {}
 
   private final SharedFile file;
   private volatile End end = new End(0, null);
   private volatile boolean distrusted;
 
-  /** How much of the log was forced to the disk; null if that is not known. */
+  /** The number of log bytes that have been forced to disk, or null if unknown. */
   private @Nullable Long forced;
 
-  /** Opens the index of a log. It is empty before {@link #truncate} tells how much is right. */
+  /**
+   * Opens the index of a log. The index is empty until {@link #truncate} sets how many entries are
+   * valid.
+   */
   BlockIndex(Path log) throws IOException {
     this.file = new SharedFile(fileOf(log));
     long last = complete();
@@ -68,23 +73,27 @@ final class BlockIndex implements AutoCloseable {
             .orElse(null);
   }
 
-  /** The number of complete entries in the file. */
+  /** Returns the number of complete entries in the file. */
   private long complete() throws IOException {
     return Math.max(0, (file.length() - HEADER_BYTES) / ENTRY_BYTES);
   }
 
-  /** The file of the index of a log. */
+  /** Returns the path of a log's index file. */
   static Path fileOf(Path log) {
     return FileNames.sibling(log, ".index");
   }
 
-  /** Where the last block began at the last checkpoint; 0 if there is no checkpoint. */
+  /**
+   * Returns the offset of the last block covered by the checkpoint, or 0 if there is no checkpoint.
+   */
   long checkpointPosition() throws IOException {
     long place = checkpoint();
     return place == 0 ? 0 : get(place).map(Entry::position).orElse(0L);
   }
 
-  /** The number of entries at the last checkpoint. Their blocks were on the disk then. */
+  /**
+   * Returns the number of entries at the last checkpoint. Their blocks were on disk at that time.
+   */
   long checkpoint() throws IOException {
     long complete = complete();
     if (complete == 0) {
@@ -105,7 +114,7 @@ final class BlockIndex implements AutoCloseable {
         });
   }
 
-  /** Empty if the checksum is wrong. */
+  /** Decodes an entry. Returns empty if its checksum is wrong. */
   private Optional<Entry> decode(long place) throws IOException {
     ByteBuffer entry = read(positionOf(place), ENTRY_BYTES);
     boolean isIntact = entry.getInt(CONTENT_BYTES) == checksum(entry);
@@ -114,7 +123,9 @@ final class BlockIndex implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** An entry by its place, from 1 on; empty if it is damaged or cannot describe a block. */
+  /**
+   * Returns the entry at a 1-based index, or empty if it is corrupt or does not describe a block.
+   */
   Optional<Entry> get(long place) throws IOException {
     return decode(place)
         .filter(entry -> entry.position() >= BlockLogScan.START)
@@ -122,9 +133,9 @@ final class BlockIndex implements AutoCloseable {
   }
 
   /**
-   * An entry by its place, from 1 on.
+   * Returns the entry at a 1-based index.
    *
-   * @throws IOException if it is damaged
+   * @throws IOException if the entry is corrupt
    */
   Entry require(long place) throws IOException {
     return get(place).orElseThrow(() -> new IOException("its index is damaged"));
@@ -140,17 +151,17 @@ final class BlockIndex implements AutoCloseable {
     return (int) crc.getValue();
   }
 
-  /** The last entry; null if there is none. */
+  /** Returns the last entry, or null if the index is empty. */
   @Nullable Entry last() {
     return end.last();
   }
 
-  /** The place of the last entry; 0 if there is none. */
+  /** Returns the number of entries, which is also the 1-based index of the last entry. */
   long size() {
     return end.size();
   }
 
-  /** Adds the next block in the log. */
+  /** Adds the entry for the next block in the log. */
   void add(Entry entry) throws IOException {
     long place = end.size() + 1;
     writeForced(place + 1);
@@ -171,18 +182,18 @@ final class BlockIndex implements AutoCloseable {
     }
   }
 
-  /** How much of the log was forced to the disk; null if that is not known. */
+  /** Returns the number of log bytes that have been forced to disk, or null if unknown. */
   @Nullable Long forced() {
     return forced;
   }
 
-  /** The log was forced to the disk when it had this length. */
+  /** Records that the log has been forced to disk up to this length. */
   void setForced(long length) throws IOException {
     forced = length;
     writeForced(end.size() + 1);
   }
 
-  /** Removes all entries behind a place. */
+  /** Removes all entries after the given index. */
   void truncate(long place) throws IOException {
     if (place < checkpoint()) {
       writeCheckpoint(place);
@@ -192,12 +203,15 @@ final class BlockIndex implements AutoCloseable {
     writeForced(place + 1);
   }
 
-  /** Removes from the file what was there before and is not needed any more. */
+  /** Truncates the file to remove leftover entries that are no longer needed. */
   void removeRest() throws IOException {
     file.truncate(positionOf(end.size() + 2));
   }
 
-  /** The next opening finds all entries of today. Their blocks must be on the disk. */
+  /**
+   * Writes a checkpoint, so that all current entries are found when the log is next opened. Their
+   * blocks must already be on disk.
+   */
   void writeCheckpoint() throws IOException {
     if (!distrusted) {
       file.force();
@@ -205,7 +219,7 @@ final class BlockIndex implements AutoCloseable {
     }
   }
 
-  /** Has the next opening read the whole log, since something here does not fit. */
+  /** Marks the index as inconsistent, so that the whole log is read when it is next opened. */
   void distrust() throws IOException {
     distrusted = true;
     writeCheckpoint(0);
@@ -215,7 +229,7 @@ final class BlockIndex implements AutoCloseable {
     file.write(0, ByteBuffer.allocate(HEADER_BYTES).put(MAGIC).putLong(place).array());
   }
 
-  /** Finds a block by its number: at once if none behind it is missing. */
+  /** Finds a block by its number. This takes a single read if no later block is missing. */
   Optional<Entry> find(long number) throws IOException {
     End now = end;
     if (now.last() == null || BlockNumbers.isBelow(now.last().number(), number)) {
@@ -237,7 +251,9 @@ final class BlockIndex implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** The first block from which on none is missing; empty if there is none. */
+  /**
+   * Returns the first entry after the last gap in block numbers, or empty if the index is empty.
+   */
   Optional<Entry> firstOfLastRun() throws IOException {
     End now = end;
     if (now.last() == null) {

@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
  * An append-only file of blocks.
  *
  * <pre>
- *   "HRSYLOG1", then for each block:
- *   number (8 bytes) | length (4 bytes) | block | CRC-32C over all three (4 bytes)
+ * "HRSYLOG1", then for each block:
+ *     number (8 bytes) | length (4 bytes) | block | CRC-32C over all three (4 bytes)
  * </pre>
  *
- * <p>The highest bit of the length marks a block with a configuration that never comes into force.
+ * <p>The highest bit of the length marks a block whose configuration never takes effect.
  *
  * <p>This class implements both {@link BlockSink} and {@link Ledger}, and <b>their {@code append}
  * methods differ in durability</b>:
@@ -38,22 +38,26 @@ import org.slf4j.LoggerFactory;
  *       #force} afterward.
  * </ul>
  *
- * <p>Numbers ascend. A crash can damage any block that was appended after the last force, because
- * the operating system writes them in any order. Opening the file again removes the first damaged
- * one and all behind it, with a warning. A file with damage in blocks that were forced is rejected
- * and stays as it is. Only one process at a time can open it.
+ * <p>Blocks are stored in ascending order. A crash can corrupt any block that was appended after
+ * the last force, because the operating system may write them in any order. Reopening the file
+ * removes the first corrupt block and all blocks after it, and logs a warning. If a block that had
+ * been forced is corrupt, the file is rejected and left unchanged. Only one process can open the
+ * file at a time.
  *
- * <p>An index beside the file says where the blocks begin. With it, only those that were appended
- * after the last checkpoint are read when the file is opened. It can be removed while the log is
- * closed.
+ * <p>An index next to the file records where each block starts. With the index, opening the file
+ * reads only the blocks that were appended after the last checkpoint. The index can be deleted
+ * while the log is closed.
  *
- * <p>Blocks can be read by number while others are appended, also by several threads.
+ * <p>Multiple threads can read blocks by number while other blocks are being appended.
  */
 public final class BlockLog implements BlockSink, Ledger {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlockLog.class);
 
-  /** After a crash, opening the log reads as much, which takes less than a moment. */
+  /**
+   * The number of bytes between checkpoints. After a crash, opening the log reads about this much,
+   * which is fast.
+   */
   private static final long CHECKPOINT_BYTES = 16 << 20;
 
   private final Path file;
@@ -61,18 +65,21 @@ public final class BlockLog implements BlockSink, Ledger {
   private final BlockIndex index;
   private final long start;
 
-  /** Whether the index tells the configuration in force. Only then later openings rely on it. */
+  /**
+   * Whether the index tracks the configuration in effect. Only such an index is trusted when the
+   * log is reopened.
+   */
   private final boolean isLedger;
 
-  /** Shared by those who read blocks, so that closing waits for them. */
+  /** Readers hold the read lock, so that closing the log waits for them. */
   private final ReadWriteLock inUse = new ReentrantReadWriteLock();
 
   private boolean closed;
 
-  /** Where the next block is written. */
+  /** The offset at which the next block is written. */
   private long end;
 
-  /** The place in the index of the last block that is surely on the disk. */
+  /** The 1-based index of the last block that is known to be on disk. */
   private long durable;
 
   /** The length of the file at the last checkpoint. */
@@ -86,23 +93,23 @@ public final class BlockLog implements BlockSink, Ledger {
     this.isLedger = isLedger;
   }
 
-  // ---- opening
+  // ---- Opening
 
   /**
-   * Opens a log, or creates it.
+   * Opens a log, creating it if necessary.
    *
-   * @param first the height of an empty log: the number of its first block
+   * @param first the height of an empty log, which is the number of its first block
    * @throws UncheckedIOException if the file cannot be read or written, is in use, is not a block
-   *     log, or is damaged before its end; the message names the file and the position
+   *     log, or is corrupt before its end; the message includes the file and the offset
    */
   public static BlockLog open(Path file, long first) {
     return open(file, first, block -> {});
   }
 
   /**
-   * Like {@link #open(Path, long)}.
+   * Opens a log like {@link #open(Path, long)}, and reads all of its blocks.
    *
-   * @param reader gets each block in the log, in order
+   * @param reader receives each block in the log, in order
    */
   public static BlockLog open(Path file, long first, Consumer<Bytes> reader) {
     return open(
@@ -116,13 +123,13 @@ public final class BlockLog implements BlockSink, Ledger {
   }
 
   /**
-   * Like {@link #open(Path, long)}, for a log that knows its {@link #configuration}. It reads only
-   * the blocks that were appended after the last checkpoint, unless the index is missing or does
-   * not fit.
+   * Opens a log like {@link #open(Path, long)}, and tracks its {@link #configuration}. Only the
+   * blocks appended after the last checkpoint are read, unless the index is missing or does not
+   * match the log.
    *
-   * @param configures gets each block that is read, in order, with the ledger before it, and tells
-   *     whether the next ones were verified by the configuration in this one; not asked about
-   *     {@link #appendInvalidConfiguration invalid} ones
+   * @param configures called in order for each block that is read, along with the ledger up to that
+   *     block; returns whether the block's configuration was used to verify the following blocks.
+   *     It is not called for {@link #appendInvalidConfiguration invalid} blocks.
    */
   public static BlockLog openLedger(Path file, long first, BiPredicate<Ledger, Bytes> configures) {
     return open(file, first, true, configures);
@@ -194,8 +201,9 @@ public final class BlockLog implements BlockSink, Ledger {
   }
 
   /**
-   * Copies everything behind the last intact block to a file of its own. An earlier version does
-   * not tell whether it was forced to the disk, nor does an index that a crash has shortened.
+   * Copies everything after the last intact block to a separate file, because that data may have
+   * been forced to disk. There is no way to tell if the log was written by an earlier version or a
+   * crash has truncated the index.
    */
   private void keepRest(UnusableBlockLogException damaged) throws IOException {
     Path rest = FileNames.sibling(file, ".from-" + end);
@@ -213,8 +221,8 @@ public final class BlockLog implements BlockSink, Ledger {
   }
 
   /**
-   * Finds the last entry that is right. The index may be damaged, older or newer than the log, or
-   * belong to another one.
+   * Finds the last index entry that matches the log. The index may be corrupt, be older or newer
+   * than the log, or belong to a different log.
    */
   private long lastEntryInLog() throws IOException {
     long right = 0;
@@ -235,12 +243,15 @@ public final class BlockLog implements BlockSink, Ledger {
         && hasConfiguration(entry.get());
   }
 
-  /** Whether the index tells the configuration that was in force after a block. */
+  /** Returns whether the index can identify the configuration that was in effect after a block. */
   private boolean hasConfiguration(Entry entry) throws IOException {
     return entry.configuration() == 0 || index.get(entry.configuration()).isPresent();
   }
 
-  /** Empty if the log has another block there, or a damaged one. */
+  /**
+   * Reads an entry's block. Returns empty if the log has a different or corrupt block at that
+   * offset.
+   */
   private Optional<BlockLogRecord> read(Entry entry) throws IOException {
     if (entry.position() > disk.length()) {
       return Optional.empty();
@@ -249,19 +260,22 @@ public final class BlockLog implements BlockSink, Ledger {
         .filter(block -> block.number() == entry.number());
   }
 
-  /** Forgets all blocks behind a place in the index. */
+  /** Discards all blocks after the given index entry. */
   private void continueBehind(long place) throws IOException {
     index.truncate(place);
     Entry last = index.last();
     end = last == null ? BlockLogScan.START : last.position() + blockAt(last).length();
   }
 
-  /** Whether a log is open, in this process or another one. Also true if nobody can tell. */
+  /**
+   * Returns whether a log is open in this or another process. Also returns true if that cannot be
+   * determined.
+   */
   public static boolean isInUse(Path file) {
     return SharedFile.isInUse(file);
   }
 
-  /** Gives a closed log another name. */
+  /** Renames a closed log. */
   public static void move(Path from, Path to) throws IOException {
     Files.move(from, to);
     if (Files.exists(BlockIndex.fileOf(from))) {
@@ -285,9 +299,9 @@ public final class BlockLog implements BlockSink, Ledger {
     }
   }
 
-  // ---- blocks
+  // ---- Blocks
 
-  /** The number of blocks in the file, however many are missing between them. */
+  /** Returns the number of blocks in the file, not counting gaps. */
   public long size() {
     return index.size();
   }
@@ -338,10 +352,10 @@ public final class BlockLog implements BlockSink, Ledger {
   }
 
   /**
-   * Appends a block of another log, with what that one knows about its configuration.
+   * Appends a block from another log, preserving whether its configuration is marked as invalid.
    *
    * @param configures as for {@link #append(long, Bytes, boolean)}
-   * @throws IllegalArgumentException if the other log does not have it
+   * @throws IllegalArgumentException if the other log does not contain the block
    */
   public void appendFrom(BlockLog other, long number, boolean configures) {
     appendUnforced(
@@ -370,7 +384,7 @@ public final class BlockLog implements BlockSink, Ledger {
     }
   }
 
-  /** A block is in the file, at its end. */
+  /** Indexes a block that is already at the end of the file. */
   private void add(BlockLogRecord block, boolean configures) throws IOException {
     Entry last = index.last();
     long before = last == null ? 0 : last.configuration();
@@ -391,7 +405,7 @@ public final class BlockLog implements BlockSink, Ledger {
     remember(end - checkpoint > CHECKPOINT_BYTES);
   }
 
-  /** Tells the next opening how much is on the disk. */
+  /** Records in the index how much of the log is on disk, for use when the log is next opened. */
   private void remember(boolean isCheckpoint) {
     try {
       index.setForced(end);
@@ -406,7 +420,10 @@ public final class BlockLog implements BlockSink, Ledger {
     }
   }
 
-  /** Nobody knows which of these blocks are on the disk. */
+  /**
+   * Discards the blocks appended since the last force, because there is no way to know which of
+   * them reached the disk.
+   */
   private void removeUnforced(IOException reason) {
     try {
       continueBehind(durable);
@@ -425,9 +442,9 @@ public final class BlockLog implements BlockSink, Ledger {
   }
 
   /**
-   * {@inheritDoc} Empty when the log is closed.
+   * {@inheritDoc} Returns empty once the log is closed.
    *
-   * @throws UncheckedIOException if the file cannot be read, or is damaged
+   * @throws UncheckedIOException if the file cannot be read or is corrupt
    */
   @Override
   public Optional<Bytes> read(long number) {
@@ -447,7 +464,7 @@ public final class BlockLog implements BlockSink, Ledger {
             () -> new UnusableBlockLogException("it is damaged at byte " + entry.position()));
   }
 
-  /** Reads something from the files. */
+  /** A read operation on the log or its index. */
   @FunctionalInterface
   private interface Reading<T> {
     T run() throws IOException;
@@ -465,7 +482,10 @@ public final class BlockLog implements BlockSink, Ledger {
     }
   }
 
-  /** Either the log is damaged or its index, so the next opening reads the whole log. */
+  /**
+   * Ensures that the whole log is read when it is next opened, because either the log or its index
+   * is corrupt.
+   */
   private void distrustIndex(IOException reason) {
     try {
       index.distrust();

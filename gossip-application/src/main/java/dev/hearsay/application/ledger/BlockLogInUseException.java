@@ -5,7 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link BlockLog} cannot be opened, because it is open already. */
+/** Thrown when a {@link BlockLog} cannot be opened because it is already open. */
 @InternalApi
 public final class BlockLogInUseException extends IOException {
   private static final long serialVersionUID = 1L;

@@ -10,39 +10,41 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * A block in the format of {@link BlockLog}.
+ * A block in the {@link BlockLog} format.
  *
- * @param isInvalid whether the block has a configuration that never comes into force
+ * @param isInvalid whether the block contains a configuration that never takes effect
  */
 record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
 
-  /** The length of block number and block length. */
+  /** The combined size of the block number and length fields. */
   static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
 
-  /** The length of the checksum. */
+  /** The size of the checksum field. */
   static final int TRAILER_BYTES = Integer.BYTES;
 
-  /** The bit beside the length that marks an invalid configuration. */
+  /** The bit in the length field that marks an invalid configuration. */
   private static final int INVALID = 1 << 31;
 
   /**
-   * A length up to this one costs little memory if it is wrong. A larger one is believed only when
-   * the checksum is right, which is found out a part at a time.
+   * The largest length that is trusted without verification, because a wrong value wastes little
+   * memory. For a larger length, the checksum is verified in chunks before any memory is allocated.
    */
   private static final int BELIEVED_BYTES = 1 << 20;
 
   private static final int PART_BYTES = 1 << 16;
 
-  /** Of the heap, a block may take this part, since there are several copies of it. */
+  /**
+   * The heap must be at least this many times as large as a block, because several copies are held.
+   */
   private static final int PART_OF_HEAP = 4;
 
-  /** Fills a buffer from a position of a file on. */
+  /** Fills a buffer from a file, starting at the given offset. */
   @FunctionalInterface
   interface Source {
     void read(long position, ByteBuffer part) throws IOException;
   }
 
-  /** The length of a block, without the mark beside it. */
+  /** Returns the block length from a length field, without the invalid bit. */
   static int lengthIn(int field) {
     return field & ~INVALID;
   }
@@ -52,7 +54,7 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
     return ByteBuffer.allocate(HEADER_BYTES).putLong(number).putInt(field).flip();
   }
 
-  /** The checksum over all that is before it. */
+  /** Returns the checksum of the header and the block. */
   int checksum() {
     CRC32C crc = new CRC32C();
     crc.update(header());
@@ -60,7 +62,7 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
     return (int) crc.getValue();
   }
 
-  /** The number of bytes in the file. */
+  /** Returns the size of this record in the file, in bytes. */
   long length() {
     return (long) HEADER_BYTES + block.length() + TRAILER_BYTES;
   }
@@ -73,7 +75,7 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
   /**
    * Reads the next record.
    *
-   * @return empty if the record is incomplete, or its checksum is wrong
+   * @return the record, or empty if it is incomplete or its checksum is wrong
    * @throws IOException if the file cannot be read, or the block is too large for the heap
    */
   static Optional<BlockLogRecord> read(RandomAccessFile file) throws IOException {
@@ -96,18 +98,20 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
     return readBlock(file, number, field);
   }
 
-  /** Whether there can be a block of this length, so that it gets memory. */
+  /** Returns whether a length field is plausible enough to allocate memory for the block. */
   static boolean isCredible(int field, long start, Source file) throws IOException {
     int length = lengthIn(field);
     return length <= BELIEVED_BYTES || isIntact(start, length, file, newPart());
   }
 
-  /** A buffer for {@link #isIntact}. */
+  /** Allocates a buffer for {@link #isIntact}. */
   static ByteBuffer newPart() {
     return ByteBuffer.allocate(PART_BYTES);
   }
 
-  /** Whether a record has the right checksum. It is read into {@code part} piece by piece. */
+  /**
+   * Returns whether a record's checksum is correct, reading the record into {@code part} in chunks.
+   */
   static boolean isIntact(long start, int length, Source file, ByteBuffer part) throws IOException {
     CRC32C crc = new CRC32C();
     long end = start + HEADER_BYTES + length;
@@ -120,9 +124,9 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
   }
 
   /**
-   * Reads a block behind its number and a {@link #isCredible credible} length.
+   * Reads the block that follows a number and a {@link #isCredible credible} length.
    *
-   * @return empty if its checksum is wrong
+   * @return the record, or empty if its checksum is wrong
    * @throws IOException if the file cannot be read, or the block is too large for the heap
    */
   static Optional<BlockLogRecord> readBlock(DataInput in, long number, int field)
@@ -131,14 +135,18 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
     requireMemory(number, length, Runtime.getRuntime().maxMemory());
     byte[] block = new byte[length];
     for (int at = 0; at < length; at += PART_BYTES) {
-      // Java copies what is read at once, outside of the heap
+      // Read in chunks, because the JDK copies each read through an off-heap buffer of the same
+      // size.
       in.readFully(block, at, Math.min(PART_BYTES, length - at));
     }
     BlockLogRecord record = new BlockLogRecord(number, Bytes.wrap(block), (field & INVALID) != 0);
     return in.readInt() == record.checksum() ? Optional.of(record) : Optional.empty();
   }
 
-  /** A heap that is smaller than when the block was stored is no damage. */
+  /**
+   * Checks that a block fits in the heap. The heap may be smaller than when the block was stored,
+   * which must not be reported as corruption.
+   */
   static void requireMemory(long number, int length, long heapBytes) throws IOException {
     if (length > BELIEVED_BYTES && length > heapBytes / PART_OF_HEAP) {
       throw new IOException(

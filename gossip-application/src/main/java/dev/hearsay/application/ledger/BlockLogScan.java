@@ -19,13 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a {@link BlockLog} when it is opened, from a position on. What a crash leaves behind ends
- * the log: an incomplete last block, and everything that is wrong behind what was forced to the
- * disk. Other blocks that are wrong are damage.
+ * Reads a {@link BlockLog} from a given offset when the log is opened. Anything that a crash could
+ * have left behind is treated as the end of the log: an incomplete last block, or any invalid data
+ * after the part that was forced to disk. Any other invalid block is reported as corruption.
  */
 final class BlockLogScan {
 
-  /** Gets the blocks of a log. */
+  /** Receives the blocks of a log. */
   @FunctionalInterface
   interface Visitor {
     void accept(BlockLogRecord block) throws IOException;
@@ -36,20 +36,22 @@ final class BlockLogScan {
   private static final String FORMAT = "HRSYLOG";
   private static final byte[] HEADER = (FORMAT + "1").getBytes(StandardCharsets.US_ASCII);
 
-  /** Where the first block begins. */
+  /** The offset of the first block. */
   static final int START = HEADER.length;
 
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** Of a part that is as large, this logs how much was read, after each tenth. */
+  /** A scan of at least this many bytes logs its progress every 10%. */
   private static final long LARGE_BYTES = 64 << 20;
 
   private static final int STEP_PERCENT = 10;
 
-  /** A block is searched only where its number is at most this much higher than the last one. */
+  /**
+   * When searching for a block, only numbers at most this far above the last one are considered.
+   */
   private static final long MAX_GAP = 1L << 32;
 
-  /** How much is read for checksums, at most, to find a block behind an unreadable one. */
+  /** The maximum number of bytes to checksum when searching for a block after an unreadable one. */
   private static final long MAX_CHECKED_BYTES = 1L << 30;
 
   private final Path file;
@@ -65,10 +67,10 @@ final class BlockLogScan {
   /**
    * Prepares to read a log.
    *
-   * @param file its name
-   * @param start where a block begins, or the file ends
-   * @param last the number of the block before; null if there is none
-   * @param forced up to where all was on the disk before a crash
+   * @param file the path of the log
+   * @param start the offset of a block or of the end of the file
+   * @param last the number of the previous block, or null if there is none
+   * @param forced the offset up to which the log is known to have been on disk before any crash
    */
   BlockLogScan(Path file, FileChannel channel, long start, @Nullable Long last, long forced)
       throws IOException {
@@ -82,15 +84,17 @@ final class BlockLogScan {
     this.last = last;
   }
 
-  /** Closing the stream would close the channel. */
+  /**
+   * Opens a stream on the channel. Do not close the stream, because that would close the channel.
+   */
   private InputStream stream() {
     return new BufferedInputStream(Channels.newInputStream(channel), BUFFER_BYTES);
   }
 
   /**
-   * Writes the header into a new file, or one that a crash has left without.
+   * Writes the header if the file is new or a crash has left it without one.
    *
-   * @throws UnusableBlockLogException if the file has another one
+   * @throws UnusableBlockLogException if the file has a different header
    */
   static void ensureHeader(SharedFile file) throws IOException {
     byte[] found = new byte[(int) Math.min(file.length(), START)];
@@ -114,9 +118,9 @@ final class BlockLogScan {
   }
 
   /**
-   * Reads the blocks, to the end of the last complete one.
+   * Reads the blocks up to the end of the last complete one.
    *
-   * @throws UnusableBlockLogException if the file is damaged before its end
+   * @throws UnusableBlockLogException if the file is corrupt before its end
    */
   void run(Visitor visitor) throws IOException {
     for (var next = read(); next.isPresent(); next = read()) {
@@ -135,7 +139,7 @@ final class BlockLogScan {
     }
   }
 
-  /** The next block; empty at the end of the file, and before what a crash has left. */
+  /** Returns the next block, or empty at the end of the file or at data left behind by a crash. */
   private Optional<BlockLogRecord> read() throws IOException {
     long left = size - position;
     if (left < BlockLogRecord.HEADER_BYTES) {
@@ -152,7 +156,7 @@ final class BlockLogScan {
         BlockLogRecord.isCredible(field, position, this::readAt)
             ? BlockLogRecord.readBlock(in, number, field)
             : Optional.empty();
-    // After a power failure, zeros can stand where the bytes of the last block did not arrive.
+    // After a power failure, the unwritten part of the last block may read as zeros.
     if (record.isEmpty() && (whole == left || length == 0)) {
       return incomplete();
     }
@@ -168,7 +172,7 @@ final class BlockLogScan {
     return last != null && !BlockNumbers.isBelow(last, number);
   }
 
-  /** Nothing more if a crash can have left this. */
+  /** Ends the scan if a crash could explain the invalid data, and reports corruption otherwise. */
   private Optional<BlockLogRecord> orDamaged(boolean isCrash) throws IOException {
     if (isCrash) {
       return Optional.empty();
@@ -180,17 +184,20 @@ final class BlockLogScan {
         position == START ? 0 : position);
   }
 
-  // ---- behind an unreadable block
+  // ---- Searching past an unreadable block
 
-  /** An incomplete last block, unless others follow: then its length is damaged. */
+  /**
+   * Handles a block that appears incomplete. If other blocks follow it, its length field is
+   * corrupt.
+   */
   private Optional<BlockLogRecord> incomplete() throws IOException {
     return orDamaged(position >= forced || !isFollowedByAnother());
   }
 
   /**
-   * Whether a complete block starts somewhere behind the unreadable one. Its length may be wrong,
-   * so this tries every position, and reads the file once. Also true if it takes too long to find
-   * out.
+   * Returns whether a complete block starts anywhere after the unreadable one. The unreadable
+   * block's length may be wrong, so this tries every offset in a single pass over the file. Also
+   * returns true if the search takes too long.
    */
   private boolean isFollowedByAnother() throws IOException {
     channel.position(position);
@@ -222,7 +229,7 @@ final class BlockLogScan {
         && length <= size - at - BlockLogRecord.HEADER_BYTES - BlockLogRecord.TRAILER_BYTES;
   }
 
-  /** Reads without moving the position of the channel. */
+  /** Reads without changing the channel's position. */
   private void readAt(long where, ByteBuffer part) throws IOException {
     while (part.hasRemaining()) {
       if (channel.read(part, where + part.position()) < 0) {

@@ -6,8 +6,8 @@ import dev.hearsay.domain.port.BlockReader;
 import java.util.Optional;
 
 /**
- * Stores blocks in the order of their numbers. May block. Used by one thread at a time, except for
- * {@link #read}.
+ * Stores blocks in ascending order. Its methods may block. Except for {@link #read}, they are
+ * called by one thread at a time.
  *
  * <p>Implement this interface to receive a channel's blocks from a {@link LedgerFollower} when your
  * application commits them and handles configuration updates. To replace only the storage of a node
@@ -18,42 +18,50 @@ import java.util.Optional;
  */
 public interface BlockSink extends BlockReader, AutoCloseable {
 
-  /** The number of the next block, unsigned. All lower ones are stored or not needed. */
+  /**
+   * Returns the number of the next block, unsigned. All earlier blocks are either stored or not
+   * needed.
+   */
   long height();
 
   /**
-   * The hash of the last block, which the next one must contain; empty if this sink does not know
-   * it. The node then accepts any next block after a restart.
+   * Returns the hash of the last block, which the next block must contain. Returns empty if this
+   * sink does not track the hash, in which case the node accepts any next block after a restart.
    */
   default Bytes lastHash() {
     return Bytes.EMPTY;
   }
 
   /**
-   * Stores a block. When this method returns, the block is as durable as this sink makes it.
+   * Stores a block. When this method returns, the block is as durable as this sink can make it.
    *
-   * @param number {@link #height()}, or more if the blocks between will not come
+   * @param number the block number: {@link #height()}, or higher if the blocks in between were
+   *     skipped
    * @throws java.io.UncheckedIOException if the block cannot be stored
-   * @throws RefusedBlockException if the channel must not go on with the block
+   * @throws RefusedBlockException if the channel must not continue with this block
    */
   void append(long number, Bytes block);
 
   /**
-   * Like {@link #append}, but the block need not be durable before the next {@link #force}. A sink
-   * for which durability is expensive implements both, so that several blocks share the cost.
+   * Stores a block like {@link #append}, but the block does not have to be durable until the next
+   * call to {@link #force}. If durability is expensive, implement both methods so that several
+   * blocks share the cost.
    */
   default void appendLater(long number, Bytes block) {
     append(number, block);
   }
 
   /**
-   * Makes all blocks as durable as this sink can.
+   * Makes all stored blocks as durable as this sink can make them.
    *
-   * @throws java.io.UncheckedIOException if that fails
+   * @throws java.io.UncheckedIOException if the blocks cannot be made durable
    */
   default void force() {}
 
-  /** {@inheritDoc} This default is for sinks from which other peers get no blocks. */
+  /**
+   * {@inheritDoc} The default implementation returns empty, for sinks that do not serve blocks to
+   * other peers.
+   */
   @Override
   default Optional<Bytes> read(long number) {
     return Optional.empty();
@@ -63,7 +71,7 @@ public interface BlockSink extends BlockReader, AutoCloseable {
   void close();
 
   /**
-   * A sink that only counts blocks and stores none.
+   * Returns a sink that counts blocks without storing them.
    *
    * @param first the number of the first block
    */

@@ -8,21 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The blocks that were appended since the last force. They share its cost, and the node learns of
- * them only afterward. Not thread-safe.
+ * The blocks that were appended since the last force. They share the cost of the next force, and
+ * are reported to the node only afterward. Not thread-safe.
  */
 @InternalApi
 public final class CommitGroup {
 
-  /** The most deliveries that are applied before a force. */
+  /** The maximum number of deliveries to apply before a force. */
   public static final int MAX_DELIVERIES = 256;
 
   private final List<Runnable> whenDurable = new ArrayList<>();
   private boolean nodeLacksHeight;
 
   /**
-   * Notes a block, or the start of a range, that the node has delivered. A number below the ledger
-   * height shows that the node does not know the height, as after it has rejoined the channel.
+   * Records a block, or the start of a range, that the node has delivered. A number below the
+   * ledger height means that the node does not know the height, for example because it has just
+   * rejoined the channel.
    */
   public void delivered(long number, long height) {
     nodeLacksHeight |= isBelow(number, height);

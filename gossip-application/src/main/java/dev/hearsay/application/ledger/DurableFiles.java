@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * What it takes that files survive a power failure: their content is forced to the disk, and so are
- * the folders in which they are created or renamed.
+ * Utilities that make files survive a power failure. They force both the content of a file and the
+ * directory in which it was created or renamed to disk.
  */
 @InternalApi
 public final class DurableFiles {
@@ -25,7 +25,7 @@ public final class DurableFiles {
     void run() throws IOException;
   }
 
-  /** Returns when a closed file is on the disk with its content and its name. */
+  /** Forces the content and the directory entry of a closed file to disk. */
   public static void force(Path file) throws IOException {
     uninterrupted(() -> {
       try (FileChannel content = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -36,16 +36,16 @@ public final class DurableFiles {
   }
 
   /**
-   * Returns when everything that was written to a file is on the disk. On macOS, only a channel
-   * makes the disk write what it has in memory.
+   * Forces everything that was written to a file to disk. This takes a channel because, on macOS,
+   * only a channel flushes the drive's write cache.
    */
   static void force(FileChannel file) throws IOException {
     uninterrupted(() -> file.force(true));
   }
 
   /**
-   * Returns when the name of a file or folder is on the disk. Does nothing on systems that cannot
-   * do this, such as Windows.
+   * Forces the directory entry of a file or directory to disk. Does nothing on systems that do not
+   * support this, such as Windows.
    */
   public static void forceName(Path file) throws IOException {
     uninterrupted(() -> {
@@ -53,15 +53,15 @@ public final class DurableFiles {
       try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
         names.force(true);
       } catch (IOException impossible) {
-        // the name is as durable as the system makes it
+        // The entry is as durable as this operating system allows.
       }
     });
   }
 
   /**
-   * Creates a folder, and those above it, unless they exist.
+   * Creates a directory and any missing parent directories.
    *
-   * @throws IOException if that is impossible, for instance since there is a file of this name
+   * @throws IOException if that fails, for example because a file with the same name exists
    */
   public static void createFolders(Path folder) throws IOException {
     Path above = folder.toAbsolutePath().getParent();
@@ -72,7 +72,10 @@ public final class DurableFiles {
     }
   }
 
-  /** An interrupt would close the channel, and closing one releases all locks of the file. */
+  /**
+   * Runs an action on a separate thread to shield it from interrupts. An interrupt would close the
+   * channel, and closing any channel releases all locks on the file.
+   */
   private static void uninterrupted(Action action) throws IOException {
     Runnable unchecked =
         () -> {

@@ -10,11 +10,12 @@ import java.util.HexFormat;
 
 /**
  * Derives file names that stay within the 255 bytes that file systems allow. A channel name alone
- * can have 249.
+ * can be 249 bytes long.
  *
  * <p>A name that fits is never changed. Otherwise, the part before the suffix is replaced by its
  * first 32 characters, an underscore, and the first 32 hex digits of its SHA-256 hash. No channel
- * name contains an underscore. Stored files are found by these names, so the rule must not change.
+ * name contains an underscore. Stored files are looked up by these names, so the rule must not
+ * change.
  */
 @InternalApi
 public final class FileNames {
@@ -24,7 +25,7 @@ public final class FileNames {
 
   private FileNames() {}
 
-  /** Appends a suffix of at most 64 bytes to a name, which is shortened if necessary. */
+  /** Appends a suffix of at most 64 bytes to a name, shortening the name if necessary. */
   public static String withSuffix(String name, String suffix) {
     if ((name + suffix).getBytes(UTF_8).length <= MAX_BYTES) {
       return name + suffix;
@@ -36,7 +37,9 @@ public final class FileNames {
         + suffix;
   }
 
-  /** The file in the same directory that is named after {@code file}, with a suffix. */
+  /**
+   * Returns the path in the same directory that consists of the name of {@code file} and a suffix.
+   */
   public static Path sibling(Path file, String suffix) {
     return file.resolveSibling(withSuffix(String.valueOf(file.getFileName()), suffix));
   }

@@ -25,25 +25,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the blocks of one channel in order, on its own virtual thread: appends each to a {@link
- * BlockSink} and reports the height to the node. So a node without a ledger can take part in a
- * channel.
+ * Stores the blocks of one channel in order, on its own virtual thread. It appends each block to a
+ * {@link BlockSink} and reports the height to the node, which lets a node that has no ledger of its
+ * own participate in a channel.
  *
  * <p>The node reads old blocks from the sink when other peers request them.
  *
- * <p>Blocks that arrive too early wait here and count as unread; {@link GossipEvent.BlocksWaiting}
- * reports their number. If there are too many, the channel accepts only the lowest missing blocks,
- * so the gap closes as long as a peer has them. If none has it, as after a late join without
- * another source of old blocks, the channel gives the block up. The follower then skips it with a
- * warning, and the ledger has a gap.
+ * <p>Blocks that arrive out of order are buffered here and count as unread. {@link
+ * GossipEvent.BlocksWaiting} reports how many there are. If there are too many, the channel accepts
+ * only the lowest missing blocks, so the gap closes as long as some peer has them. If no peer has a
+ * block, for example after a late join with no other source of old blocks, the channel stops
+ * waiting for it. The follower then skips the block with a warning, which leaves a gap in the
+ * ledger.
  *
- * <p>It continues when the channel is left and joined again. The height is then reported again as
- * soon as the node delivers, or gives up, blocks that the sink has already.
+ * <p>The follower keeps running when the node leaves and rejoins the channel. It reports the height
+ * again as soon as the node delivers or skips blocks that the sink already has.
  *
- * <p>It ends when it is closed, when the node stops, when the sink fails or {@linkplain
- * RefusedBlockException refuses a block}, or when the sink is so slow that the node closes the
- * subscription. It then closes the sink. {@code ChannelManager}, which starts it for a node of this
- * program, decides whether another one goes on.
+ * <p>The follower stops when it is closed, when the node stops, when the sink fails or {@linkplain
+ * RefusedBlockException rejects a block}, or when the sink is so slow that the node closes the
+ * subscription. It then closes the sink. For Hearsay's own nodes, {@code ChannelManager} starts the
+ * follower and decides whether to replace it with a new one.
  */
 public final class LedgerFollower implements AutoCloseable {
 
@@ -56,7 +57,7 @@ public final class LedgerFollower implements AutoCloseable {
   private final Subscription<? extends ChainNews> blocks;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** The blocks that are stored, but may not be durable yet; guarded by the lock. */
+  /** The blocks that are stored but may not be durable yet. Guarded by the lock. */
   private final CommitGroup stored = new CommitGroup();
 
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -68,12 +69,13 @@ public final class LedgerFollower implements AutoCloseable {
   private volatile boolean failed;
 
   /**
-   * Joins a channel, or updates its configuration, and stores its blocks from the sink's height on.
-   * The subscription starts before the node joins, so no block is missed.
+   * Joins a channel, or updates its configuration, and stores its blocks starting at the sink's
+   * height. The subscription starts before the node joins, so no block is missed.
    *
-   * @return completes when the channel was joined and the height was reported; fails as {@link
-   *     GossipService#joinChan} does, and then closes the sink
-   * @throws IllegalArgumentException as {@link GossipService#joinChan} does; the sink is closed
+   * @return a stage that completes when the channel has been joined and the height reported; it
+   *     fails in the same cases as {@link GossipService#joinChan}, and the sink is then closed
+   * @throws IllegalArgumentException if {@link GossipService#joinChan} throws it; the sink is then
+   *     closed
    */
   public static CompletionStage<LedgerFollower> join(
       GossipService service, ChannelConfig config, BlockSink sink) {
@@ -146,7 +148,10 @@ public final class LedgerFollower implements AutoCloseable {
     }
   }
 
-  /** Blocks that arrive while others are stored share the cost of making them durable. */
+  /**
+   * Collects the pending deliveries into one batch, so that their blocks share the cost of being
+   * made durable.
+   */
   private List<ChainNews> withThoseThatWait(ChainNews first) {
     List<ChainNews> group = new ArrayList<>(List.of(first));
     try {
@@ -161,7 +166,7 @@ public final class LedgerFollower implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (SubscriptionCutOffException ended) {
-      // the next read throws it again, after these are stored
+      // The next read throws this again, after the batch has been stored.
     }
     return group;
   }
@@ -184,7 +189,10 @@ public final class LedgerFollower implements AutoCloseable {
     }
   }
 
-  /** Takes the lock, because a change in progress clears the mark when it succeeds. */
+  /**
+   * Sets the failed flag under the lock, because a change in progress clears the flag when it
+   * succeeds.
+   */
   private void markFailed() {
     lock.lock();
     try {
@@ -201,7 +209,10 @@ public final class LedgerFollower implements AutoCloseable {
         .on(new GossipEvent.Rejected(Rejection.BAD_BLOCK, "channel " + channel, reason));
   }
 
-  /** The JVM reuses one instance of {@link OutOfMemoryError}, which cannot suppress itself. */
+  /**
+   * Adds a suppressed exception unless it is the failure itself. The JVM can reuse one {@link
+   * OutOfMemoryError} instance, and an exception cannot suppress itself.
+   */
   private static void suppress(Throwable secondary, Throwable failure) {
     if (!secondary.equals(failure)) {
       failure.addSuppressed(secondary);
@@ -209,11 +220,12 @@ public final class LedgerFollower implements AutoCloseable {
   }
 
   /**
-   * Publishes a block through the node, and adds it here once the network can take the next one.
+   * Publishes a block through the node, and adds it to this follower once the network is ready for
+   * the next block.
    *
-   * @param number unsigned
-   * @return completes when the block is stored; fails as {@link GossipService#gossip} if it was not
-   *     published, and else as {@link #add}
+   * @param number the block number, unsigned
+   * @return a stage that completes when the block is stored; it fails like {@link
+   *     GossipService#gossip} if the block could not be published, and like {@link #add} otherwise
    */
   public CompletionStage<Void> publish(long number, Bytes block) {
     return service
@@ -222,12 +234,13 @@ public final class LedgerFollower implements AutoCloseable {
   }
 
   /**
-   * Adds a block that the embedder publishes itself, since the node does not deliver it to its own
-   * subscribers. {@link #publish} does both.
+   * Adds a block that the application publishes itself. This is necessary because the node does not
+   * deliver such blocks to its own subscribers. {@link #publish} does both steps.
    *
-   * @param number unsigned
-   * @throws java.io.UncheckedIOException if the sink cannot store it; this follower then ends
-   * @throws IllegalStateException if the sink failed before
+   * @param number the block number, unsigned
+   * @throws java.io.UncheckedIOException if the sink cannot store the block; this follower then
+   *     stops
+   * @throws IllegalStateException if the sink has already failed
    */
   public void add(long number, Bytes block) {
     change(() -> {
@@ -238,14 +251,17 @@ public final class LedgerFollower implements AutoCloseable {
   }
 
   /**
-   * Like {@link #add}, but the block need not be durable, and the node does not learn the height,
-   * before the next {@link #force}. So several blocks share the cost.
+   * Adds a block like {@link #add}, but defers making it durable and reporting the height until the
+   * next call to {@link #force}. This lets several blocks share the cost.
    */
   public void addLater(long number, Bytes block) {
     change(() -> enter(number, block));
   }
 
-  /** Makes all blocks durable that were added, and reports the height. Fails as {@link #add}. */
+  /**
+   * Makes all added blocks durable and reports the height. Throws the same exceptions as {@link
+   * #add}.
+   */
   public void force() {
     change(this::commit);
   }
@@ -289,7 +305,7 @@ public final class LedgerFollower implements AutoCloseable {
     store();
   }
 
-  /** Changes the ledger. After a failure of the sink no block is stored any more. */
+  /** Applies changes to the ledger. Once the sink has failed, no more blocks are stored. */
   private void apply(Runnable changes) {
     lock.lock();
     try {
@@ -352,17 +368,17 @@ public final class LedgerFollower implements AutoCloseable {
     }
   }
 
-  /** The channel whose blocks are stored. */
+  /** Returns the channel whose blocks are stored. */
   public ChannelId channel() {
     return channel;
   }
 
-  /** The number of the next block to store, unsigned. */
+  /** Returns the number of the next block to store, unsigned. */
   public long height() {
     return read(sink::height);
   }
 
-  /** The hash of the last block; empty if the sink does not know it. */
+  /** Returns the hash of the last block, or empty if the sink does not track it. */
   public Bytes lastHash() {
     return read(sink::lastHash);
   }
@@ -376,12 +392,15 @@ public final class LedgerFollower implements AutoCloseable {
     }
   }
 
-  /** Completes when this follower has ended; exceptionally if the sink failed. */
+  /**
+   * Returns a stage that completes when this follower has stopped, exceptionally if the sink
+   * failed.
+   */
   public CompletionStage<Void> termination() {
     return ended.minimalCompletionStage();
   }
 
-  /** Ends this follower. Blocks that are not stored yet are dropped. */
+  /** Stops this follower. Blocks that have not been stored yet are dropped. */
   @Override
   public void close() {
     blocks.close();

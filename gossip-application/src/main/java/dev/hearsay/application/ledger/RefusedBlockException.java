@@ -2,16 +2,16 @@
 package dev.hearsay.application.ledger;
 
 /**
- * A {@link BlockSink} refuses a block, although the orderers signed it: the channel cannot go on
- * with it, and no other peer has a better one.
+ * Thrown when a {@link BlockSink} rejects a block even though the orderers signed it. The channel
+ * cannot continue with this block, and no other peer can supply a better one.
  */
 public final class RefusedBlockException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Refuses a block.
+   * Creates an exception for a rejected block.
    *
-   * @param message one line: the block, and why it is refused
+   * @param message a single line that identifies the block and says why it was rejected
    */
   public RefusedBlockException(String message) {
     super(message);

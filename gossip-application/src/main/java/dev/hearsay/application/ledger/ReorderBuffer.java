@@ -11,23 +11,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Puts blocks into the order of their unsigned numbers, and skips those that will not come. Bounded
- * by the limit for unread blocks of a channel.
+ * Sorts blocks by their unsigned numbers and skips blocks that will never arrive. Its size is
+ * bounded by the channel's limit on unread blocks.
  */
 @InternalApi
 public final class ReorderBuffer {
 
   /**
-   * A block that waits for lower ones.
+   * A block that is waiting for earlier blocks.
    *
-   * @param done run when the block was stored, or is not needed
+   * @param done the action to run once the block has been stored or is no longer needed
    */
   public record Item(long number, Bytes block, Runnable done) {}
 
   private final TreeMap<Long, Item> ahead = new TreeMap<>(BlockNumbers.ORDER);
 
   /**
-   * Ranges that will not come, except for blocks that are here already: start, and end exclusive.
+   * The ranges to skip, from start (inclusive) to end (exclusive). Blocks that are already buffered
+   * are not skipped.
    */
   private final TreeMap<Long, Long> givenUp = new TreeMap<>(BlockNumbers.ORDER);
 
@@ -42,31 +43,34 @@ public final class ReorderBuffer {
     this.next = first;
   }
 
-  /** Adds a block. For a duplicate, {@code done} runs at once. */
+  /** Adds a block. If it is a duplicate, {@code done} runs immediately. */
   public void put(Item item) {
     if (isBelow(item.number(), next) || ahead.putIfAbsent(item.number(), item) != null) {
       item.done().run();
     }
   }
 
-  /** Removes the blocks of a range that are still here. The end is exclusive. */
+  /** Removes the buffered blocks in a range. The end is exclusive. */
   public void withdraw(long from, long to) {
     SortedMap<Long, Item> fork = ahead.subMap(from, to);
     fork.values().forEach(item -> item.done().run());
     fork.clear();
   }
 
-  /** Skips the missing blocks of a range. The end is exclusive. */
+  /** Skips the missing blocks in a range. The end is exclusive. */
   public void giveUp(long from, long to) {
     givenUp.merge(from, to, BlockNumbers::higher);
   }
 
-  /** The number of blocks that wait for a lower one. */
+  /** Returns the number of blocks that are waiting for an earlier block. */
   public int size() {
     return ahead.size();
   }
 
-  /** Takes the next block in order, if it is here. Skips blocks that will not come. */
+  /**
+   * Removes and returns the next block in order, if it has arrived. Skips blocks that will never
+   * arrive.
+   */
   public Optional<Item> poll() {
     Item item = ahead.remove(next);
     while (item == null && passOver()) {
@@ -79,9 +83,9 @@ public final class ReorderBuffer {
   }
 
   /**
-   * Advances to the next number that is here or may still come.
+   * Advances to the next block that is buffered or may still arrive.
    *
-   * @return whether there was something to skip
+   * @return whether any blocks were skipped
    */
   private boolean passOver() {
     while (!givenUp.isEmpty() && !isBelow(next, givenUp.firstEntry().getValue())) {

@@ -16,21 +16,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file that several threads use at a time, each at a position of its own.
+ * A file that several threads use concurrently, each at its own position.
  *
- * <p>It is opened once for each of these threads, since a {@link FileChannel}, which they could
- * share, is closed when one of them is interrupted. All stay open as long as this: on most systems,
- * closing one would release the lock.
+ * <p>The file is opened once per concurrent thread, because a shared {@link FileChannel} would be
+ * closed if any of the threads were interrupted. All handles stay open until this object is closed,
+ * because on most systems closing any of them would release the file lock.
  */
 final class SharedFile implements AutoCloseable {
 
-  /** What is done at a position of the file. */
+  /** An operation to perform at a position in the file. */
   @FunctionalInterface
   interface Access<T extends @Nullable Object> {
     T run(RandomAccessFile disk) throws IOException;
   }
 
-  /** Locks a file; null if another process has locked it. */
+  /** Locks a file, or returns null if another process holds the lock. */
   @FunctionalInterface
   interface Locking {
     @Nullable FileLock lock(FileChannel file) throws IOException;
@@ -39,14 +39,15 @@ final class SharedFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlockLog.class);
 
   /**
-   * Behind the end of every file, since on Windows, nothing else can read or write what is locked.
-   * Earlier versions lock all bytes, and this one, too, so that only one of them has the file.
+   * The offset of the byte to lock. It is past the end of any file, because Windows prevents other
+   * handles from reading or writing a locked region. Earlier versions lock the entire range,
+   * including this byte, so old and new versions still exclude each other.
    */
   private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
 
   /**
-   * The locked files of this process. It must not open one again: closing it then would release the
-   * lock.
+   * The files that this process has locked. They must not be opened a second time, because closing
+   * the second handle would release the lock.
    */
   private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
@@ -56,7 +57,7 @@ final class SharedFile implements AutoCloseable {
   private boolean locked;
   private volatile boolean closed;
 
-  /** Opens a file, or creates it. */
+  /** Opens a file, creating it if necessary. */
   SharedFile(Path path) throws IOException {
     boolean isNew = Files.notExists(path);
     this.main = new RandomAccessFile(path.toFile(), "rw");
@@ -67,9 +68,9 @@ final class SharedFile implements AutoCloseable {
   }
 
   /**
-   * Opens a file, or creates it, and keeps others from doing the same.
+   * Opens and exclusively locks a file, creating it if necessary.
    *
-   * @throws BlockLogInUseException if it is open already
+   * @throws BlockLogInUseException if the file is already open
    */
   static SharedFile locked(Path path) throws IOException {
     return locked(path, SharedFile::tryLock);
@@ -79,12 +80,14 @@ final class SharedFile implements AutoCloseable {
     return file.tryLock(LOCKED_BYTE, 1, false);
   }
 
-  /** Whether a file is locked. Also true if its file system does not support that. */
+  /**
+   * Returns whether a file is locked. Also returns true if its file system does not support locks.
+   */
   static boolean isInUse(Path path) {
     return isInUse(path, SharedFile::tryLock);
   }
 
-  /** The same with another way to lock. */
+  /** Returns whether a file is locked, using the given locking function. */
   static boolean isInUse(Path path, Locking locking) {
     Locking known =
         file -> {
@@ -103,8 +106,9 @@ final class SharedFile implements AutoCloseable {
   }
 
   /**
-   * The same with another way to lock. If it fails, a warning says so. One at a time, so that no
-   * second attempt opens and closes the file before the first one has noted it.
+   * Opens and locks a file with the given locking function, and logs a warning if locking is
+   * unsupported. Synchronized so that a second attempt cannot open and close the file before the
+   * first has registered it.
    */
   static synchronized SharedFile locked(Path path, Locking locking) throws IOException {
     if (Files.exists(path) && LOCKED.contains(path.toRealPath())) {
@@ -144,12 +148,12 @@ final class SharedFile implements AutoCloseable {
     }
   }
 
-  /** For reading large parts. One thread at a time; not to be closed. */
+  /** Returns the channel for bulk reads. Use it from one thread at a time, and do not close it. */
   FileChannel channel() {
     return main.getChannel();
   }
 
-  /** Reads or writes from {@code position} on. */
+  /** Reads or writes starting at {@code position}. */
   <T extends @Nullable Object> T at(long position, Access<T> access) throws IOException {
     if (closed) {
       throw new IOException("it is closed");
@@ -181,12 +185,12 @@ final class SharedFile implements AutoCloseable {
     main.setLength(length);
   }
 
-  /** Returns when everything that was written is on the disk. */
+  /** Forces everything that was written to disk. */
   void force() throws IOException {
     DurableFiles.force(main.getChannel());
   }
 
-  /** Closes the file, which nobody uses any more. */
+  /** Closes the file. No other thread may still be using it. */
   @Override
   public void close() throws IOException {
     closed = true;

@@ -4,7 +4,7 @@ package dev.hearsay.application.ledger;
 import dev.hearsay.domain.InternalApi;
 import java.io.IOException;
 
-/** A file is no {@link BlockLog}, or is damaged: to try again does not help. */
+/** Thrown when a file is not a {@link BlockLog} or is corrupt. Retrying will not help. */
 @InternalApi
 public final class UnusableBlockLogException extends IOException {
   private static final long serialVersionUID = 1L;
@@ -20,7 +20,7 @@ public final class UnusableBlockLogException extends IOException {
     this.intactBytes = intactBytes;
   }
 
-  /** How much of the file is a block log without damage; 0 if nothing is. */
+  /** Returns the length of the intact block log at the start of the file, or 0 if there is none. */
   public long intactBytes() {
     return intactBytes;
   }

@@ -8,9 +8,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Knows which peers are missing in a channel only because they are dead, so that the log does not
- * repeat the death and the return of a member for each channel. Has no more entries than the node
- * knows members in its channels. Thread-safe.
+ * Tracks which peers are offline in a channel only because they were declared dead, so that a
+ * member's death and return are not logged again for every channel. Its size is bounded by the
+ * number of known members in the node's channels. Thread-safe.
  */
 final class AbsentPeerTracker {
   private final Set<PkiId> dead = new HashSet<>();
@@ -35,12 +35,18 @@ final class AbsentPeerTracker {
     offline.removeIf(absent -> absent.channel().equals(channel));
   }
 
-  /** A peer is offline in a channel. Returns whether that follows from its death. */
+  /**
+   * Records that a peer went offline in a channel, and returns whether this is because it was
+   * declared dead.
+   */
   synchronized boolean explainsOffline(ChannelId channel, PkiId peer) {
     return dead.contains(peer) && offline.add(new ChannelPeer(channel, peer));
   }
 
-  /** A peer is online in a channel. Returns whether that follows from its return. */
+  /**
+   * Records that a peer came online in a channel, and returns whether this is because it is alive
+   * again.
+   */
   synchronized boolean explainsOnline(ChannelId channel, PkiId peer) {
     return offline.remove(new ChannelPeer(channel, peer));
   }

@@ -26,26 +26,30 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /**
- * Logs what happens in a node, for its operator.
+ * Logs a node's events for its operator.
  *
- * <p>What a peer can cause at will is logged ever more rarely while it repeats, at first after a
- * minute, with the number of repetitions, and for at most {@value #MAX_SUBJECTS} pairs of peer and
- * reason a minute in all. Messages and signatures are not logged, but counted by the metrics.
- * Thread-safe; never blocks if the appender does not.
+ * <p>Events that a peer can trigger at will are rate-limited. A repeated event is logged again
+ * after a minute, along with the number of repetitions, and then at increasing intervals. In total,
+ * at most {@value #MAX_SUBJECTS} combinations of peer and reason are logged per minute. Individual
+ * messages and signature checks are not logged; the metrics count them. This class is thread-safe
+ * and never blocks unless the appender does.
  */
 public final class EventLog implements GossipMetrics {
-  /** The most pairs of peer and reason that are logged within a minute. */
+  /** The maximum number of combinations of peer and reason that are logged per minute. */
   static final int MAX_SUBJECTS = 256;
 
-  /** Fewer waiting blocks are not logged, since blocks often overtake each other. */
+  /**
+   * The minimum number of waiting blocks that is logged. Smaller backlogs are normal, because
+   * blocks often arrive out of order.
+   */
   static final int MANY_BLOCKS = 100;
 
   private static final Duration INTERVAL = Duration.ofMinutes(1);
   private static final int MAX_TEXT_LENGTH = 200;
 
   /**
-   * Rejections that occur in every healthy network, for example of duplicates and late responses,
-   * because a member has ended, which is logged as such, or because a bootstrap address is that of
+   * Rejections that occur in every healthy network. Typical causes are duplicates, late responses,
+   * a member that has stopped (which is logged separately), and a bootstrap address that points to
    * this node.
    */
   private static final Set<Rejection> ROUTINE =
@@ -74,19 +78,19 @@ public final class EventLog implements GossipMetrics {
 
   private final AbsentPeerTracker absences = new AbsentPeerTracker();
 
-  /** Seeds of which the log says that the node is still trying to reach them. */
+  /** The seeds that have been logged as unreachable and have not been reached since. */
   private final Set<Endpoint> unavailableSeeds = ConcurrentHashMap.newKeySet();
 
-  /** The channels that are joined. Without any, all other organizations are unknown. */
+  /** The joined channels. A node with no channels does not know any other organization. */
   private final Set<ChannelId> channels = ConcurrentHashMap.newKeySet();
 
-  /** What is logged ever more rarely. */
+  /** The key by which repeated log lines are rate-limited. */
   private record Subject(String what, String who) {}
 
   /**
-   * A log of one node's events that names peers by their PKI-IDs.
+   * Creates an event log for one node that identifies peers by their PKI-IDs.
    *
-   * @param logger where the lines go
+   * @param logger the logger to write to
    * @param elapsedNanos a monotonic clock
    */
   public EventLog(Logger logger, LongSupplier elapsedNanos) {
@@ -94,11 +98,11 @@ public final class EventLog implements GossipMetrics {
   }
 
   /**
-   * A log of one node's events.
+   * Creates an event log for one node.
    *
-   * @param logger where the lines go
+   * @param logger the logger to write to
    * @param elapsedNanos a monotonic clock
-   * @param names finds the name in the certificate of a peer that was just learned
+   * @param names looks up the name in the certificate of a newly discovered peer
    */
   public EventLog(
       Logger logger, LongSupplier elapsedNanos, Function<PkiId, Optional<String>> names) {
@@ -203,7 +207,10 @@ public final class EventLog implements GossipMetrics {
     }
   }
 
-  /** Rejections are frequent, and most of them are not logged. */
+  /**
+   * Logs a rejection. Checks the level first, because rejections are frequent and most are not
+   * logged.
+   */
   private void rejected(GossipEvent.Rejected event) {
     Level level = isRoutine(event.reason()) ? DEBUG : WARN;
     if (logger.isEnabledForLevel(level)) {
@@ -216,7 +223,8 @@ public final class EventLog implements GossipMetrics {
   }
 
   /**
-   * Whether a rejection with this reason occurs in every healthy network, and needs no attention.
+   * Returns whether rejections with this reason occur in every healthy network and need no
+   * attention.
    */
   public static boolean isUsual(Rejection reason) {
     return ROUTINE.contains(reason);
@@ -294,7 +302,7 @@ public final class EventLog implements GossipMetrics {
     return "%s at %s".formatted(named(peer), printable(endpoint));
   }
 
-  /** The name of a peer. A certificate may contain any text. */
+  /** Returns a peer's name, sanitized because a certificate may contain arbitrary text. */
   private String named(Object peer) {
     return printable(names.of(peer.toString()));
   }
@@ -322,7 +330,10 @@ public final class EventLog implements GossipMetrics {
     return text.toString();
   }
 
-  /** Text of a peer on one line, without control characters, and of limited length. */
+  /**
+   * Sanitizes text from a peer: the result is a single line of limited length with no control
+   * characters.
+   */
   private static String printable(Object value) {
     String text = value.toString();
     StringBuilder line = new StringBuilder();

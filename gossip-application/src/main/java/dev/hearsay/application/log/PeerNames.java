@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What the log calls peers: {@code peer0.org1 (5ed1bd12fe4a)}, with the name in the certificate and
- * the first bytes of the PKI-ID. Names are remembered for the peers that were learned last; the log
- * calls others by their PKI-ID alone. Thread-safe.
+ * The names under which peers appear in the log, such as {@code peer0.org1 (5ed1bd12fe4a)}: the
+ * name in the certificate followed by the first bytes of the PKI-ID. Only the names of the most
+ * recently discovered peers are kept. Other peers are logged by PKI-ID alone. Thread-safe.
  */
 final class PeerNames {
   private static final int CAPACITY = 10_000;
@@ -20,15 +20,15 @@ final class PeerNames {
   private final Map<String, String> known = BoundedCollections.map(CAPACITY);
 
   /**
-   * Knows no peer yet.
+   * Creates an empty set of names.
    *
-   * @param certificates finds the name in the certificate of a peer that was just learned
+   * @param certificates looks up the name in the certificate of a newly discovered peer
    */
   PeerNames(Function<PkiId, Optional<String>> certificates) {
     this.certificates = certificates;
   }
 
-  /** The certificate of a peer was validated. */
+  /** Records the name of a peer whose certificate has been validated. */
   void learn(PkiId peer) {
     certificates.apply(peer).ifPresent(name -> put(peer.toString(), name));
   }
@@ -38,9 +38,9 @@ final class PeerNames {
   }
 
   /**
-   * The name of a peer.
+   * Returns the name of a peer.
    *
-   * @param peer the text of its PKI-ID, or an address, which is returned unchanged
+   * @param peer the peer's PKI-ID as text, or an address, which is returned unchanged
    */
   synchronized String of(String peer) {
     return known.getOrDefault(peer, peer);

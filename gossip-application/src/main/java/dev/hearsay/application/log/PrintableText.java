@@ -4,19 +4,24 @@ package dev.hearsay.application.log;
 
 import java.util.stream.Collectors;
 
-/** Text of other nodes that cannot control a terminal, nor look like a line of its own. */
+/**
+ * Sanitizes text from other nodes so that it cannot control a terminal or forge a separate line.
+ */
 public final class PrintableText {
 
   private PrintableText() {}
 
-  /** Replaces each character that is not printable by a question mark. */
+  /** Replaces each non-printable character with a question mark. */
   public static String of(String text) {
     return text.codePoints()
         .mapToObj(c -> isPrintable(c) ? Character.toString(c) : "?")
         .collect(Collectors.joining());
   }
 
-  /** Excludes control characters and those that change the direction of text. */
+  /**
+   * Returns whether a character is printable. Control characters and characters that change the
+   * text direction are not.
+   */
   static boolean isPrintable(int c) {
     return switch (Character.getType(c)) {
       case Character.CONTROL,

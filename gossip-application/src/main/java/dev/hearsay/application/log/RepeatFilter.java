@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Lets each subject pass once per interval and counts what it suppresses. The interval of a subject
- * doubles each time that it passes, up to {@value #MAX_INTERVALS} times the first one, until the
- * subject is quiet for two intervals.
+ * Lets each subject pass once per interval and counts the occurrences that it suppresses. A
+ * subject's interval doubles each time the subject passes, up to {@value #MAX_INTERVALS} times the
+ * base interval. It resets once the subject has been quiet for two intervals.
  *
- * <p>It remembers a limited number of subjects. If that many have passed within the first interval,
- * all others are suppressed, so that a peer cannot cause more lines by inventing names.
- * Thread-safe; the lock is held for one look-up.
+ * <p>The filter tracks a limited number of subjects. If that many have passed within the base
+ * interval, all other subjects are suppressed, so a peer cannot cause more log lines by inventing
+ * names. Thread-safe; the lock is held for only one lookup.
  *
- * @param <K> a subject, with value equality
+ * @param <K> the subject type, which must have value equality
  */
 final class RepeatFilter<K> {
   static final int MAX_INTERVALS = 64;
@@ -24,13 +24,13 @@ final class RepeatFilter<K> {
   private final long intervalNanos;
   private final int capacity;
 
-  /** Ordered by the time at which the subject passed last. */
+  /** Ordered by the time at which each subject last passed. */
   private final Map<K, LastPass> passed = new LinkedHashMap<>();
 
   private long suppressedOthers;
 
   /**
-   * A filter for {@code capacity} subjects.
+   * Creates a filter that tracks up to {@code capacity} subjects.
    *
    * @throws IllegalArgumentException if the interval or the capacity is not positive
    */
@@ -44,17 +44,17 @@ final class RepeatFilter<K> {
   }
 
   /**
-   * How often something was suppressed.
+   * The counts of suppressed occurrences.
    *
-   * @param same the same subject, since it passed last
-   * @param others subjects beyond the capacity, since any subject passed last
+   * @param same the occurrences of this subject since it last passed
+   * @param others the occurrences of subjects beyond the capacity since any subject last passed
    */
   record Suppressed(long same, long others) {}
 
   private static final class LastPass {
     private final long atNanos;
 
-    /** How many first intervals must be over before the subject passes again. */
+    /** The number of base intervals that must elapse before the subject passes again. */
     private final int intervals;
 
     private long suppressed;
@@ -68,8 +68,9 @@ final class RepeatFilter<K> {
   /**
    * Tries to let {@code subject} pass.
    *
-   * @param elapsedNanos the time of a monotonic clock
-   * @return what was suppressed before; empty if this subject is suppressed now
+   * @param elapsedNanos the current time of a monotonic clock
+   * @return the counts of previously suppressed occurrences, or empty if this occurrence is
+   *     suppressed
    */
   synchronized Optional<Suppressed> tryPass(K subject, long elapsedNanos) {
     LastPass last = passed.get(subject);
@@ -102,7 +103,10 @@ final class RepeatFilter<K> {
     return Optional.of(before);
   }
 
-  /** If the filter is full, removes the subject that passed first, unless that was just now. */
+  /**
+   * Evicts the oldest subject if the filter is full, unless that subject passed within the base
+   * interval.
+   */
   private boolean tryMakeRoom(long elapsedNanos) {
     if (passed.size() < capacity) {
       return true;

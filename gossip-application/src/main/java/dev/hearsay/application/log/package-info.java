@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Logging: {@link dev.hearsay.application.log.EventLog} turns the events of a node into lines for
- * its operator, and {@link dev.hearsay.application.log.RepeatFilter} limits how many of them a peer
+ * Logging. {@link dev.hearsay.application.log.EventLog} turns a node's events into log lines for
+ * its operator, and {@link dev.hearsay.application.log.RepeatFilter} limits how many lines a peer
  * can cause.
  */
 @InternalApi

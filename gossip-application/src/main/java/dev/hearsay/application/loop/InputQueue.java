@@ -12,30 +12,33 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The inputs that wait for a node: many threads add them, the node's own thread takes them.
+ * The queue of a node's pending inputs. Any thread may add inputs, and the node loop takes them.
  *
- * <p>Urgent inputs come first; within each kind the order is kept. A timer is an input that the
- * node adds itself, for later: it queues up when its time has come, behind what has arrived before.
- * No other thread takes part in that, since waking one for each timer costs more than most inputs.
+ * <p>Urgent inputs are taken first, and order is preserved within each priority. A timer is an
+ * input that the node schedules for itself. When a timer expires, it is queued behind the inputs
+ * that have already arrived. Timers need no separate thread, because waking a thread for each timer
+ * would cost more than handling most inputs.
  *
- * <p>The queue has no limit of its own, since each source has one: the messages requested of a
- * link, the jobs of the offload, and the timers. Once closed, it stays empty.
+ * <p>The queue itself is unbounded, because each of its sources is bounded: the messages requested
+ * from a link, the offloaded jobs, and the timers. Once closed, the queue stays empty.
  */
 public final class InputQueue<I> implements Scheduler<I> {
 
-  /** An input for later. Those for the same time keep their order. */
+  /**
+   * A scheduled input. Timers that are due at the same time fire in the order they were scheduled.
+   */
   private record Timer<I>(long dueNanos, long number, I input) {
     static int compare(Timer<?> one, Timer<?> other) {
-      // the clock may start anywhere and overflow, so only differences count
+      // The clock has an arbitrary origin and may overflow, so only differences are meaningful.
       int byTime = Long.signum(one.dueNanos - other.dueNanos);
       return byTime != 0 ? byTime : Long.compare(one.number, other.number);
     }
   }
 
-  /** Longer delays than 146 years are cut to that, so that any two times can be compared. */
+  /** Delays are capped at 146 years so that any two due times can be compared. */
   private static final long MAX_DELAY_NANOS = Long.MAX_VALUE / 2;
 
-  /** How long an input waits at most that nobody is woken for. */
+  /** The maximum time that a lazily added input waits before the thread is woken. */
   private static final long MAX_LAZY_NANOS = Duration.ofMillis(50).toNanos();
 
   private final Queue<I> urgent = new ConcurrentLinkedQueue<>();
@@ -43,7 +46,10 @@ public final class InputQueue<I> implements Scheduler<I> {
   private volatile @Nullable Thread waiting;
   private volatile boolean closed;
 
-  /** While the thread waits: when it goes on by itself. Set before it looks for inputs again. */
+  /**
+   * The time at which the waiting thread will wake up on its own. Set before the thread rechecks
+   * for inputs.
+   */
   private volatile long nextNanos;
 
   /** Used by the node's thread only. */
@@ -55,18 +61,18 @@ public final class InputQueue<I> implements Scheduler<I> {
   /**
    * Creates an empty queue.
    *
-   * @param nanoTime the clock of the timers
+   * @param nanoTime the clock for the timers
    */
   public InputQueue(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
 
-  /** Adds an input; never blocks. */
+  /** Adds an input. Never blocks. */
   public void put(I input) {
     put(input, ordinary);
   }
 
-  /** Adds an input ahead of the ordinary ones; never blocks. */
+  /** Adds an input ahead of the ordinary ones. Never blocks. */
   public void putUrgent(I input) {
     put(input, urgent);
   }
@@ -77,8 +83,8 @@ public final class InputQueue<I> implements Scheduler<I> {
   }
 
   /**
-   * Adds an input that may wait for a moment, so that the thread can take it together with the next
-   * one. Never blocks.
+   * Adds an input that may be delayed briefly, so that the thread can handle it together with the
+   * next one. Never blocks.
    */
   public void putLazily(I input) {
     add(input, ordinary);
@@ -94,12 +100,14 @@ public final class InputQueue<I> implements Scheduler<I> {
     }
   }
 
-  /** Whether no input waits, apart from timers. */
+  /** Returns whether no inputs are pending, ignoring timers. */
   public boolean isEmpty() {
     return urgent.isEmpty() && ordinary.isEmpty();
   }
 
-  /** Adds an input after a delay. Called by the node's thread, or before that has started. */
+  /**
+   * Adds an input after a delay. Must be called by the node's thread, or before that thread starts.
+   */
   @Override
   public void schedule(Duration delay, I timer) {
     if (!closed) {
@@ -117,7 +125,9 @@ public final class InputQueue<I> implements Scheduler<I> {
     }
   }
 
-  /** Removes all inputs, and ignores later ones. Called by the node's thread. */
+  /**
+   * Removes all inputs and ignores any that are added later. Must be called by the node's thread.
+   */
   public void close() {
     closed = true;
     timers.clear();
@@ -132,7 +142,10 @@ public final class InputQueue<I> implements Scheduler<I> {
     }
   }
 
-  /** Takes the next input; null if there is none. Called by the node's thread only. */
+  /**
+   * Removes and returns the next input, or null if there is none. Must be called by the node's
+   * thread.
+   */
   public @Nullable I poll() {
     addExpired();
     I first = urgent.poll();
@@ -140,8 +153,8 @@ public final class InputQueue<I> implements Scheduler<I> {
   }
 
   /**
-   * Takes the next input, and waits for one if there is none. Called by one thread only; interrupts
-   * do not end the wait.
+   * Removes and returns the next input, waiting for one if necessary. Only one thread may call this
+   * method. The wait is not interruptible.
    */
   public I take() {
     I next = poll();
@@ -151,9 +164,9 @@ public final class InputQueue<I> implements Scheduler<I> {
       waiting = Thread.currentThread();
       next = poll();
       if (next == null) {
-        // returns at once if the time has come
+        // Returns immediately if the deadline has passed.
         LockSupport.parkNanos(this, nextNanos - nanoTime.getAsLong());
-        // An interrupt would make every further wait return at once.
+        // Clear any interrupt, which would make every later wait return immediately.
         Thread.interrupted();
         next = poll();
       }

@@ -9,14 +9,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a node: one thread takes its inputs from a queue until the node has stopped.
+ * The thread that runs a node. It takes the node's inputs from a queue until the node has stopped.
  *
  * <p>If a step throws anything, including an {@link Error}, the thread calls {@code onBug} once and
  * exits.
  */
 public final class NodeThread {
 
-  /** The view is updated at least every so many steps. */
+  /** The maximum number of steps between updates of the view. */
   private static final int MAX_STEPS_UNSHOWN = 32;
 
   /** Created in advance, because a failing node may be out of memory. */
@@ -32,7 +32,7 @@ public final class NodeThread {
   /**
    * Creates a thread without starting it.
    *
-   * @param onBug gets what a step, or a job of the offload, has thrown; the node has stopped then
+   * @param onBug receives anything thrown by a step or an offloaded job, after the node has stopped
    */
   public NodeThread(
       String name,
@@ -64,7 +64,7 @@ public final class NodeThread {
     }
   }
 
-  /** Waits until the node has ended, at most {@code millis} milliseconds. */
+  /** Waits at most {@code millis} milliseconds for the node to stop. */
   public void join(long millis) throws InterruptedException {
     thread.join(millis);
   }

@@ -15,11 +15,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The platform threads that do the slow work of all nodes of a process.
+ * The platform threads that run the slow work of all nodes in a process.
  *
- * <p>Jobs are assigned by their lane to a fixed number of strands. A strand runs one job at a time,
- * so the jobs of one lane answer in order. Two lanes may share a strand. After {@link #close()}
- * jobs are dropped.
+ * <p>Each job is assigned to one of a fixed number of strands according to its lane. A strand runs
+ * one job at a time, so the jobs in a lane complete in order. Two lanes may share a strand. Jobs
+ * submitted after {@link #close()} are dropped.
  */
 public final class OffloadPool implements AutoCloseable {
 
@@ -40,12 +40,12 @@ public final class OffloadPool implements AutoCloseable {
   }
 
   /**
-   * The offload of one node, whose thread runs short jobs itself when it is idle.
+   * Returns the offload for one node. When the node is idle, its own thread runs short jobs.
    *
-   * @param node separates its lanes from those of other nodes
-   * @param isIdle whether nothing waits for the node; asked on its thread
-   * @param answers gets each answer, on a thread of the pool or on the node's
-   * @param failures gets what a job threw: a bug, which stops the node
+   * @param node a key that separates this node's lanes from other nodes' lanes
+   * @param isIdle reports whether the node has no pending inputs; called on the node's thread
+   * @param answers receives each job's result, on a pool thread or on the node's thread
+   * @param failures receives anything that a job throws, which indicates a bug and stops the node
    */
   public <A> Offload<A> forNode(
       Object node,
@@ -82,13 +82,13 @@ public final class OffloadPool implements AutoCloseable {
     return strands.get(Math.floorMod(mixed >>> 8, strands.size()));
   }
 
-  /** Drops waiting jobs and ends the threads after their current ones. */
+  /** Drops queued jobs and stops the threads once their current jobs finish. */
   @Override
   public void close() {
     threads.shutdownNow();
   }
 
-  /** Runs jobs one after the other on the threads of the pool. */
+  /** Runs jobs sequentially on the pool's threads. */
   private final class Strand implements Runnable {
 
     private final Queue<Runnable> jobs = new ConcurrentLinkedQueue<>();
@@ -101,7 +101,7 @@ public final class OffloadPool implements AutoCloseable {
       }
     }
 
-    /** Whether all jobs have answered. */
+    /** Returns whether all jobs have completed. */
     boolean isFree() {
       return pending.get() == 0;
     }
@@ -126,7 +126,7 @@ public final class OffloadPool implements AutoCloseable {
     }
   }
 
-  /** The default number of threads: one per processor, at least two. */
+  /** Returns the default number of threads: one per CPU, and at least two. */
   public static int defaultThreads() {
     return Math.max(2, Runtime.getRuntime().availableProcessors());
   }

@@ -5,8 +5,9 @@ import dev.hearsay.domain.port.Randomness;
 import java.security.SecureRandom;
 
 /**
- * Unpredictable random numbers for production. Nonces bind answers to requests, so a peer that saw
- * one must not be able to compute the next. Every fork is a new generator, seeded by the system.
+ * Unpredictable random numbers for production use. Nonces match responses to requests, so a peer
+ * that has seen one nonce must not be able to predict the next. Each fork is a new generator that
+ * is seeded by the system.
  */
 public final class SecureRandomness implements Randomness {
 

@@ -5,16 +5,16 @@ import dev.hearsay.domain.port.Randomness;
 import java.util.SplittableRandom;
 
 /**
- * Random numbers from a seed, for reproducible runs; {@link SecureRandomness} is for production.
- * Streams forked with different labels are independent, and do not depend on how many numbers were
- * taken from the parent.
+ * Seeded random numbers for reproducible runs. Use {@link SecureRandomness} in production. Streams
+ * forked with different labels are independent of each other, and of how many numbers were drawn
+ * from the parent.
  */
 public final class SeededRandomness implements Randomness {
 
   private final long seed;
   private final SplittableRandom random;
 
-  /** The stream of {@code seed}. */
+  /** Creates the stream for {@code seed}. */
   public SeededRandomness(long seed) {
     this.seed = seed;
     this.random = new SplittableRandom(seed);

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Real-time timers for what runs beside a node, on one thread. A node has its own in its {@link
- * InputQueue}.
+ * Real-time timers for components that run outside the node loop, served by a single thread. A node
+ * keeps its own timers in its {@link InputQueue}.
  */
 public final class SystemScheduler implements AutoCloseable {
 
@@ -25,8 +25,8 @@ public final class SystemScheduler implements AutoCloseable {
   }
 
   /**
-   * A scheduler that passes expired timers to {@code sink}. The sink is called on the timer thread,
-   * so it must return quickly.
+   * Returns a scheduler that passes expired timers to {@code sink}. The sink is called on the timer
+   * thread, so it must return quickly.
    */
   public <T> Scheduler<T> into(Consumer<? super T> sink) {
     return (delay, timer) -> {
@@ -35,9 +35,10 @@ public final class SystemScheduler implements AutoCloseable {
   }
 
   /**
-   * Like {@link #into(Consumer)}, for an owner that stalls if it misses a timer.
+   * Returns a scheduler like {@link #into(Consumer)} that also reports failures, for owners that
+   * would stall if they missed a timer.
    *
-   * @param failures gets whatever the sink throws
+   * @param failures receives anything that the sink throws
    */
   public <T> Scheduler<T> into(Consumer<? super T> sink, Consumer<Throwable> failures) {
     return into(timer -> {
@@ -49,7 +50,7 @@ public final class SystemScheduler implements AutoCloseable {
     });
   }
 
-  /** Longer delays than 292 years are cut to that. */
+  /** Converts a delay to nanoseconds, capping it at 292 years. */
   private static long nanos(Duration delay) {
     return Math.max(0, TimeUnit.NANOSECONDS.convert(delay));
   }

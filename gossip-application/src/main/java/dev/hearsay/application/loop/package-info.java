@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Runs a node in production: {@link dev.hearsay.application.loop.NodeThread} passes it the inputs
- * of an {@link dev.hearsay.application.loop.InputQueue}, timers included, and {@link
- * dev.hearsay.application.loop.OffloadPool} does its slow work.
+ * Runs a node in production. {@link dev.hearsay.application.loop.NodeThread} feeds the node with
+ * inputs and timers from an {@link dev.hearsay.application.loop.InputQueue}, and {@link
+ * dev.hearsay.application.loop.OffloadPool} runs its slow work.
  */
 @InternalApi
 @NullMarked

@@ -7,22 +7,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The result of a message that several peers were asked to acknowledge.
+ * The result of sending a message that several peers were asked to acknowledge.
  *
- * @param successes how many acknowledged it
- * @param failures how often each error occurred, ordered by its text
+ * @param successes the number of peers that acknowledged the message
+ * @param failures the number of times each error occurred, sorted by error message
  */
 public record AckReport(int successes, SortedMap<String, Integer> failures) {
 
-  /** The report of a send to no peer. */
+  /** The report for a message that was not sent to any peer. */
   public static final AckReport NOBODY = new AckReport(0, new TreeMap<>());
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the failures. */
   public AckReport {
     failures = Collections.unmodifiableSortedMap(new TreeMap<>(failures));
   }
 
-  /** The report as in Fabric's error texts: a JSON object without zero values. */
+  /**
+   * Returns the report in the format of Fabric's error messages: a JSON object that omits zero
+   * values.
+   */
   public String toJson() {
     StringBuilder json = new StringBuilder("{");
     if (successes > 0) {

@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Sends a message to several random peers that acknowledge it, counts the acknowledgements, and
- * reports once. Owned by the node loop.
+ * Sends a message to several random peers, counts their acknowledgments, and reports the result
+ * once. Owned by the node loop.
  */
 final class AcknowledgedSends {
 
-  /** Sends a message to one peer and waits for its acknowledgement. */
+  /** Sends a message to one peer and waits for its acknowledgment. */
   @FunctionalInterface
   interface Sender {
     void sendAcked(
@@ -52,7 +52,7 @@ final class AcknowledgedSends {
     }
   }
 
-  /** Counts an acknowledgement, or the error that came instead. Ignored after the report. */
+  /** Counts an acknowledgment or an error. Does nothing if the result has already been reported. */
   void acknowledged(long token, String error) {
     Sending sending = running.get(token);
     if (sending == null) {
@@ -65,7 +65,7 @@ final class AcknowledgedSends {
     }
   }
 
-  /** One message and its acknowledgements. */
+  /** The acknowledgment counts for one message. */
   private static final class Sending {
     private final long ticket;
     private final int minAck;

@@ -6,15 +6,15 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.SignedMessage;
 
 /**
- * A verified message that a channel delivered: a block, the state info of a peer, or a leadership
+ * A verified message that a channel delivered: a block, a peer's StateInfo, or a leadership
  * message.
  *
- * @param channel the channel; state infos do not name it themselves
+ * @param channel the channel, which a StateInfo does not itself contain by name
  * @param signed the message with its original bytes
  */
 public record ChannelMessage(ChannelId channel, SignedMessage signed) {
 
-  /** The content of the message. */
+  /** Returns the content of the message. */
   public Content content() {
     return signed.content();
   }

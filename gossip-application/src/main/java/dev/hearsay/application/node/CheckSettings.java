@@ -6,19 +6,19 @@ import dev.hearsay.domain.limit.Require;
 import dev.hearsay.domain.time.RateLimiter;
 
 /**
- * Limits how many signature verifications one peer may cause.
+ * The limits on how many signature verifications a single peer may trigger.
  *
- * @param checksPerSecond the permitted rate
- * @param burst how many are permitted at once after a pause
- * @param maxPeers for how many peers the usage is kept; beyond that, the least recently active ones
- *     are removed
+ * @param checksPerSecond the sustained rate
+ * @param burst the number of verifications allowed in a burst after an idle period
+ * @param maxPeers the maximum number of peers whose usage is tracked; beyond that, the least
+ *     recently active peers are evicted
  */
 public record CheckSettings(int checksPerSecond, int burst, int maxPeers) {
 
   private static final int MAX_PER_SECOND = 1_000_000;
 
   /**
-   * Checks the values.
+   * Validates the values.
    *
    * @throws IllegalArgumentException if a value is not positive, or the rate is too high
    */
@@ -32,12 +32,14 @@ public record CheckSettings(int checksPerSecond, int burst, int maxPeers) {
     Require.positive("maxPeers", maxPeers);
   }
 
-  /** A limiter with these settings. */
+  /** Creates a rate limiter with these settings. */
   RateLimiter<PkiId> newLimiter() {
     return RateLimiter.perSecond(checksPerSecond, burst, maxPeers);
   }
 
-  /** Half of what one processor verifies in a second, with bursts of two seconds. */
+  /**
+   * Returns the defaults: half the rate that one CPU can verify, with bursts of two seconds' worth.
+   */
   public static CheckSettings defaults() {
     return new CheckSettings(4_000, 8_000, 4_096);
   }

@@ -16,7 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Executes the commands of the embedder, and replies to each once. Owned by the node loop. */
+/** Executes the application's commands and replies to each exactly once. Owned by the node loop. */
 final class CommandHandler {
 
   private final NodeComponents components;
@@ -26,7 +26,9 @@ final class CommandHandler {
   private final Runnable stop;
 
   /**
-   * @param stop stops the node
+   * Creates a handler for one node.
+   *
+   * @param stop the action that stops the node
    */
   CommandHandler(
       NodeComponents components, NodePorts ports, NodeEnvironment environment, Runnable stop) {
@@ -112,7 +114,8 @@ final class CommandHandler {
         ticket, isJoined ? new Reply.Done() : new Reply.UnknownChannel(channel));
   }
 
-  // ---- joining a channel: validated here, accepted by crypto and transport, applied here
+  // ---- Joining a channel: validate here, update the crypto and transport adapters, then apply
+  // here
 
   private void join(long ticket, ChannelConfig config) {
     Optional<String> error = components.channels.validate(config);
@@ -124,8 +127,8 @@ final class CommandHandler {
   }
 
   /**
-   * Crypto and transport use a configuration: the channel applies it. All identities are validated
-   * again, since others may be trusted now.
+   * Applies a configuration to its channel after the crypto and transport adapters have accepted
+   * it. All identities are revalidated, because the set of trusted identities may have changed.
    */
   void configAccepted(long ticket, ChannelConfig config, Now now) {
     revalidateIdentitiesExcept(List.of(), now);
@@ -150,9 +153,9 @@ final class CommandHandler {
     components.outputs.reply(ticket, new Reply.UnusableConfig(config.channel(), detail));
   }
 
-  // ---- leaving a channel
+  // ---- Leaving a channel
 
-  /** Leaves a channel, after all earlier commands that configure it are handled. */
+  /** Leaves a channel once all earlier commands that configure it have been handled. */
   void configsSettled(long ticket, ChannelId channel, Now now) {
     boolean wasJoined = isJoined(channel);
     components.channels.leave(channel, now);
@@ -160,14 +163,14 @@ final class CommandHandler {
   }
 
   /**
-   * Ends the trust in the organizations of a channel that was left, after its peers had time to
-   * learn it.
+   * Stops trusting the organizations of a channel that the node has left, once its peers have had
+   * time to notice.
    */
   void channelReleased(ChannelId channel) {
     trust.forget(channel);
   }
 
-  /** Validates all identities again if organizations are no longer trusted. */
+  /** Revalidates all identities if any organizations are no longer trusted. */
   void trustEnded(boolean ended, Now now) {
     if (ended) {
       revalidateIdentitiesExcept(List.of(), now);
@@ -178,7 +181,9 @@ final class CommandHandler {
     return components.channels.view(channel).filter(view -> !view.left()).isPresent();
   }
 
-  /** Validates all known identities again, and repeats pending verifications. */
+  /**
+   * Revalidates all known identities except the cleared ones, and repeats pending verifications.
+   */
   private void revalidateIdentitiesExcept(Collection<PkiId> cleared, Now now) {
     components.verifications.invalidatePending();
     components.blockVerifications.invalidatePending();
@@ -194,11 +199,11 @@ final class CommandHandler {
     }
   }
 
-  // ---- messages to a channel
+  // ---- Sending messages to a channel
 
   /**
-   * Pushes a message. A block is also stored, so that other peers can pull it; one that does not
-   * belong to the chain is rejected.
+   * Pushes a message. A block is also stored so that other peers can pull it, and is rejected if it
+   * does not belong to the chain.
    */
   private void gossip(long ticket, SignedMessage message, BlockLink link, Now now) {
     ChannelId channel = message.message().channel();
@@ -218,10 +223,7 @@ final class CommandHandler {
     }
   }
 
-  /**
-   * Updates which blocks the channels accept, because a subscriber has too many unread ones, or has
-   * caught up.
-   */
+  /** Updates which blocks the channels accept after a subscriber has fallen behind or caught up. */
   void admissionChanged(Now now) {
     components.channels.views().forEach(view -> updateAdmission(view.channel(), now));
   }

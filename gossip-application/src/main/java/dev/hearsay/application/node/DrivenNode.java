@@ -12,26 +12,28 @@ import java.util.function.Function;
  */
 public interface DrivenNode {
 
-  /** Starts the node. It sends its first messages. */
+  /** Starts the node, which sends its first messages. */
   void start(Now moment);
 
   /** Handles one input. */
   void step(Input input, Now moment);
 
   /**
-   * Updates {@link #view()}. Called when no other input waits, so that one update covers many
-   * steps. A step that stops the node or has replies for the embedder updates the view itself.
+   * Updates {@link #view()}. Called when no other input is pending, so that one update covers many
+   * steps. A step that stops the node or produces replies for the application updates the view
+   * itself.
    */
   void show();
 
   /**
-   * Sets where the node finds the ledger of each channel, from which it answers requests for old
-   * blocks. Called before the start, or never: then the node answers from memory only.
+   * Sets the ledgers from which the node serves requests for old blocks. Call this before starting
+   * the node. If it is never called, the node serves blocks from memory only.
    *
-   * @param ledgers called outside of the node loop; its ledgers do not throw
+   * @param ledgers looks up a channel's ledger; it is called outside the node loop, and the ledgers
+   *     must not throw
    */
   default void readBlocksFrom(Function<ChannelId, BlockReader> ledgers) {}
 
-  /** The state of the node at the last update. Thread-safe. */
+  /** Returns the state of the node as of the last update. Thread-safe. */
   NodeView view();
 }

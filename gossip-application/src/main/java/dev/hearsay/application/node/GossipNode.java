@@ -20,11 +20,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A gossip node: takes one input at a time and passes it to the component that handles it.
+ * A gossip node, which takes one input at a time and dispatches it to the component that handles
+ * it.
  *
- * <p>Its state belongs to the caller of {@link #start} and {@link #step}, one call at a time; only
- * {@link #view()} may be called from other threads. A step never blocks: slow work goes to the
- * environment's offload, and its result comes back as an input.
+ * <p>The node's state is owned by the caller of {@link #start} and {@link #step}, which must not be
+ * called concurrently. Only {@link #view()} may be called from other threads. A step never blocks:
+ * slow work is submitted to the environment's offload, and the result comes back as an input.
  *
  * <p>Inputs after a {@link Command.Stop} are ignored.
  */
@@ -44,8 +45,8 @@ public final class GossipNode implements DrivenNode {
   /**
    * Creates a node without starting it.
    *
-   * @param self the description of this node; its internal endpoint is mandatory
-   * @param created the time of creation: the wall clock becomes the incarnation
+   * @param self the description of this node, which must include an internal endpoint
+   * @param created the creation time, whose wall-clock value becomes the node's incarnation
    */
   public GossipNode(
       NodeSettings settings,
@@ -57,9 +58,9 @@ public final class GossipNode implements DrivenNode {
   }
 
   /**
-   * Creates a node that pushes blocks in its own way.
+   * Creates a node with a custom block push strategy.
    *
-   * @param strategies creates the strategy for blocks; that of the settings does not count
+   * @param strategies creates the push strategy for blocks, overriding the one in the settings
    */
   public GossipNode(
       NodeSettings settings,
@@ -83,7 +84,7 @@ public final class GossipNode implements DrivenNode {
     return ledgers.apply(channel);
   }
 
-  /** Publishes this node's identity, and starts all periodic work. */
+  /** Publishes this node's identity and starts all periodic work. */
   @Override
   public void start(Now moment) {
     now = moment;
@@ -95,7 +96,7 @@ public final class GossipNode implements DrivenNode {
     view = snapshot();
   }
 
-  /** Signs the message by which other peers can pull this node's identity. */
+  /** Signs the identity message that other peers pull from this node. */
   private void publishIdentity() {
     ValidatedIdentity self = ports.crypto().self();
     components.signatures.sign(
@@ -107,8 +108,8 @@ public final class GossipNode implements DrivenNode {
   }
 
   /**
-   * Handles one input. The view shows the result after {@link #show}, or at once if the embedder
-   * gets a reply.
+   * Handles one input. The view reflects the result after {@link #show}, or immediately if the step
+   * produces a reply for the application.
    */
   @Override
   public void step(Input input, Now moment) {
@@ -169,8 +170,8 @@ public final class GossipNode implements DrivenNode {
   }
 
   /**
-   * Retries later, because the key could not be used. Meanwhile handshakes and alive messages carry
-   * the identity.
+   * Schedules a retry after signing has failed. In the meantime, handshakes and heartbeats still
+   * carry the identity.
    */
   private void publishIdentityLater(String detail, Now failed) {
     ports.metrics().on(new GossipEvent.SigningFailed("own identity: " + detail));
@@ -198,7 +199,10 @@ public final class GossipNode implements DrivenNode {
     return view;
   }
 
-  /** Components return the same lists until something changes, so often the view can be kept. */
+  /**
+   * Updates the view. Components return the same lists until something changes, so the existing
+   * view can often be kept.
+   */
   @Override
   public void show() {
     NodeView next = snapshot();
@@ -220,7 +224,8 @@ public final class GossipNode implements DrivenNode {
   }
 
   /**
-   * The usage of all bounded queues and tables. Must not be called concurrently with {@link #step}.
+   * Returns the usage of all bounded queues and tables. Must not be called concurrently with {@link
+   * #step}.
    */
   public List<ResourceUsage> fills() {
     List<ResourceUsage> fills = new ArrayList<>(components.connections.fills());

@@ -14,8 +14,8 @@ import dev.hearsay.domain.port.MessageCodec;
 import java.util.function.Consumer;
 
 /**
- * Turns the events of the transport into inputs of the node. Messages are decoded here, on the
- * transport's threads.
+ * Converts transport events into node inputs. Messages are decoded here, on the transport's
+ * threads.
  */
 @InternalApi
 public final class Ingress implements CommListener {
@@ -25,9 +25,11 @@ public final class Ingress implements CommListener {
   private final Rejections rejections;
 
   /**
-   * @param inputs gets the inputs, and must not block
-   * @param metrics gets the connections that the transport rejects at once, since many of them must
-   *     not fill the queue
+   * Creates a listener for one node's transport.
+   *
+   * @param inputs receives the inputs; must not block
+   * @param metrics receives reports of connections that the transport rejects; these bypass the
+   *     input queue so that a flood of them cannot fill it
    */
   public Ingress(MessageCodec codec, Consumer<? super Input> inputs, GossipMetrics metrics) {
     this.codec = codec;

@@ -37,23 +37,25 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An input of a node. It is a value, so it can be logged, hashed, stored and replayed.
+ * An input to a node. Inputs are values, so they can be logged, hashed, stored and replayed.
  *
- * <p>Inputs come from the transport, the offload, the timers and the embedder.
+ * <p>Inputs come from the transport, offloaded jobs, timers and the application.
  */
 public sealed interface Input {
 
   /**
-   * Whether the input is handled before others that wait, so that handshakes are not delayed by
-   * other peers' messages.
+   * Returns whether this input is handled ahead of other pending inputs. This keeps other peers'
+   * messages from delaying handshakes.
    */
   default boolean isUrgent() {
     return false;
   }
 
-  // ---- from the transport
+  // ---- From the transport
 
-  /** A link is open. Urgent, which is safe because it is the first event of the link. */
+  /**
+   * A link has opened. This input is urgent, which is safe because it is the link's first event.
+   */
   record LinkUp(LinkId link, LinkInfo info) implements Input {
     @Override
     public boolean isUrgent() {
@@ -61,21 +63,21 @@ public sealed interface Input {
     }
   }
 
-  /** An envelope arrived. Its payload is decoded, or the reason why it cannot be. */
+  /** An envelope has arrived. Holds the decoded message, or the reason why decoding failed. */
   record Received(LinkId link, Decoded<SignedMessage> message, int bytes) implements Input {}
 
-  /** More can be written to a link. */
+  /** A link is ready to accept more data. */
   record Writable(LinkId link) implements Input {}
 
-  /** A link ended. */
+  /** A link has closed. */
   record LinkDown(LinkId link, LinkEnd cause, String detail) implements Input {}
 
-  /** A ping ended. */
+  /** A ping has completed or failed. */
   record Pinged(long token, boolean answered, String detail) implements Input {}
 
-  // ---- from the offload
+  // ---- From offloaded jobs
 
-  /** A job of the connections ended: a handshake was signed or verified. */
+  /** A connection job has finished signing or verifying a handshake. */
   record ConnectionJobDone(ConnectionJobResult result) implements Input {
     @Override
     public boolean isUrgent() {
@@ -83,160 +85,169 @@ public sealed interface Input {
     }
   }
 
-  /** The verification of a message ended. */
+  /** The verification of a message has finished. */
   record MessageVerified(VerificationQueue.Completed<VerifiedMessage> completed) implements Input {}
 
-  /** The verification of a block ended. */
+  /** The verification of a block has finished. */
   record BlockVerified(VerificationQueue.Completed<VerifiedBlock> completed) implements Input {}
 
-  /** The blocks that a peer requested were read, or are not for this peer. */
+  /**
+   * The blocks that a peer requested have been read, or the peer is not allowed to receive them.
+   */
   record BlocksRead(StateTransferResponder.Completed completed) implements Input {}
 
-  /** The signing of an own message ended. */
+  /** The signing of an outgoing message has finished. */
   record MessageSigned(SigningQueue.Completed completed) implements Input {}
 
-  /** The repeated validation of a stored identity ended. */
+  /** The revalidation of a stored identity has finished. */
   record Revalidated(ValidatedIdentity identity, IdentityVerdict verdict) implements Input {}
 
   /**
-   * Crypto and transport use a configuration from now on.
+   * The crypto and transport adapters have accepted a configuration and are now using it.
    *
-   * @param ticket of the command that contains it
+   * @param ticket the ticket of the join command
    */
   record ConfigAccepted(long ticket, ChannelConfig config) implements Input {}
 
   /**
-   * Crypto or transport cannot use a configuration.
+   * The crypto or transport adapter has rejected a configuration.
    *
-   * @param ticket of the command that contains it
+   * @param ticket the ticket of the join command
    */
   record ConfigRefused(long ticket, ChannelConfig config, String detail) implements Input {}
 
   /**
-   * All earlier commands that configure a channel are handled, so it can be left now.
+   * All earlier commands that configure a channel have been handled, so the node can now leave it.
    *
-   * @param ticket of the command that leaves it
+   * @param ticket the ticket of the leave command
    */
   record ConfigsSettled(long ticket, ChannelId channel) implements Input {}
 
   /**
-   * Crypto and transport have handled the end of a channel's configuration.
+   * The crypto and transport adapters have processed the removal of a channel's configuration.
    *
-   * @param ended false if the channel was joined again meanwhile, so its organizations stay trusted
+   * @param ended false if the channel was rejoined in the meantime, so that its organizations
+   *     remain trusted
    */
   record TrustEnded(ChannelId channel, boolean ended) implements Input {}
 
-  // ---- from the timers
+  // ---- From timers
 
-  /** A timer expired. */
+  /** A timer has expired. */
   sealed interface TimerDue extends Input {}
 
-  /** A timer of the connections. */
+  /** A connection timer has expired. */
   record ConnectionDue(ConnectionTimer timer) implements TimerDue {}
 
-  /** A timer of discovery. */
+  /** A discovery timer has expired. */
   record DiscoveryDue(DiscoveryTimer timer) implements TimerDue {}
 
-  /** A timer of the identity mapper. */
+  /** An identity mapper timer has expired. */
   record IdentityDue(IdentityTimer timer) implements TimerDue {}
 
-  /** A timer of the identity pull. */
+  /** An identity pull timer has expired. */
   record IdentityPullDue(PullTimer timer) implements TimerDue {}
 
-  /** Signing the own identity failed before, and is tried again. */
+  /** It is time to retry signing this node's identity message. */
   record IntroductionDue() implements TimerDue {}
 
-  /** A timer of the channels. */
+  /** A channel timer has expired. */
   record ChannelDue(ChannelTimer timer) implements TimerDue {}
 
-  /** A subscriber had too many unread blocks for a while. */
+  /** It is time to check on a subscriber that had too many unread blocks. */
   record SubscriberDue(long subscription) implements TimerDue {}
 
-  /** A batch of messages to push has waited for its maximum delay. */
+  /** A batch of messages to push has reached its maximum delay. */
   record PushDue(PushGossip.Buffer buffer) implements TimerDue {}
 
-  // ---- from the embedder
+  // ---- From the application
 
   /**
-   * The embedder sent a command.
+   * The application has sent a command.
    *
-   * @param ticket returned with the {@link Reply}; 0 if no reply is needed
+   * @param ticket the number that is returned with the {@link Reply}, or 0 if no reply is needed
    */
   record Commanded(long ticket, Command command) implements Input {}
 
-  /** A command of the embedder. */
+  /** A command from the application. */
   sealed interface Command {
-    /** Connect to a bootstrap or anchor peer, with retries until it answers. */
+    /** Connects to a bootstrap or anchor peer, retrying until it responds. */
     record Connect(Seed seed) implements Command {}
 
-    /** Change the metadata in the next alive messages. */
+    /** Changes the metadata in future heartbeats. */
     record UpdateMetadata(Bytes metadata) implements Command {}
 
     /**
-     * Validate identities again, and repeat all pending verifications.
+     * Revalidates identities and repeats all pending verifications.
      *
      * @param cleared the identities to skip, in ascending order
      */
     record Suspect(List<PkiId> cleared) implements Command {}
 
-    /** Join a channel, or update its configuration if this one is newer. */
+    /** Joins a channel, or updates its configuration if the given one is newer. */
     record JoinChannel(ChannelConfig config) implements Command {}
 
-    /** Leave a channel. It can be joined again. */
+    /** Leaves a channel. The channel can be joined again later. */
     record LeaveChannel(ChannelId channel) implements Command {}
 
     /**
-     * Report that the embedder's ledger holds all blocks below {@code height}, unsigned.
+     * Reports that the application's ledger holds all blocks below {@code height}, which is
+     * unsigned.
      *
-     * @param lastHash the hash of its last block; empty if it is not known
+     * @param lastHash the hash of the ledger's last block, or empty if unknown
      */
     record UpdateLedgerHeight(ChannelId channel, long height, Bytes lastHash) implements Command {
-      /** For a ledger whose last block has an unknown hash. */
+      /** Creates the command for a ledger whose last block hash is unknown. */
       public UpdateLedgerHeight(ChannelId channel, long height) {
         this(channel, height, Bytes.EMPTY);
       }
     }
 
-    /** Replace the chaincodes in this node's state info. */
+    /** Replaces the chaincodes in this node's StateInfo. */
     record UpdateChaincodes(ChannelId channel, List<Content.Chaincode> chaincodes)
         implements Command {
-      /** Keeps an unmodifiable copy. */
+      /** Makes an unmodifiable copy of the chaincodes. */
       public UpdateChaincodes {
         chaincodes = List.copyOf(chaincodes);
       }
     }
 
-    /** Limit the bytes of the blocks that all channels together store for other peers. */
+    /** Limits the total size of the blocks that all channels keep for other peers. */
     record LimitStoredBlocks(long maxBytes) implements Command {}
 
     /**
-     * Gossip an own message. It is encoded already, and signed if its content requires that.
+     * Gossips a message from this node. The message is already encoded, and signed if its content
+     * requires a signature.
      *
-     * @param link the hashes of a block, if they are known
+     * @param link the hashes of a block, if known
      */
     record Gossip(SignedMessage message, BlockLink link) implements Command {
-      /** For a message that is not a block, or one with unknown hashes. */
+      /**
+       * Creates the command for a message that is not a block, or for a block whose hashes are
+       * unknown.
+       */
       public Gossip(SignedMessage message) {
         this(message, BlockLink.UNKNOWN);
       }
     }
 
-    /** Send an envelope to each target. */
+    /** Sends an envelope to each target. */
     record Send(Envelope envelope, Lane lane, List<PeerAddress> targets) implements Command {
-      /** Keeps an unmodifiable copy. */
+      /** Makes an unmodifiable copy of the targets. */
       public Send {
         targets = List.copyOf(targets);
       }
     }
 
     /**
-     * Send a message to random peers, and collect their acknowledgements.
+     * Sends a message to random peers and collects their acknowledgments.
      *
-     * @param message its nonce is replaced
+     * @param message the message, whose nonce will be replaced
      * @param candidates the peers to choose from, in ascending order
-     * @param maxPeers how many to choose at most
-     * @param minAck the command ends after this many acknowledgements; with 0, after all answers
-     * @param timeout how long each peer may take, including the time to connect
+     * @param maxPeers the maximum number of peers to choose
+     * @param minAck the number of acknowledgments after which the command completes, or 0 to wait
+     *     for all responses
+     * @param timeout the timeout for each peer, including the time to connect
      */
     record SendByCriteria(
         GossipMessage message,
@@ -245,51 +256,51 @@ public sealed interface Input {
         int minAck,
         Duration timeout)
         implements Command {
-      /** Keeps an unmodifiable copy. */
+      /** Makes an unmodifiable copy of the candidates. */
       public SendByCriteria {
         candidates = List.copyOf(candidates);
       }
     }
 
-    /** Answer on the connection on which a message arrived. */
+    /** Responds on the connection on which a message arrived. */
     record Respond(ConnectionInfo to, Envelope envelope, Lane lane) implements Command {}
 
     /**
-     * Acknowledge a message.
+     * Acknowledges a message.
      *
-     * @param error why its processing failed; empty for success
+     * @param error the reason why processing failed, or empty on success
      */
     record Acknowledge(ReceivedMessage message, String error) implements Command {}
 
     /**
-     * Subscribe to verified messages of channels.
+     * Subscribes to verified channel messages.
      *
-     * @param subscription a unique number, chosen by the embedder
+     * @param subscription a unique number chosen by the application
      */
     record Subscribe(long subscription, Interest interest) implements Command {}
 
     /**
-     * Subscribe to messages as they arrive, before any check.
+     * Subscribes to messages as they arrive, before they are checked.
      *
-     * @param subscription a unique number, chosen by the embedder
+     * @param subscription a unique number chosen by the application
      */
     record SubscribePassThrough(long subscription, Interest interest) implements Command {}
 
     /**
-     * Report that a subscriber has read messages, so its queue has space for more.
+     * Reports that a subscriber has read messages, which frees space in its queue.
      *
-     * @param blocks the amount of blocks
-     * @param others the amount of other messages
+     * @param blocks the count and size of the blocks read
+     * @param others the count and size of the other messages read
      */
     record SubscriberRead(long subscription, Load blocks, Load others) implements Command {}
 
-    /** End a subscription. */
+    /** Cancels a subscription. */
     record Unsubscribe(long subscription) implements Command {}
 
-    /** Count the messages that are queued for each peer. */
+    /** Counts the messages that are queued for each peer. */
     record CountQueued() implements Command {}
 
-    /** Stop the node and close its links. */
+    /** Stops the node and closes its links. */
     record Stop() implements Command {}
   }
 }

@@ -2,10 +2,10 @@
 package dev.hearsay.application.node;
 
 /**
- * An amount of messages, in count and bytes: the content or the limit of a queue.
+ * A message count and a total size in bytes, describing the contents or the limit of a queue.
  *
  * @param items the number of messages
- * @param bytes the size of their payloads, signatures and secrets
+ * @param bytes the total size of their payloads, signatures and secrets
  */
 public record Load(int items, long bytes) {
 
@@ -13,9 +13,9 @@ public record Load(int items, long bytes) {
   public static final Load NONE = new Load(0, 0);
 
   /**
-   * Checks the values.
+   * Validates the values.
    *
-   * @throws IllegalArgumentException if one is negative
+   * @throws IllegalArgumentException if either value is negative
    */
   public Load {
     if (items < 0 || bytes < 0) {
@@ -24,22 +24,22 @@ public record Load(int items, long bytes) {
     }
   }
 
-  /** The sum of both amounts. */
+  /** Returns the sum of this load and another. */
   public Load plus(Load other) {
     return new Load(items + other.items, bytes + other.bytes);
   }
 
-  /** The difference of both amounts; each part at least 0. */
+  /** Returns this load minus another, with each component clamped to 0. */
   public Load minus(Load other) {
     return new Load(Math.max(0, items - other.items), Math.max(0, bytes - other.bytes));
   }
 
-  /** This amount divided by {@code parts}, rounded down. */
+  /** Returns this load divided by {@code parts}, rounded down. */
   public Load part(int parts) {
     return new Load(items / parts, bytes / parts);
   }
 
-  /** Whether neither count nor bytes exceed {@code bound}. */
+  /** Returns whether neither the count nor the size exceeds {@code bound}. */
   public boolean isWithin(Load bound) {
     return items <= bound.items && bytes <= bound.bytes;
   }

@@ -18,14 +18,14 @@ import dev.hearsay.domain.time.Now;
 import java.util.List;
 
 /**
- * Routes each message from an authenticated peer to the component that handles its content, and the
- * events of connections to the components that they concern.
+ * Routes each message from an authenticated peer to the component that handles its content, and
+ * each connection event to the affected components.
  */
 final class MessageRouter implements ConnectionListener {
 
   private final Rejections rejections;
 
-  @SuppressWarnings("NullAway.Init") // set by connect, before the first event
+  @SuppressWarnings("NullAway.Init") // Set by connect() before the first event.
   private NodeComponents components;
 
   MessageRouter(Rejections rejections) {
@@ -38,7 +38,7 @@ final class MessageRouter implements ConnectionListener {
 
   @Override
   public void received(ReceivedMessage message, Now now) {
-    // as in Fabric, subscribers get their messages before any check of the tag
+    // As in Fabric, pass-through subscribers receive messages before the tag is checked.
     boolean wasPassedThrough = components.subscribers.passThrough(message);
     if (!TagRules.isLegal(message.signed().message())) {
       reject(Rejection.ILLEGAL_TAG, message);
@@ -71,14 +71,14 @@ final class MessageRouter implements ConnectionListener {
       case Content.RemotePrivateDataResponse ignored ->
           requireSubscriber(wasPassedThrough, message, now);
       case Content.PeerIdentityMessage ignored -> reject(Rejection.UNEXPECTED_ELEMENT, message);
-      // Connections handle these themselves.
+      // The connection layer handles these itself.
       case Content.ConnEstablish ignored -> {}
       case Content.Acknowledgement ignored -> {}
       case Content.Empty ignored -> {}
     }
   }
 
-  /** State transfer is handled here unless the embedder subscribed to it. */
+  /** Lets the node handle a state transfer message, unless the application has subscribed to it. */
   private void receiveStateTransfer(boolean wasPassedThrough, ReceivedMessage message, Now now) {
     if (!wasPassedThrough) {
       components.channels.receive(message, now);
@@ -86,9 +86,8 @@ final class MessageRouter implements ConnectionListener {
   }
 
   /**
-   * Private data is handled by subscribers only. If there is none, the sender gets a negative
-   * answer at once. Otherwise a Fabric peer would wait for several seconds, and its clients with
-   * it.
+   * Rejects private data messages that no subscriber handles, and sends a negative response
+   * immediately. Otherwise, a Fabric peer and its clients would wait for several seconds.
    */
   private void requireSubscriber(boolean wasPassedThrough, ReceivedMessage message, Now now) {
     if (!wasPassedThrough) {

@@ -194,7 +194,7 @@ final class NodeComponents {
     router.connect(this);
   }
 
-  /** The blocks that wait to be pushed, or to be written to a peer; each copy counts. */
+  /** Measures the blocks that are waiting to be pushed or written to a peer, counting each copy. */
   private static Supplier<Load> unpushed(PushGossip push, Connections connections) {
     return () ->
         new Load(push.pendingBlocks(), push.pendingBlockBytes())
@@ -206,7 +206,10 @@ final class NodeComponents {
     return () -> new Load(0, channels.unsplitBytes());
   }
 
-  /** With the missing blocks that are accepted after that, before the lowest one comes. */
+  /**
+   * Returns the maximum load of blocks under verification, plus the missing blocks that can be
+   * accepted before the lowest one arrives.
+   */
   private static Load inVerification(BlockSettings.Checks checks) {
     return new Load(checks.maxNumbers(), Math.max(checks.maxBytes(), checks.maxBlockBytes()))
         .plus(new Load(LookAhead.MAX_BLOCKS, LookAhead.MAX_BYTES));

@@ -6,12 +6,12 @@ import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.Scheduler;
 
 /**
- * The environment of a node, apart from its adapters: everything that can make two runs differ.
+ * The environment of a node apart from its adapters: everything that can make two runs differ.
  *
- * @param offload runs slow work; results return as inputs
- * @param timers return timers as inputs
- * @param randomness the random numbers
- * @param replies receives replies and messages for the embedder
+ * @param offload runs slow work and returns the results as inputs
+ * @param timers schedules timers, which come back as inputs
+ * @param randomness the source of random numbers
+ * @param replies receives replies and messages for the application
  */
 public record NodeEnvironment(
     Offload<Input> offload,

@@ -14,13 +14,13 @@ import dev.hearsay.domain.identity.IdentityListener;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedMessage;
 
-/** Passes events of discovery, identities, channels and subscribers to the affected components. */
+/** Dispatches discovery, identity, channel and subscriber events to the affected components. */
 final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelListener {
 
-  @SuppressWarnings("NullAway.Init") // set by connect, before the first event
+  @SuppressWarnings("NullAway.Init") // Set by connect() before the first event.
   private NodeComponents components;
 
-  @SuppressWarnings("NullAway.Init") // set by connect, before the first event
+  @SuppressWarnings("NullAway.Init") // Set by connect() before the first event.
   private CommandHandler commands;
 
   void connect(NodeComponents components, CommandHandler commands) {
@@ -28,7 +28,7 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
     this.commands = commands;
   }
 
-  // ---- discovery
+  // ---- Discovery
 
   @Override
   public void membersChanged(Now now) {
@@ -45,7 +45,7 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
     components.certStore.requestFrom(sender, author, now);
   }
 
-  // ---- identities
+  // ---- Identities
 
   @Override
   public void purged(PkiId peer, PurgeCause cause, Now now) {
@@ -57,7 +57,7 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
     components.connections.disconnect(peer, "identity " + cause, now);
   }
 
-  // ---- channels
+  // ---- Channels
 
   @Override
   public void delivered(ChannelId channel, VerifiedMessage message, PkiId from, Now now) {
@@ -69,7 +69,7 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
     components.subscribers.onBlocks(channel, event, now);
   }
 
-  /** Connects to the anchor peers of the configuration. */
+  /** Connects to the anchor peers listed in the configuration. */
   @Override
   public void configured(ChannelConfig config, Now now) {
     for (ChannelConfig.Organization organization : config.applicationOrgs()) {
@@ -89,7 +89,7 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
     components.certStore.requestSoon(author, now);
   }
 
-  // ---- subscribers
+  // ---- Subscribers
 
   void admissionChanged(Now now) {
     commands.admissionChanged(now);

@@ -5,7 +5,7 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.domain.time.Now;
 
-/** Creates nodes: {@code GossipNode::new}, or a factory for wrapped nodes. */
+/** A factory for nodes, either {@code GossipNode::new} or a factory that wraps them. */
 @FunctionalInterface
 public interface NodeMaker {
 
@@ -18,9 +18,10 @@ public interface NodeMaker {
       Now created);
 
   /**
-   * Creates nodes that push blocks by a strategy of your own, whatever their settings say.
+   * Returns a factory for nodes that push blocks with a custom strategy, regardless of their
+   * settings.
    *
-   * @param strategies creates the strategy of each node
+   * @param strategies creates the strategy for each node
    */
   static NodeMaker withStrategy(StrategyProvider strategies) {
     return (settings, self, ports, environment, created) ->

@@ -14,10 +14,10 @@ import dev.hearsay.domain.port.TlsTrust;
  *
  * @param comm the transport
  * @param codec decodes and encodes messages
- * @param crypto validates identities, verifies signatures, and signs
- * @param advisor finds the organization of an identity
- * @param channels receives the configurations of channels, for the verification of their messages
- * @param tls receives the TLS roots of channels
+ * @param crypto validates identities, verifies signatures, and signs messages
+ * @param advisor determines the organization of an identity
+ * @param channels receives the channel configurations that are used to verify channel messages
+ * @param tls receives each channel's TLS root certificates
  * @param metrics receives all events
  */
 public record NodePorts(

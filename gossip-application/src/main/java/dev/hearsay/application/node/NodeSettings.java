@@ -7,14 +7,14 @@ import dev.hearsay.domain.discovery.DiscoverySettings;
 import dev.hearsay.domain.routing.PushSettings;
 
 /**
- * The settings of a node, one record for each component.
+ * The settings of a node, with one record per component.
  *
- * @param connections links, send queues and dials
- * @param discovery membership
- * @param push how messages are pushed, and to how many peers
- * @param trust identities and the verification of signatures
- * @param channels channels and their blocks
- * @param service limits for publishers and subscribers
+ * @param connections the settings for links, send queues and dialing
+ * @param discovery the membership settings
+ * @param push the settings for how messages are pushed, and to how many peers
+ * @param trust the settings for identities and signature verification
+ * @param channels the settings for channels and their blocks
+ * @param service the limits for publishers and subscribers
  */
 public record NodeSettings(
     ConnectionSettings connections,
@@ -24,7 +24,7 @@ public record NodeSettings(
     ChannelSettings channels,
     ServiceSettings service) {
 
-  /** Fabric's defaults. */
+  /** Returns Fabric's defaults. */
   public static NodeSettings defaults() {
     return new NodeSettings(
         ConnectionSettings.defaults(),
@@ -36,8 +36,8 @@ public record NodeSettings(
   }
 
   /**
-   * These settings with all intervals and timeouts of membership, pull and channels, and the delays
-   * between failed dials, divided by {@code factor}. Timeouts of connections stay.
+   * Returns a copy in which all membership, pull and channel intervals and timeouts, as well as the
+   * delays between failed dials, are divided by {@code factor}. Connection timeouts are unchanged.
    */
   public NodeSettings faster(int factor) {
     return new NodeSettings(
@@ -49,32 +49,32 @@ public record NodeSettings(
         service);
   }
 
-  /** These settings with other connection settings. */
+  /** Returns a copy with the given connection settings. */
   public NodeSettings with(ConnectionSettings other) {
     return new NodeSettings(other, discovery, push, trust, channels, service);
   }
 
-  /** These settings with other settings of membership. */
+  /** Returns a copy with the given membership settings. */
   public NodeSettings with(DiscoverySettings other) {
     return new NodeSettings(connections, other, push, trust, channels, service);
   }
 
-  /** These settings with other push settings. */
+  /** Returns a copy with the given push settings. */
   public NodeSettings with(PushSettings other) {
     return new NodeSettings(connections, discovery, other, trust, channels, service);
   }
 
-  /** These settings with other settings for identities and signatures. */
+  /** Returns a copy with the given identity and signature settings. */
   public NodeSettings with(TrustSettings other) {
     return new NodeSettings(connections, discovery, push, other, channels, service);
   }
 
-  /** These settings with other channel settings. */
+  /** Returns a copy with the given channel settings. */
   public NodeSettings with(ChannelSettings other) {
     return new NodeSettings(connections, discovery, push, trust, other, service);
   }
 
-  /** These settings with other limits for publishers and subscribers. */
+  /** Returns a copy with the given limits for publishers and subscribers. */
   public NodeSettings with(ServiceSettings other) {
     return new NodeSettings(connections, discovery, push, trust, channels, other);
   }

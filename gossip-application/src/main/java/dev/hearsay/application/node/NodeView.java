@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of a node after a step. Immutable, so any thread may read it.
+ * A snapshot of a node's state after a step. It is immutable, so any thread may read it.
  *
- * @param self this node, with its newest alive message
- * @param org the organization of this node
- * @param alive the living members, without this node
- * @param dead the dead members
- * @param identities all known identities, including that of this node
- * @param channels the channels that were joined, including those that were left since
+ * @param self this node, with its latest heartbeat
+ * @param org this node's organization
+ * @param alive the live members, excluding this node
+ * @param dead the members that have been declared dead
+ * @param identities all known identities, including this node's own
+ * @param channels the channels that the node has joined, including any that it has since left
  * @param links the number of open links to authenticated peers
  * @param stopped whether the node has stopped
  */
@@ -32,23 +32,22 @@ public record NodeView(
     int links,
     boolean stopped) {
 
-  /** A channel; empty if it was not joined, or was left. */
+  /** Returns a channel, or empty if the node has not joined it or has left it. */
   public Optional<ChannelView> channel(ChannelId name) {
     return channels.stream()
         .filter(view -> view.channel().equals(name) && !view.left())
         .findFirst();
   }
 
-  /** The identity of a peer, if it is known. */
+  /** Returns the identity of a peer, if known. */
   public Optional<ValidatedIdentity> identityOf(PkiId peer) {
     return identities.stream().filter(known -> known.pkiId().equals(peer)).findFirst();
   }
 
   /**
-   * Whether both views contain the same objects. Views with equal but different objects count as
-   * different.
+   * Returns whether both views contain the same objects, compared by identity rather than equality.
    */
-  @SuppressWarnings("ReferenceEquality") // unchanged parts are the same objects
+  @SuppressWarnings("ReferenceEquality") // Unchanged parts are the same objects.
   boolean shows(NodeView other) {
     return alive == other.alive
         && dead == other.dead

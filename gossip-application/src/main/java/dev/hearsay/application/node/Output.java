@@ -7,33 +7,34 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.ReceivedMessage;
 
 /**
- * What a node tells its embedder. Like an {@link Input} it is a value. It follows the step that
- * caused it, so the node's view shows the effects already.
+ * An output from a node to the application. Like an {@link Input}, it is a value. It is emitted
+ * after the step that caused it, so the node's view already reflects the effects.
  */
 @InternalApi
 public sealed interface Output {
 
   /**
-   * A command ended. Comes exactly once for each ticket other than 0, unless the node stops before.
+   * A command has completed. Emitted exactly once for each nonzero ticket, unless the node stops
+   * first.
    *
-   * @param ticket as given with the command
+   * @param ticket the ticket that was submitted with the command
    */
   record Replied(long ticket, Reply reply) implements Output {}
 
-  /** A verified message for a subscriber of channels. */
+  /** A verified message for a channel subscriber. */
   record Delivered(long subscription, ChannelMessage message) implements Output {}
 
   /**
-   * For a subscriber of channels: blocks are given up or withdrawn. A block itself is {@link
+   * Tells a channel subscriber that blocks were skipped or withdrawn. Blocks themselves are {@link
    * Delivered} like any other message.
    */
   record OfBlocks(long subscription, ChannelId channel, BlockEvent.OfRange event)
       implements Output {}
 
   /**
-   * A subscriber of channels has had too many unread blocks for {@code
-   * ServiceSettings.readerPatience}, so its channels accept no more. Repeated after the same time.
-   * The embedder should end the subscription if nothing is read from it.
+   * A channel subscriber has had too many unread blocks for {@code ServiceSettings.readerPatience},
+   * so its channels have stopped accepting blocks. This output repeats at the same interval. The
+   * application should close the subscription if nothing is being read from it.
    */
   record Lagging(long subscription) implements Output {}
 

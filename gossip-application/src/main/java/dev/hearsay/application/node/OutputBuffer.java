@@ -6,8 +6,8 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Buffers the output for the embedder until the end of the step, so that the node's view shows the
- * effects first. Replies that nobody waits for are dropped. Owned by the node loop.
+ * Buffers outputs for the application until the end of the step, so that the node's view reflects
+ * their effects first. Replies that no caller is waiting for are dropped. Owned by the node loop.
  */
 final class OutputBuffer implements Consumer<Output> {
 
@@ -34,7 +34,7 @@ final class OutputBuffer implements Consumer<Output> {
     return buffered.isEmpty();
   }
 
-  /** Passes on everything in order. Called at the end of each step. */
+  /** Emits all buffered outputs in order. Called at the end of each step. */
   void flush() {
     for (Output next = buffered.poll(); next != null; next = buffered.poll()) {
       embedder.accept(next);

@@ -10,12 +10,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Slows publishers down: a publisher gets the reply to {@code gossip} only when few enough blocks
- * wait to be pushed. The number of waiting publishers is limited; further ones are rejected.
+ * Applies backpressure to publishers. A publisher receives the reply to {@code gossip} only when
+ * the backlog of blocks to push is small enough. The number of waiting publishers is limited, and
+ * additional publishers are rejected.
  *
- * <p>Slow peers slow publishers down, but peers that read nothing do not stop them: blocks that
- * have not moved for a while do not count until they move again. A large block moves only when all
- * of it is sent, so it gets more time. Owned by the node loop.
+ * <p>Slow peers slow publishers down, but peers that read nothing cannot block them: blocks that
+ * have made no progress for a while are excluded from the backlog until they move again. A large
+ * block shows progress only once it has been sent completely, so it is allowed more time. Owned by
+ * the node loop.
  */
 final class PublishBackpressure {
 
@@ -32,8 +34,10 @@ final class PublishBackpressure {
   private long movedNanos;
 
   /**
-   * @param unpushed the blocks that wait in the push buffer and in the send queues
-   * @param unsplit the blocks that wait to be sent in parts; they have timeouts of their own
+   * Creates the backpressure state for one node.
+   *
+   * @param unpushed the blocks waiting in the push buffer and in the send queues
+   * @param unsplit the blocks waiting to be sent in parts, which have their own timeouts
    * @param now the time of the current step
    */
   PublishBackpressure(
@@ -49,7 +53,7 @@ final class PublishBackpressure {
     this.outputs = outputs;
   }
 
-  /** Whether one more publisher may wait; if not, it is rejected. */
+  /** Returns whether another publisher may wait, and rejects the publisher if not. */
   boolean admits(long ticket) {
     if (waiting.size() < settings.maxWaitingPublishers()) {
       return true;
@@ -59,7 +63,7 @@ final class PublishBackpressure {
   }
 
   /**
-   * Makes the publisher of a message wait. Called after the message was stored and added to the
+   * Queues the publisher of a message. Called after the message has been stored and added to the
    * push buffer.
    */
   void published(long ticket) {
@@ -70,8 +74,8 @@ final class PublishBackpressure {
   }
 
   /**
-   * Replies to publishers in the order of their calls, while few enough blocks wait. Called at the
-   * end of each step.
+   * Replies to waiting publishers in call order, as long as the backlog is small enough. Called at
+   * the end of each step.
    */
   void release() {
     if (!waiting.isEmpty()) {

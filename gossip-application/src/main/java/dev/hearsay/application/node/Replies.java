@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.node;
 
-/** Receives what a node tells its embedder. */
+/** Receives a node's outputs on behalf of the application. */
 @FunctionalInterface
 public interface Replies {
 
-  /** Called on the node loop; an implementation never blocks and never throws. */
+  /** Handles an output. Called on the node loop, so implementations must never block or throw. */
   void accept(Output output);
 }

@@ -12,15 +12,15 @@ import java.util.Map;
 @InternalApi
 public sealed interface Reply {
 
-  /** The command was executed, and the node's view shows it. */
+  /** The command was executed, and the node's view reflects it. */
   record Done() implements Reply {}
 
-  /** The acknowledgements that arrived. */
+  /** The acknowledgments that were received. */
   record Acked(AckReport report) implements Reply {}
 
-  /** The number of messages that are queued for each peer; peers without any are left out. */
+  /** The number of messages queued for each peer. Peers with no queued messages are omitted. */
   record Queued(Map<PkiId, Integer> messages) implements Reply {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the counts. */
     public Queued {
       messages = Collections.unmodifiableMap(new LinkedHashMap<>(messages));
     }
@@ -29,28 +29,28 @@ public sealed interface Reply {
   /** The command was rejected. */
   sealed interface Refused extends Reply {}
 
-  /** The channel was not joined, or was left. */
+  /** The node has not joined the channel, or has left it. */
   record UnknownChannel(ChannelId channel) implements Refused {}
 
   /**
-   * The configuration cannot be used. A former one stays in force.
+   * The configuration cannot be used. Any previous configuration stays in effect.
    *
-   * @param detail one line: what is wrong with it
+   * @param detail a one-line description of the problem
    */
   record UnusableConfig(ChannelId channel, String detail) implements Refused {}
 
   /**
-   * A block does not belong to the chain of its channel.
+   * A block does not belong to its channel's chain.
    *
-   * @param number unsigned
-   * @param detail one line: what is wrong with it
+   * @param number the block number, unsigned
+   * @param detail a one-line description of the problem
    */
   record ForkedBlock(ChannelId channel, long number, String detail) implements Refused {}
 
   /**
-   * Too many publishers wait already.
+   * Too many publishers are already waiting.
    *
-   * @param waiting their number
+   * @param waiting the number of waiting publishers
    */
   record TooManyWaiting(int waiting) implements Refused {}
 }

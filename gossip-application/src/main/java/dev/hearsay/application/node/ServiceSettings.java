@@ -6,20 +6,22 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Limits for publishers and subscribers.
+ * The limits for publishers and subscribers.
  *
- * @param unpushed {@code gossip} makes its callers wait while more blocks than this wait to be
- *     pushed. In the send queues of peers, each copy counts
- * @param maxWaitingPublishers how many calls may wait
- * @param unreadBlocks how many unread blocks a subscription may have before its channel accepts
- *     only the lowest missing ones. Beyond twice as many, plus those that can be in verification at
- *     once, the channel accepts none. Blocks already in verification are still delivered
- * @param unreadMessages how many other unread messages a subscription may have; further ones are
- *     dropped and counted. In pass-through subscriptions, a sender may not use more than it leaves
- *     free, and a sender without unread messages may exceed the limit up to twice
- * @param readerPatience a subscription with too many unread blocks is closed if nothing was read
- *     from it for this long. This is checked at the same interval, so it can take up to twice as
- *     long
+ * @param unpushed the backlog of blocks to push above which {@code gossip} makes its callers wait;
+ *     each copy in a peer's send queue counts separately
+ * @param maxWaitingPublishers the maximum number of waiting calls
+ * @param unreadBlocks the number of unread blocks that a subscription may have before its channel
+ *     accepts only the lowest missing blocks. Above twice this limit plus the blocks that can be
+ *     under verification at one time, the channel accepts no blocks. Blocks that are already being
+ *     verified are still delivered.
+ * @param unreadMessages the number of other unread messages that a subscription may have;
+ *     additional messages are dropped and counted. In a pass-through subscription, a sender may not
+ *     use more capacity than it leaves free, but a sender with no unread messages may fill the
+ *     queue to twice the limit.
+ * @param readerPatience the time after which a subscription with too many unread blocks is closed
+ *     if nothing has been read from it. The check runs at the same interval, so closing can take up
+ *     to twice this long.
  */
 public record ServiceSettings(
     Load unpushed,
@@ -31,10 +33,10 @@ public record ServiceSettings(
   private static final long MIB = 1L << 20;
 
   /**
-   * Checks the values.
+   * Validates the values.
    *
-   * @throws IllegalArgumentException if a limit for subscribers or waiting publishers permits
-   *     nothing
+   * @throws IllegalArgumentException if a limit for subscribers or waiting publishers is not
+   *     positive
    */
   public ServiceSettings {
     Require.positive("maxWaitingPublishers", maxWaitingPublishers);
@@ -48,14 +50,12 @@ public record ServiceSettings(
         bound.items() > 0 && bound.bytes() > 0, name, bound, "permit 1 message and 1 byte or more");
   }
 
-  /** These settings with another limit for blocks that wait to be pushed. */
+  /** Returns a copy with the given limit on blocks waiting to be pushed. */
   public ServiceSettings withUnpushed(Load bound) {
     return with(values -> values.unpushed = bound);
   }
 
-  /**
-   * These settings with another limit for unread blocks, and the same for other unread messages.
-   */
+  /** Returns a copy with the given limit on both unread blocks and other unread messages. */
   public ServiceSettings withUnread(Load bound) {
     return with(values -> {
       values.unreadBlocks = bound;
@@ -63,22 +63,21 @@ public record ServiceSettings(
     });
   }
 
-  /** These settings with another time limit for readers. */
+  /** Returns a copy with the given reader timeout. */
   public ServiceSettings withReaderPatience(Duration timeout) {
     return with(values -> values.readerPatience = timeout);
   }
 
   /**
-   * 500 copies of blocks or 32 MiB to push; 1,000 unread blocks and 10,000 other unread messages,
-   * up to 64 MiB of each; two minutes for readers.
+   * Returns the defaults: a push backlog of 500 block copies or 32 MiB, 1,000 unread blocks and
+   * 10,000 other unread messages of up to 64 MiB in total for each kind, and a reader timeout of
+   * two minutes.
    */
   public static ServiceSettings defaults() {
     return new Builder().build();
   }
 
-  /**
-   * These settings with changed values: {@code with(values -> values.maxWaitingPublishers = 10)}.
-   */
+  /** Returns a modified copy, as in {@code with(values -> values.maxWaitingPublishers = 10)}. */
   public ServiceSettings with(Consumer<Builder> change) {
     Builder values = new Builder();
     values.unpushed = unpushed;
@@ -90,7 +89,9 @@ public record ServiceSettings(
     return values.build();
   }
 
-  /** The values of new settings, here with their defaults. */
+  /**
+   * The mutable values from which new settings are built. The field initializers are the defaults.
+   */
   public static final class Builder {
     public Load unpushed = new Load(500, 32 * MIB);
     public int maxWaitingPublishers = 10_000;

@@ -25,14 +25,15 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * The subscribers of the embedder, and how much each has not read yet.
+ * Tracks the application's subscribers and how many messages each has not read yet.
  *
- * <p>Subscribers report what they read, so the limits are enforced here. Blocks are never skipped:
- * while a subscriber has too many unread ones, its channels accept only the lowest missing blocks,
- * for which a subscriber that reads in order waits; beyond a second limit they accept none. They
- * accept all again when half of the unread blocks are read. If that takes longer than {@link
- * ServiceSettings#readerPatience}, the embedder gets {@link Output.Lagging}, and ends subscriptions
- * from which nothing was read. Other messages are dropped and counted when the queue is full.
+ * <p>Subscribers report what they have read, which allows the limits to be enforced here. Blocks
+ * are never dropped. While a subscriber has too many unread blocks, its channels accept only the
+ * lowest missing blocks, which an in-order reader is waiting for. Above a second limit, they accept
+ * no blocks. They accept all blocks again once the backlog has fallen to half the first limit. If
+ * that takes longer than {@link ServiceSettings#readerPatience}, the application receives {@link
+ * Output.Lagging} and closes subscriptions from which nothing has been read. Other messages are
+ * dropped and counted when the queue is full.
  *
  * <p>Owned by the node loop.
  */
@@ -41,7 +42,7 @@ final class Subscribers {
   private final ServiceSettings settings;
   private final Load inVerification;
 
-  /** The number of unread blocks beyond which not even missing ones are accepted. */
+  /** The number of unread blocks above which even missing blocks are no longer accepted. */
   private final Load maxUnreadBlocks;
 
   private final Consumer<Output> outputs;
@@ -52,8 +53,11 @@ final class Subscribers {
   private final Map<Long, Listener> ofArrivals = new LinkedHashMap<>();
 
   /**
-   * @param inVerification how many blocks of a channel may still arrive after it accepts no more
-   * @param timers calls {@link #due}
+   * Creates an empty set of subscribers.
+   *
+   * @param inVerification the blocks that may still arrive after a channel has stopped accepting
+   *     them
+   * @param timers schedules calls to {@link #due}
    * @param onAdmissionChanged called when {@link #admission} may have changed
    */
   Subscribers(
@@ -74,9 +78,9 @@ final class Subscribers {
   }
 
   /**
-   * Adds a subscriber of verified messages.
+   * Adds a subscriber to verified messages.
    *
-   * @param past the blocks of its channel that were delivered before
+   * @param past the blocks in the subscriber's channel that were already delivered
    */
   void add(long id, Interest interest, List<BlockRange> past) {
     ofChannels.put(id, new Subscriber(id, interest));
@@ -85,12 +89,12 @@ final class Subscribers {
     }
   }
 
-  /** Adds a subscriber of messages that are not verified. */
+  /** Adds a subscriber to unverified messages. */
   void addPassThrough(long id, Interest interest) {
     ofArrivals.put(id, new Listener(id, interest, new UnreadMessages(settings.unreadMessages())));
   }
 
-  /** Removes a subscriber, if it was not removed before. */
+  /** Removes a subscriber, if it is still registered. */
   void remove(long id, Now now) {
     ofArrivals.remove(id);
     Subscriber gone = ofChannels.remove(id);
@@ -113,7 +117,7 @@ final class Subscribers {
     }
   }
 
-  /** Which blocks a channel may accept: as many as its slowest subscriber permits. */
+  /** Returns which blocks a channel may accept, as determined by its slowest subscriber. */
   BlockAdmission admission(ChannelId channel) {
     return ofChannels.values().stream()
         .filter(subscriber -> subscriber.interest.coversChannel(channel))
@@ -122,7 +126,7 @@ final class Subscribers {
         .orElse(BlockAdmission.ALL);
   }
 
-  /** Passes a verified message of a channel to its subscribers. */
+  /** Passes a verified channel message to the channel's subscribers. */
   void delivered(ChannelMessage message, Now now) {
     for (Subscriber subscriber : ofChannels.values()) {
       if (subscriber.interest.covers(message.channel(), message.content())) {
@@ -131,7 +135,7 @@ final class Subscribers {
     }
   }
 
-  /** Tells the subscribers of a channel what happens to its blocks. */
+  /** Notifies a channel's subscribers of a block event. */
   void onBlocks(ChannelId channel, BlockEvent event, Now now) {
     switch (event) {
       case BlockEvent.Delivered(VerifiedBlock block) ->
@@ -159,7 +163,9 @@ final class Subscribers {
     }
   }
 
-  /** Too many unread blocks reduce the admission, half as many restore it. */
+  /**
+   * Restricts admission when there are too many unread blocks, and restores it at half that limit.
+   */
   private void updateAdmission(Subscriber subscriber, Now now) {
     BlockAdmission former = subscriber.admission;
     if (!subscriber.blocks.isWithin(maxUnreadBlocks)) {
@@ -178,8 +184,8 @@ final class Subscribers {
   }
 
   /**
-   * Called some time after a subscriber had too many unread blocks. If it still has, the embedder
-   * gets {@link Output.Lagging}.
+   * Rechecks a subscriber that had too many unread blocks. If it is still behind, the application
+   * receives {@link Output.Lagging}.
    */
   void due(long id) {
     Subscriber subscriber = ofChannels.get(id);
@@ -193,9 +199,9 @@ final class Subscribers {
   }
 
   /**
-   * Passes a message to the subscribers that take it unverified.
+   * Passes a message to the matching pass-through subscribers.
    *
-   * @return whether there was any
+   * @return whether any subscriber matched
    */
   boolean passThrough(ReceivedMessage message) {
     boolean wanted = false;
@@ -219,7 +225,8 @@ final class Subscribers {
   }
 
   /**
-   * The usage of the fullest subscriber. For blocks, only subscribers with a single channel count.
+   * Returns the usage of the subscriber with the largest backlog. For blocks, only single-channel
+   * subscribers are considered.
    */
   List<ResourceUsage> fills() {
     Load bound = maxUnreadBlocks.plus(inVerification).plus(new Load(1, 0));
@@ -253,10 +260,10 @@ final class Subscribers {
         content.getClass().getSimpleName() + " dropped");
   }
 
-  /** A subscriber of messages that are not verified. */
+  /** A subscriber to unverified messages. */
   private record Listener(long id, Interest interest, UnreadMessages unread) {}
 
-  /** A subscriber of verified messages. */
+  /** A subscriber to verified messages. */
   private final class Subscriber {
     private final long id;
     private final Interest interest;
@@ -270,7 +277,7 @@ final class Subscribers {
       this.interest = interest;
     }
 
-    /** Sets a timer while the subscriber has too many unread blocks, one at a time. */
+    /** Sets a timer if the subscriber has too many unread blocks and no timer is pending. */
     private void watch() {
       if (!watched && admission != BlockAdmission.ALL) {
         watched = true;
@@ -280,9 +287,9 @@ final class Subscribers {
   }
 
   /**
-   * The unread messages of a pass-through subscriber, and how many of them each sender has. A
-   * sender that has some may add more only if it leaves as much free as it uses; others may exceed
-   * the limit up to twice.
+   * The unread messages of a pass-through subscriber, counted per sender. A sender with unread
+   * messages may add more only if it leaves as much capacity free as it uses. Other senders may
+   * fill the queue to twice the limit.
    */
   private static final class UnreadMessages {
 
@@ -300,7 +307,7 @@ final class Subscribers {
     /**
      * Adds a message that is about to be passed to the subscriber.
      *
-     * @return false if the limit does not permit it
+     * @return false if the message would exceed the limit
      */
     boolean add(PkiId sender, int bytes) {
       Load total = new Load(queue.size() + 1, shares.bytes() + bytes);
@@ -312,7 +319,7 @@ final class Subscribers {
       return true;
     }
 
-    /** Removes the oldest messages, because the subscriber has read them. */
+    /** Removes the oldest messages after the subscriber has read them. */
     void read(int count) {
       for (int i = 0; i < count && !queue.isEmpty(); i++) {
         Unread read = queue.remove();

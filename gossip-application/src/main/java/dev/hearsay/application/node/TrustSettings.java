@@ -5,27 +5,27 @@ import dev.hearsay.domain.identity.CertStoreSettings;
 import dev.hearsay.domain.identity.IdentitySettings;
 
 /**
- * The settings for identities and for the verification of signatures.
+ * The settings for identities and signature verification.
  *
- * @param identities the identity store
- * @param pull the identity pull
- * @param checks how many verifications one peer may cause; applies separately to messages and to
- *     pushed blocks
+ * @param identities the identity store settings
+ * @param pull the identity pull settings
+ * @param checks the limits on how many verifications a single peer may trigger; they apply
+ *     separately to messages and to pushed blocks
  */
 public record TrustSettings(
     IdentitySettings identities, CertStoreSettings pull, CheckSettings checks) {
 
-  /** Fabric's defaults, and the default limits for verifications. */
+  /** Returns Fabric's defaults with the default verification limits. */
   public static TrustSettings defaults() {
     return withPull(CertStoreSettings.defaults());
   }
 
-  /** The defaults with another identity pull. */
+  /** Returns the defaults with the given identity pull settings. */
   public static TrustSettings withPull(CertStoreSettings pull) {
     return new TrustSettings(IdentitySettings.defaults(), pull, CheckSettings.defaults());
   }
 
-  /** The same with the intervals of the pull divided by {@code factor}. */
+  /** Returns a copy with the pull intervals divided by {@code factor}. */
   TrustSettings faster(int factor) {
     return new TrustSettings(identities, pull.faster(factor), checks);
   }

@@ -13,12 +13,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Makes crypto and transport use the configurations of the joined channels.
+ * Applies the configurations of the joined channels to the crypto and transport adapters.
  *
- * <p>A configuration is accepted here before its channel applies it, and removed after the channel
- * was left. Certificates are parsed outside of the node loop. All jobs share one lane of the
- * offload, so they take effect in the order of the calls; the state of this class belongs to that
- * lane.
+ * <p>A configuration is accepted here before its channel applies it, and removed after the node has
+ * left the channel. Certificates are parsed outside the node loop. All jobs share one offload lane,
+ * so they take effect in call order. The state of this class is confined to that lane.
  */
 final class TrustUpdates {
 
@@ -30,10 +29,10 @@ final class TrustUpdates {
   private final Map<ChannelId, Trusted> trusted = new TreeMap<>();
 
   /**
-   * The configuration of a channel.
+   * The trusted configuration of a channel.
    *
-   * @param ticket of the command that brought it
-   * @param left whether the channel was left since
+   * @param ticket the ticket of the command that supplied the configuration
+   * @param left whether the node has since left the channel
    */
   private record Trusted(long ticket, ChannelConfig config, boolean left) {
     boolean isNewerThan(ChannelConfig other) {
@@ -82,16 +81,16 @@ final class TrustUpdates {
   }
 
   /**
-   * Withdraws a configuration that the channel did not apply, unless another one came since. The
-   * result is {@link Input.TrustEnded}.
+   * Withdraws a configuration that the channel did not apply, unless another one has replaced it.
+   * The result is {@link Input.TrustEnded}.
    */
   void withdraw(long ticket, ChannelId channel) {
     offload.submit(LANE, () -> end(channel, known -> known.ticket() == ticket));
   }
 
   /**
-   * Marks a channel as left. The result is {@link Input.ConfigsSettled}; its organizations stay
-   * trusted until {@link #forget}.
+   * Marks a channel as left. The result is {@link Input.ConfigsSettled}. The channel's
+   * organizations remain trusted until {@link #forget} is called.
    */
   void leave(long ticket, ChannelId channel) {
     offload.submit(
@@ -103,8 +102,9 @@ final class TrustUpdates {
   }
 
   /**
-   * Forgets the configuration of a channel that was left, unless it was joined again since. The
-   * result is {@link Input.TrustEnded}. Organizations of other channels stay trusted.
+   * Removes the configuration of a channel that the node has left, unless the node has since
+   * rejoined it. The result is {@link Input.TrustEnded}. Organizations in other channels remain
+   * trusted.
    */
   void forget(ChannelId channel) {
     offload.submit(LANE, () -> end(channel, Trusted::left));

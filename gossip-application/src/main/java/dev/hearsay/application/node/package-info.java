@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * A node: the components of the domain, and the step that passes each input to them.
+ * The node, which combines the domain's components and dispatches each input to them.
  *
  * <p>{@link dev.hearsay.application.node.GossipNode#step} handles an {@link
- * dev.hearsay.application.node.Input}: it changes the state, and sends messages through the ports.
+ * dev.hearsay.application.node.Input} by updating the state and sending messages through the ports.
  * A node has no thread of its own, so the same code runs in production and in virtual time.
  */
 @NullMarked

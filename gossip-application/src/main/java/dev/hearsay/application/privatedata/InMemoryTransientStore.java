@@ -12,14 +12,17 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** Keeps private data in memory: they are lost when the process ends. */
+/** A transient store that keeps private data in memory. The data is lost when the process exits. */
 public final class InMemoryTransientStore implements TransientStore {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final TransientData data;
   private boolean closed;
 
-  /** Keeps up to {@code maxBytes}, including about half a kilobyte for each entry. */
+  /**
+   * Creates a store that holds up to {@code maxBytes}, including an overhead of about half a
+   * kilobyte per entry.
+   */
   public InMemoryTransientStore(long maxBytes) {
     this.data = new TransientData(new SortedTable<>(), new SortedTable<>(), maxBytes);
   }
@@ -59,7 +62,7 @@ public final class InMemoryTransientStore implements TransientStore {
     return locked(() -> data.put(channel, compact(payload), lifetime, writeSets));
   }
 
-  /** Keeps no more of the received message than the data. */
+  /** Copies the payload so that it does not retain the rest of the received message. */
   private static PrivatePayload compact(PrivatePayload payload) {
     return new PrivatePayload(
         payload.collection(),

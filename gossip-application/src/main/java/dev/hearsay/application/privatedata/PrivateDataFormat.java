@@ -7,24 +7,30 @@ import dev.hearsay.domain.port.TransientStore.WriteSets;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what private data need to know of serialized collections and blocks. Thread-safe. */
+/**
+ * Parses the parts of serialized collections and blocks that are needed to handle private data.
+ * Thread-safe.
+ */
 public interface PrivateDataFormat {
 
   /**
    * Finds the configuration of a collection.
    *
-   * @param configs the collection configurations that came with private data
-   * @return empty if they do not name the collection
-   * @throws IllegalArgumentException if they are malformed; the message has one line
+   * @param configs the collection configurations that accompanied the private data
+   * @return the configuration, or empty if {@code configs} does not include the collection
+   * @throws IllegalArgumentException if {@code configs} is malformed; the message is a single line
    */
   Optional<CollectionConfig> collection(Bytes configs, String name);
 
-  /** The IDs of all transactions in a block, in order; empty text for those without an ID. */
+  /**
+   * Returns the IDs of all transactions in a block, in order. A transaction without an ID is
+   * represented by an empty string.
+   */
   List<String> txIds(Bytes block);
 
   /**
-   * Reads which keys are written and purged. Without it, purged data are kept and returned like all
-   * others.
+   * Returns a parser that determines which keys are written and purged. If there is none, purged
+   * data is stored and served like any other data.
    */
   default Optional<WriteSets> writeSets() {
     return Optional.empty();

@@ -42,36 +42,43 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Keeps the private data that endorsers send, and answers the requests of peers for them, in all
- * channels of a node.
+ * Stores the private data that endorsers send and serves it to peers that request it, for all of a
+ * node's channels.
  *
- * <p>Data are acknowledged when the store has kept them. Everything else is answered at once, too:
- * data that are not kept with the reason, requests with an empty list if the peer may have nothing
- * of what is here. Only peers that may read the channel are served. A peer gets the data of a
- * collection if the collection's policy admits the identity of its handshake.
+ * <p>Data is acknowledged once it has been stored. Every other message also receives an immediate
+ * response: data that is not stored is answered with the reason, and a request is answered with an
+ * empty list if the peer is not entitled to any of the stored data. Only peers that may read the
+ * channel are served. A peer receives a collection's data if the identity from its handshake
+ * satisfies the collection's policy.
  *
- * <p>All this happens on threads of its own, so a slow store delays nothing else in the node. Data
- * are stored many at a time, and refused if too much waits for the store. Requests are answered one
- * after the other, as in Fabric.
+ * <p>The handler uses its own threads, so a slow store does not delay anything else in the node.
+ * Incoming data is stored concurrently, and is rejected if the store's backlog is too large.
+ * Requests are handled sequentially, as in Fabric.
  */
 public final class PrivateDataHandler implements AutoCloseable {
 
-  /** How much may wait for the store in a large heap; one larger message may wait alone. */
+  /**
+   * The maximum backlog for the store when the heap is large. A single larger message is accepted
+   * if nothing else is waiting.
+   */
   private static final int MAX_WAITING_KIB = 32 << 10;
 
-  /** The part of a small heap for what waits. */
+  /** With a small heap, the backlog is limited to the heap size divided by this value. */
   private static final int HEAP_SHARE = 16;
 
-  /** What a message needs besides its content, for its thread. */
+  /** The memory that each message needs for its thread, in addition to its content. */
   private static final int OVERHEAD_KIB = 16;
 
-  /** How large a response may become, unless its first element is larger. */
+  /** The maximum size of a response, unless its first element alone is larger. */
   private static final long MAX_RESPONSE_BYTES = 4 << 20;
 
-  /** More than a block has. The rest of a longer request is ignored. */
+  /**
+   * The maximum number of digests handled per request, which is more than any block needs.
+   * Additional digests are ignored.
+   */
   private static final int MAX_DIGESTS = 10_000;
 
-  /** How long a ledger waits for the store. */
+  /** The maximum time that a ledger waits for the store. */
   private static final Duration STORE_TIMEOUT = Duration.ofSeconds(1);
 
   private final GossipService service;
@@ -85,13 +92,13 @@ public final class PrivateDataHandler implements AutoCloseable {
       (int) Math.min(MAX_WAITING_KIB, (Runtime.getRuntime().maxMemory() / HEAP_SHARE) >> 10);
   private final Semaphore free = new Semaphore(maxWaitingKib);
 
-  /** The blocks of which the store has not taken notice yet. */
+  /** The blocks that the store has not processed yet. */
   private final WaitingBlocks waiting = new WaitingBlocks((long) maxWaitingKib << 10);
 
-  /** The last call about blocks that took too long. */
+  /** The most recent block notification that timed out. */
   private volatile CompletableFuture<Void> late = CompletableFuture.completedFuture(null);
 
-  /** Whether the store took notice of the last block. */
+  /** Whether the store processed the last block successfully. */
   private volatile boolean works;
 
   private PrivateDataHandler(
@@ -114,11 +121,12 @@ public final class PrivateDataHandler implements AutoCloseable {
   }
 
   /**
-   * Starts to handle the messages of a node.
+   * Starts handling a node's private data messages.
    *
-   * @param crypto that of the node
-   * @param store not closed by this handler
-   * @param retention how many blocks after their endorsement data are kept at most; unsigned
+   * @param crypto the node's crypto service
+   * @param store the transient store, which this handler does not close
+   * @param retention the maximum number of blocks for which data is kept after its endorsement,
+   *     unsigned
    */
   public static PrivateDataHandler start(
       GossipService service,
@@ -168,7 +176,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     }
   }
 
-  // ---- data from endorsers
+  // ---- Data from endorsers
 
   private void keep(IncomingMessage message, ChannelId channel, PrivatePayload payload) {
     if (payload.txId().isEmpty() || payload.rwset().isEmpty()) {
@@ -209,7 +217,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     if (message.content() instanceof RemotePrivateDataRequest) {
       respond(message, List.of());
     } else {
-      // A failure of the store names files of this machine, which concern no other peer.
+      // The details of a store failure include local file paths, which other peers should not see.
       message.acknowledge(
           reason == Rejection.STORE_FAILED ? reason.words() : reason.explained(detail));
     }
@@ -219,7 +227,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     service.metrics().on(new GossipEvent.Rejected(reason, from.peer().pkiId().toString(), detail));
   }
 
-  // ---- requests of peers
+  // ---- Requests from peers
 
   private static void respond(IncomingMessage request, List<PrivateDataElement> elements) {
     GossipMessage asked = request.received().signed().message();
@@ -231,7 +239,7 @@ public final class PrivateDataHandler implements AutoCloseable {
             new RemotePrivateDataResponse(elements)));
   }
 
-  /** What is here of the requested data, and may be given to the peer. */
+  /** Returns the requested data that is stored here and that the peer is entitled to. */
   private List<PrivateDataElement> elements(
       ConnectionInfo from, ChannelId channel, List<PrivateDataDigest> digests) {
     long begin = System.nanoTime();
@@ -267,7 +275,10 @@ public final class PrivateDataHandler implements AutoCloseable {
     return new LinkedHashSet<>(digests.subList(0, Math.min(digests.size(), MAX_DIGESTS)));
   }
 
-  /** Peers that lack the data of a block, but do not know its transactions, ask by position. */
+  /**
+   * Looks up data by transaction ID or by position. Peers that are missing a block's private data
+   * and do not know its transaction IDs request it by position.
+   */
   private List<PrivatePayload> find(ChannelId channel, PrivateDataDigest digest) {
     Optional<String> txId =
         digest.txId().isEmpty()
@@ -278,8 +289,9 @@ public final class PrivateDataHandler implements AutoCloseable {
   }
 
   /**
-   * The configuration that came with the data decides. That of other data does not, since anybody
-   * in the channel can send some for the same transaction.
+   * Checks a peer against the collection configuration that accompanied this particular data.
+   * Configurations sent with other data are ignored, because any channel member can send data for
+   * the same transaction.
    */
   private boolean isEntitled(Signers signer, PrivatePayload data) {
     return format
@@ -288,19 +300,20 @@ public final class PrivateDataHandler implements AutoCloseable {
         .isPresent();
   }
 
-  // ---- blocks
+  // ---- Blocks
 
   /**
-   * Tells the store of the next block of a channel. Call this before the block is appended to the
-   * ledger: if the process ends between the two, the block comes again.
+   * Notifies the store of a channel's next block. Call this before appending the block to the
+   * ledger, so that the block is delivered again if the process crashes in between.
    *
-   * <p>This removes what the transactions of the block purge, whether they are valid or not: a node
-   * that does not validate them cannot know it, and the ledgers of other peers have what a valid
-   * transaction left.
+   * <p>This removes the data that the block's transactions purge, whether or not they are valid. A
+   * node that does not validate transactions cannot tell the difference, and other peers' ledgers
+   * still hold the data that valid transactions left in place.
    *
-   * <p>A ledger does not stop because of this store: if it fails, or takes longer than a second,
-   * the block waits until the store works again. This is reported once. If too many blocks wait,
-   * the store will remove all data of their channels, since some of them may be purged.
+   * <p>The store never blocks a ledger. If the store fails or takes longer than a second, the block
+   * is queued until the store recovers, and the problem is reported once. If too many blocks are
+   * queued, the store will remove all data in their channels, because some of it may have been
+   * purged.
    */
   public void committed(ChannelId channel, long number, Bytes block) {
     long begin = System.nanoTime();
@@ -347,7 +360,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     }
   }
 
-  /** Handles no further messages. The store may be closed next. */
+  /** Stops handling messages. The store may be closed afterward. */
   @Override
   public void close() {
     works = false;

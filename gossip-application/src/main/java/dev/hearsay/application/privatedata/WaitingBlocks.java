@@ -12,18 +12,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks of all channels that wait for a transient store, in order, in bounded memory.
- * Thread-safe.
+ * A memory-bounded queue of the blocks, from all channels, that a transient store has yet to
+ * process. Thread-safe.
  */
 final class WaitingBlocks {
 
-  /** What the ID of a transaction, or the hash of a key, needs in memory, roughly. */
+  /** The approximate memory used by one transaction ID or key hash. */
   private static final int PART_BYTES = 128;
 
   private final long maxBytes;
   private final Deque<WaitingBlock> blocks = new ArrayDeque<>();
 
-  /** Held by the thread that takes the blocks. */
+  /** Held by the thread that drains the queue. */
   private final ReentrantLock taking = new ReentrantLock();
 
   private long bytes;
@@ -32,10 +32,10 @@ final class WaitingBlocks {
     this.maxBytes = maxBytes;
   }
 
-  /** What a transient store must know of a block. */
+  /** The information that a transient store needs about a block. */
   record WaitingBlock(ChannelId channel, long number, List<String> txIds, List<Purge> purges) {
 
-    /** Ends the lifetime of all data in a channel. */
+    /** Returns a block with the highest possible number, which expires all data in a channel. */
     static WaitingBlock afterAll(ChannelId channel) {
       return new WaitingBlock(channel, BlockNumbers.HIGHEST, List.of(), List.of());
     }
@@ -47,8 +47,8 @@ final class WaitingBlocks {
   }
 
   /**
-   * Adds a block. If there is no space for it beside others, the last block of all takes the place
-   * of those that wait, in each of their channels.
+   * Adds a block. If it does not fit alongside the queued blocks, they are all replaced by one
+   * block per channel that expires all of that channel's data.
    */
   synchronized void add(WaitingBlock block) {
     blocks.add(block);
@@ -62,8 +62,8 @@ final class WaitingBlocks {
   }
 
   /**
-   * Passes on all blocks, one after the other. One for which {@code action} fails stays the first,
-   * unless it can never succeed.
+   * Passes all blocks to {@code action} in order. If the action fails, the block stays at the head
+   * of the queue, unless the action can never succeed.
    */
   void forEach(Consumer<WaitingBlock> action) {
     taking.lock();
@@ -86,7 +86,7 @@ final class WaitingBlocks {
     return blocks.peekFirst();
   }
 
-  @SuppressWarnings("ReferenceEquality") // another one may have taken its place meanwhile
+  @SuppressWarnings("ReferenceEquality") // Another block may have replaced it in the meantime.
   private synchronized void remove(WaitingBlock block) {
     if (blocks.peekFirst() == block) {
       blocks.removeFirst();

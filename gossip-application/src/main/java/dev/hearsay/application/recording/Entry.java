@@ -10,21 +10,22 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.time.Now;
 
 /**
- * An entry of a recording. The first one describes the created node; its start and its steps
- * follow, with a {@link Checkpoint} at regular intervals, and its end.
+ * An entry in a recording. The first entry describes the newly created node. It is followed by the
+ * node's start, its steps with a {@link Checkpoint} at regular intervals, and an end marker.
  */
 @InternalApi
 public sealed interface Entry {
 
   /**
-   * The first entry: the node was created.
+   * The first entry, which records the creation of the node.
    *
-   * @param settings its settings
-   * @param strategy the name of its strategy for blocks, which may be none of the settings
-   * @param self its description of itself, with its identity but without private key
-   * @param org the organization of its identity
-   * @param now the time of creation
-   * @param result the result of the creation
+   * @param settings the node's settings
+   * @param strategy the name of the node's block push strategy, which may differ from the one in
+   *     the settings
+   * @param self the node's description of itself, including its identity but not its private key
+   * @param org the organization of the node's identity
+   * @param now the creation time
+   * @param result the result of creating the node
    */
   record Made(
       NodeSettings settings,
@@ -44,26 +45,26 @@ public sealed interface Entry {
   /**
    * The state of the node after a number of inputs.
    *
-   * @param stateHash as {@link StepObserver#stateHash} returns it
+   * @param stateHash the hash returned by {@link StepObserver#stateHash}
    */
   record Checkpoint(long inputs, Bytes stateHash) implements Entry {}
 
   /**
    * The last entry.
    *
-   * @param inputs how many inputs were recorded
-   * @param stateHash the state of the node at that time; empty if the node continued
-   * @param detail one line for the operator; empty if the reason is enough
+   * @param inputs the number of recorded inputs
+   * @param stateHash the hash of the node's final state, or empty if the node kept running
+   * @param detail a one-line explanation for the operator, or empty if the reason is sufficient
    */
   record Ended(EndReason reason, long inputs, Bytes stateHash, String detail) implements Entry {}
 
-  /** Why a recording ended. */
+  /** The reason why a recording ended. */
   enum EndReason {
     /** The node was stopped. */
     STOPPED,
-    /** A step threw an exception, which ended the node. */
+    /** A step threw an exception, which stopped the node. */
     BUG,
-    /** The disk was slower than the node. The node continued without recording. */
+    /** The disk could not keep up with the node. The node continued without recording. */
     TOO_SLOW,
     /** An input could not be encoded. The node continued without recording. */
     UNWRITABLE

@@ -5,12 +5,12 @@ import dev.hearsay.application.node.Input;
 import java.util.Map;
 
 /**
- * The names of inputs in a {@link ReplayReport} and in the JSON of {@code hearsay replay}. Programs
- * read them, so a renamed input keeps its first name here.
+ * The names of inputs in a {@link ReplayReport} and in the JSON output of {@code hearsay replay}.
+ * Other programs parse these names, so a renamed input keeps its original name here.
  */
 final class InputNames {
 
-  /** The first names of renamed classes. */
+  /** The original names of renamed classes. */
   private static final Map<String, String> FIRST_NAMES =
       Map.of(
           "MessageVerified", "Checked",
@@ -20,7 +20,9 @@ final class InputNames {
 
   private InputNames() {}
 
-  /** The name of an input; commands and the results of some jobs have names of their own. */
+  /**
+   * Returns the name of an input. Commands and some job results are named after their own types.
+   */
   static String of(Input input) {
     return switch (input) {
       case Input.Commanded(long ignored, Input.Command command) -> of(command.getClass());
@@ -30,7 +32,7 @@ final class InputNames {
     };
   }
 
-  /** The name of a class of inputs, commands or results. */
+  /** Returns the name of an input, command or result class. */
   static String of(Class<?> type) {
     String name = type.getSimpleName();
     return FIRST_NAMES.getOrDefault(name, name);

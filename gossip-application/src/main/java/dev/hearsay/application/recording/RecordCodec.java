@@ -24,36 +24,34 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Encodes and decodes values of one type. The format follows from the declarations of the types,
- * which are read by reflection when the codec is created: a new record or variant needs no code
- * here.
+ * Encodes and decodes values of one type. The format is derived from the type declarations by
+ * reflection when the codec is created, so a new record or variant needs no code here.
  *
  * <pre>
- *   record            its components, in the order of their declaration
- *   sealed interface  the position of the variant among all variants, sorted by name; the
- * variant
- *   enum              the position of the constant
- *   list, map         the number of elements; the elements
- *   int, long         7 bits a byte, the lowest first; the sign is the lowest bit
- *   boolean           0 or 1
- *   text, byte string the number of bytes; the bytes
+ * record            its components, in declaration order
+ * sealed interface  the variant's index among all variants sorted by name, then the variant
+ * enum              the constant's ordinal
+ * list, map         the number of elements, then the elements
+ * int, long         7 bits per byte, least significant first; the lowest bit is the sign
+ * boolean           0 or 1
+ * text, byte string the number of bytes, then the bytes
  * </pre>
  *
- * <p>Every other class needs an {@link Adapter}. The bytes do not contain the schema: they can be
- * decoded only by a codec with the same {@link #schema}.
+ * <p>Any other class needs an {@link Adapter}. The encoded bytes do not include the schema, so only
+ * a codec with the same {@link #schema} can decode them.
  *
- * <p>Decoding arbitrary bytes gives a value or an {@link IllegalArgumentException}, since depth and
- * number of elements are limited. The same limits apply to encoding, so that every encoded value
- * can be decoded.
+ * <p>Decoding arbitrary bytes either returns a value or throws an {@link IllegalArgumentException},
+ * because the nesting depth and the number of elements are limited. The same limits apply to
+ * encoding, so every encoded value can be decoded.
  *
  * @param <T> the type of the values
  */
 final class RecordCodec<T> {
 
-  /** How deep records may be nested. */
+  /** The maximum nesting depth of records. */
   static final int MAX_DEPTH = 200;
 
-  /** How many elements all lists and maps of a value may have together. */
+  /** The maximum total number of elements in all lists and maps of a value. */
   static final int MAX_ELEMENTS = 1 << 20;
 
   private static final int MAX_BYTES = 1 << 30;
@@ -74,19 +72,19 @@ final class RecordCodec<T> {
   private final StringBuilder schema = new StringBuilder();
   private final Format format;
 
-  /** The initial size of the next buffer: most values are about as large as the one before. */
+  /** The initial size of the next buffer. Most values are about as large as the previous one. */
   private int bufferBytes;
 
   /**
    * Stores a class that is not a record as a value of another type.
    *
-   * @param store creates the value to encode
-   * @param restore creates the original again; throws any exception if it cannot
+   * @param store converts the original to the value that is encoded
+   * @param restore converts the decoded value back; may throw any exception on failure
    */
   record Adapter<A, S>(
       Class<A> type, Class<S> storedAs, Function<A, S> store, Function<S, A> restore) {}
 
-  /** How values of a type are encoded and decoded. */
+  /** The encoder and decoder for a type. */
   private record Format(BiConsumer<Output, Object> encoder, Function<Input, Object> decoder) {
     void write(Output out, Object value) {
       encoder.accept(out, value);
@@ -97,7 +95,7 @@ final class RecordCodec<T> {
     }
   }
 
-  /** A type in a certain context: a class and the types of its type variables. */
+  /** A resolved type: a class and its type arguments. */
   private record TypeUse(Class<?> raw, List<TypeUse> arguments) {
 
     /** Resolves {@code declared}, a type in the declaration of {@code owner}. */
@@ -122,8 +120,8 @@ final class RecordCodec<T> {
   /**
    * Creates a codec for a type.
    *
-   * @throws IllegalArgumentException if a class within that type is neither a record, an enum nor a
-   *     sealed interface, and has no adapter
+   * @throws IllegalArgumentException if the type contains a class that is not a record, an enum or
+   *     a sealed interface, and has no adapter
    */
   RecordCodec(Class<T> type, List<Adapter<?, ?>> adapters) {
     this.type = type;
@@ -132,8 +130,8 @@ final class RecordCodec<T> {
   }
 
   /**
-   * A complete description of the format. Codecs with the same schema can decode each other's
-   * bytes.
+   * Returns a complete description of the format. Codecs with the same schema can decode each
+   * other's output.
    */
   String schema() {
     return schema.toString();
@@ -142,7 +140,7 @@ final class RecordCodec<T> {
   /**
    * Encodes a value.
    *
-   * @throws IllegalArgumentException if it is too large or contains null
+   * @throws IllegalArgumentException if the value is too large or contains null
    */
   byte[] encode(T value) {
     Output out = new Output(bufferBytes);
@@ -152,9 +150,9 @@ final class RecordCodec<T> {
   }
 
   /**
-   * Decodes a value. Its byte strings are windows of {@code bytes}.
+   * Decodes a value. Its byte strings are views of {@code bytes}, not copies.
    *
-   * @throws IllegalArgumentException if the bytes are not a value of this type
+   * @throws IllegalArgumentException if the bytes do not encode a value of this type
    */
   T decode(Bytes bytes) {
     Input in = new Input(bytes);
@@ -162,7 +160,7 @@ final class RecordCodec<T> {
       T value = type.cast(format.read(in));
       in.end();
       return value;
-    } catch (RuntimeException e) { // of constructors and adapters, for invalid values
+    } catch (RuntimeException e) { // Constructors and adapters throw for invalid values.
       throw new IllegalArgumentException(
           "not a valid " + type.getSimpleName() + ": " + e.getMessage(), e);
     }
@@ -173,7 +171,7 @@ final class RecordCodec<T> {
     if (known != null) {
       return known;
     }
-    // For a type that contains itself: this format looks up the final one when it is used.
+    // A placeholder for recursive types, which looks up the final format when it is used.
     formats.put(
         use,
         new Format((out, value) -> formatOf(use).write(out, value), in -> formatOf(use).read(in)));
@@ -255,7 +253,7 @@ final class RecordCodec<T> {
         });
   }
 
-  /** The format of a type with a fixed set of values. */
+  /** Returns the format of a type that has a fixed set of values. */
   private Format oneOf(TypeUse use, List<?> choices) {
     describe(use, choices);
     Map<Object, Integer> positions = new HashMap<>();
@@ -282,7 +280,7 @@ final class RecordCodec<T> {
     List<Class<?>> variants = hierarchy(use.raw).stream().filter(type -> !type.isSealed()).toList();
     Format variant = oneOf(use, variants);
     Map<Object, Format> formatByVariant = new HashMap<>();
-    // a variant of a generic interface has the same type variables as the interface
+    // A variant of a generic interface has the same type variables as the interface.
     variants.forEach(type -> formatByVariant.put(type, formatOf(new TypeUse(type, use.arguments))));
     return new Format(
         (out, value) -> {
@@ -292,7 +290,7 @@ final class RecordCodec<T> {
         in -> Objects.requireNonNull(formatByVariant.get(variant.read(in))).read(in));
   }
 
-  /** A sealed interface and all types below it, sorted by name. */
+  /** Returns a sealed interface and all its subtypes, sorted by name. */
   private static List<Class<?>> hierarchy(Class<?> type) {
     return withSubtypes(type).distinct().sorted(Comparator.comparing(Class::getName)).toList();
   }
@@ -376,7 +374,7 @@ final class RecordCodec<T> {
     schema.append(type).append(" = ").append(format).append('\n');
   }
 
-  /** Limits depth and number of elements, in the same way for encoding and decoding. */
+  /** Enforces the same limits on depth and element count for encoding and decoding. */
   private static class Limits {
     private int depth;
     private int elements;

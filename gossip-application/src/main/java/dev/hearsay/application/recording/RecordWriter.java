@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the frames of a recording on its own thread. Its queue is limited in bytes; a frame beyond
- * that is rejected, so that the node never waits for the disk.
+ * Writes the frames of a recording on its own thread. The queue is bounded in bytes, and frames
+ * that do not fit are rejected, so the node never waits for the disk.
  */
 final class RecordWriter {
 
@@ -34,11 +34,10 @@ final class RecordWriter {
   }
 
   /**
-   * Starts the thread.
+   * Starts the writer thread.
    *
-   * @param out flushed whenever the queue is empty, and closed at the end
-   * @param onFailure called on the writer's thread if the stream fails; nothing is written after
-   *     that
+   * @param out the stream, which is flushed whenever the queue is empty and closed at the end
+   * @param onFailure called on the writer thread if the stream fails; nothing is written after that
    */
   RecordWriter(OutputStream out, long maxQueuedBytes, Consumer<IOException> onFailure) {
     this.out = out;
@@ -48,7 +47,7 @@ final class RecordWriter {
   }
 
   /**
-   * Queues a frame. A frame that is larger than the limit is accepted while the queue is empty.
+   * Queues a frame. A frame that exceeds the limit is accepted if the queue is empty.
    *
    * @return false if the queue is full
    */
@@ -72,15 +71,18 @@ final class RecordWriter {
     frames.add(frame);
   }
 
-  /** Whether no more frames are accepted: the last one was queued, or the stream failed. */
+  /**
+   * Returns whether the writer has stopped accepting frames, because the last frame was queued or
+   * the stream failed.
+   */
   boolean isOver() {
     return over;
   }
 
   /**
-   * Waits until everything is written, at most {@code millis} milliseconds.
+   * Waits at most {@code millis} milliseconds for all frames to be written.
    *
-   * @return whether everything is written
+   * @return whether all frames were written
    */
   boolean join(long millis) {
     try {

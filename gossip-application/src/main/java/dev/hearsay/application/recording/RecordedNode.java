@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node whose steps are recorded, including those that throw. If an entry cannot be encoded or
- * written, the recording ends with an error in the log, and the node continues without it.
+ * A node whose steps are recorded, including steps that throw. If an entry cannot be encoded or
+ * written, an error is logged and the node continues without recording.
  */
 final class RecordedNode implements DrivenNode {
 
@@ -35,9 +35,9 @@ final class RecordedNode implements DrivenNode {
   private boolean ended;
 
   /**
-   * Starts to record a new node.
+   * Starts recording a new node.
    *
-   * @param name of the recording, for the log
+   * @param name the name of the recording, for log messages
    * @param made the first entry
    */
   RecordedNode(
@@ -89,12 +89,15 @@ final class RecordedNode implements DrivenNode {
     }
   }
 
-  /** Whether an input stops the node. A stopped node has an empty state. */
+  /** Returns whether an input stops the node. The state of a stopped node is empty. */
   static boolean isLast(Input input) {
     return input instanceof Input.Commanded(long ignored, Input.Command.Stop ignored2);
   }
 
-  /** Does nothing: every step updates the view, so that the replay can be compared with it. */
+  /**
+   * Does nothing, because every step already updates the view so that a replay can be compared with
+   * it.
+   */
   @Override
   public void show() {}
 

@@ -21,11 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates a node that records all its inputs, from its creation to its end.
+ * Creates a node that records all its inputs from the time it is created until it stops.
  *
- * <p>The node never waits for the disk. If the disk fails, or is so slow that the queue is full,
- * the recording ends with an error in the log, and the node continues without it. Close the
- * recorder after the node.
+ * <p>The node never waits for the disk. If the disk fails, or is so slow that the queue fills up,
+ * an error is logged and the node continues without recording. Close the recorder after the node.
  */
 public final class Recorder implements NodeMaker, AutoCloseable {
 
@@ -41,16 +40,16 @@ public final class Recorder implements NodeMaker, AutoCloseable {
   /**
    * Creates a recorder that writes to a new file, which only its owner can read.
    *
-   * @throws UncheckedIOException if the file exists already or cannot be written; the message names
-   *     it
+   * @throws UncheckedIOException if the file already exists or cannot be written; the message
+   *     includes the path
    */
   public static Recorder to(Path file) {
     return new Recorder(file.toString(), RecordingFile.create(file), MAX_QUEUED_BYTES, null);
   }
 
   /**
-   * Like {@link #to(Path)}, for a node that pushes blocks by a strategy of your own. The replay
-   * needs the same one.
+   * Creates a recorder like {@link #to(Path)}, for a node with a custom block push strategy.
+   * Replaying the recording requires the same strategy.
    *
    * @param strategies creates the strategy
    */
@@ -59,11 +58,11 @@ public final class Recorder implements NodeMaker, AutoCloseable {
   }
 
   /**
-   * Creates a recorder that writes to a stream, and closes the stream at the end.
+   * Creates a recorder that writes to a stream and closes the stream at the end.
    *
-   * @param name of the recording, for the log
-   * @param maxQueuedBytes how much may be queued for the stream before the recording ends; a single
-   *     input may be larger
+   * @param name the name of the recording, for log messages
+   * @param maxQueuedBytes the maximum backlog for the stream, above which recording stops; a single
+   *     input may exceed it
    */
   public static Recorder to(String name, OutputStream out, long maxQueuedBytes) {
     return new Recorder(name, out, maxQueuedBytes, null);
@@ -84,7 +83,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
   /**
    * Creates the node to record.
    *
-   * @throws IllegalStateException if this recorder has created one already
+   * @throws IllegalStateException if this recorder has already created a node
    */
   @Override
   public DrivenNode make(
@@ -116,7 +115,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
         new Entry.Made(settings, used.name(), self, org, created, observer.endStep("")));
   }
 
-  /** Waits until everything is written, at most five seconds. */
+  /** Waits at most five seconds for the recording to be written. */
   @Override
   public void close() {
     writer.end(new byte[0]);

@@ -25,21 +25,21 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * The file format of recordings, and a reader that returns the entries up to the first damage.
+ * The file format of recordings, and a reader that returns all entries up to the first corrupt one.
  *
  * <pre>
- *   "HRSYREC" | version (1 byte)
- *   for each entry:
- *   length (4 bytes) | its complement (4 bytes) | entry | CRC-32C over all three (4 bytes)
+ * "HRSYREC" | version (1 byte)
+ * for each entry:
+ *     length (4 bytes) | its complement (4 bytes) | entry | CRC-32C over all three (4 bytes)
  * </pre>
  *
- * <p>The complement distinguishes a damaged length from an incomplete entry. The frame of the first
- * entry starts with a CRC-32C of the schema (4 bytes): a program with another schema rejects the
- * file.
+ * <p>The complement distinguishes a corrupt length from an incomplete entry. The frame of the first
+ * entry starts with a CRC-32C of the schema (4 bytes), so a version of Hearsay with a different
+ * schema rejects the file.
  */
 final class RecordingFile implements AutoCloseable {
 
-  /** The version of header and frames. */
+  /** The version of the header and frame format. */
   private static final byte VERSION = 3;
 
   private static final byte[] MAGIC = "HRSYREC".getBytes(StandardCharsets.US_ASCII);
@@ -62,13 +62,14 @@ final class RecordingFile implements AutoCloseable {
     this.size = Files.size(file);
   }
 
-  // ---- writing
+  // ---- Writing
 
   /**
-   * Creates a file. Only its owner can read it, if the file system supports that: it contains
-   * internal endpoints and all received messages.
+   * Creates a recording file. If the file system supports it, only the owner can read the file,
+   * because it contains internal endpoints and all received messages.
    *
-   * @throws UncheckedIOException if it exists already or cannot be written; the message names it
+   * @throws UncheckedIOException if the file already exists or cannot be written; the message
+   *     includes the path
    */
   static OutputStream create(Path file) {
     try {
@@ -93,17 +94,17 @@ final class RecordingFile implements AutoCloseable {
         : new FileAttribute<?>[] {};
   }
 
-  /** The codec for entries. */
+  /** Returns the codec for entries. */
   static RecordCodec<Entry> codec(MessageCodec messages) {
     return new RecordCodec<>(Entry.class, TypeAdapters.of(messages));
   }
 
-  /** The first bytes of a recording. */
+  /** Returns the header of a recording. */
   static byte[] header() {
     return ByteBuffer.allocate(MAGIC.length + 1).put(MAGIC).put(VERSION).array();
   }
 
-  /** An entry with its length and its checksum. */
+  /** Encodes an entry with its length and checksum. */
   static byte[] frame(RecordCodec<Entry> codec, Entry entry) {
     byte[] schema = entry instanceof Entry.Made ? checksumOf(codec.schema()) : new byte[0];
     byte[] content = codec.encode(entry);
@@ -124,7 +125,7 @@ final class RecordingFile implements AutoCloseable {
     return (int) crc.getValue();
   }
 
-  // ---- reading
+  // ---- Reading
 
   /**
    * Opens a recording.
@@ -167,9 +168,10 @@ final class RecordingFile implements AutoCloseable {
   }
 
   /**
-   * The next entry; empty at the end of the readable part: {@link #ending} returns the reason.
+   * Returns the next entry, or empty at the end of the readable part. In that case, {@link #ending}
+   * returns the reason.
    *
-   * @throws NoRecordingException if the entries have another schema than those of this program
+   * @throws NoRecordingException if the entries use a different schema from this version of Hearsay
    * @throws UncheckedIOException if the disk fails
    */
   Optional<Entry> next() {
@@ -230,7 +232,7 @@ final class RecordingFile implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Why there is no next entry. */
+  /** Returns the reason why there is no next entry. */
   Ending ending() {
     return ending;
   }

@@ -18,13 +18,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays a recording: creates the same node, passes it the same inputs at the same times, and
- * compares its effects and its state with the recorded ones. Runs on the calling thread, so that a
- * debugger can stop at any step.
+ * Replays a recording. A replay creates the same node, feeds it the same inputs with the same
+ * timestamps, and compares its effects and state with the recorded ones. It runs on the calling
+ * thread, so a debugger can stop at any step.
  */
 public final class Replay {
 
-  /** Replays all inputs. */
+  /** The input limit that replays the entire recording. */
   public static final long ALL = Long.MAX_VALUE;
 
   private final ReplayEnvironment environment = new ReplayEnvironment();
@@ -37,16 +37,16 @@ public final class Replay {
   private Now last;
   private @Nullable NodeView viewBeforeStop;
 
-  /** The current step, for the report of a difference. */
+  /** A description of the current step, used when reporting a difference. */
   private String place = "its creation";
 
   /**
    * Replays a file.
    *
-   * @param codec the codec of the recorded node
-   * @param inputs how many inputs to replay at most
-   * @throws NoRecordingException if the file is not a recording, contains no valid node, or this
-   *     program creates the node differently
+   * @param codec the codec that the recorded node used
+   * @param inputs the maximum number of inputs to replay
+   * @throws NoRecordingException if the file is not a recording or contains no valid node, or if
+   *     this version of Hearsay creates the node differently
    */
   public static ReplayReport of(Path file, MessageCodec codec, long inputs) {
     return of(
@@ -61,10 +61,10 @@ public final class Replay {
   }
 
   /**
-   * Like {@link #of(Path, MessageCodec, long)}, for a node that may have pushed blocks by a
-   * strategy of your own.
+   * Replays a file like {@link #of(Path, MessageCodec, long)}, for a node that may have used a
+   * custom block push strategy.
    *
-   * @param strategies finds a strategy that is not built in by its name
+   * @param strategies looks up a custom strategy by name
    */
   public static ReplayReport of(
       Path file, MessageCodec codec, long inputs, Function<String, StrategyProvider> strategies) {
@@ -179,9 +179,9 @@ public final class Replay {
   }
 
   /**
-   * Runs a step and returns the class of the exception that it throws, or an empty text. If the
-   * recorded step threw and this one continues, it runs out of recorded answers: that counts as
-   * throwing nothing.
+   * Runs a step and returns the class name of the exception that it throws, or an empty string. If
+   * the recorded step threw but this one keeps going, it runs out of recorded answers, which counts
+   * as not throwing.
    */
   private static String thrownBy(Runnable step, StepResult recorded) {
     try {

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The adapters of a replayed node: they have no effect and return the recorded answers. Jobs do not
- * run, since their results were recorded as inputs.
+ * The adapters of a replayed node. They have no side effects and return the recorded answers.
+ * Offloaded jobs do not run, because their results were recorded as inputs.
  */
 final class ReplayEnvironment {
 
@@ -57,7 +57,7 @@ final class ReplayEnvironment {
     return answers.get(next++);
   }
 
-  /** The ports of a node with this identity. */
+  /** Returns the ports for a node with the given identity. */
   NodePorts ports(ValidatedIdentity self, OrgId org, MessageCodec codec) {
     return new NodePorts(
         new RecordedComm(),
@@ -69,7 +69,7 @@ final class ReplayEnvironment {
         event -> {});
   }
 
-  /** The environment of the node. */
+  /** Returns the environment for the node. */
   NodeEnvironment environment() {
     return new NodeEnvironment(
         (lane, job) -> {}, (delay, timer) -> {}, new RecordedRandomness(), output -> {});
@@ -127,7 +127,7 @@ final class ReplayEnvironment {
     public void close() {}
   }
 
-  /** Crypto that returns the node's own identity and supports nothing else. */
+  /** A crypto service that returns the node's own identity and supports nothing else. */
   private record IdentityOnly(ValidatedIdentity self) implements MessageCryptoService {
 
     @Override

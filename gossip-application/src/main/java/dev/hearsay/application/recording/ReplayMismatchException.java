@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.recording;
 
-/** A replayed node behaves differently from the recorded one. */
+/** Thrown when a replayed node behaves differently from the recorded one. */
 final class ReplayMismatchException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Creates the exception with one line that says what differs. */
+  /** Creates an exception with a one-line description of the difference. */
   ReplayMismatchException(String message) {
     super(message);
   }

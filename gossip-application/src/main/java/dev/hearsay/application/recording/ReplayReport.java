@@ -12,14 +12,14 @@ import java.util.Map;
 /**
  * The result of a replay.
  *
- * @param inputs how many inputs the node handled as recorded
- * @param kinds the number of inputs by type; the names never change
- * @param began when the recorded node was created
- * @param lasted the time from then to the last input
- * @param checkpoints how many state hashes were equal to the recorded ones
+ * @param inputs the number of inputs that the node handled exactly as recorded
+ * @param kinds the number of inputs of each type; the type names are stable across releases
+ * @param began the time at which the recorded node was created
+ * @param lasted the time from the node's creation to its last input
+ * @param checkpoints the number of state hashes that matched the recorded ones
  * @param stateHash a hash of the final state
- * @param view the final state, or the one before the node was stopped
- * @param ending why the replay ended
+ * @param view the final state or, if the node was stopped, the state just before that
+ * @param ending the reason why the replay ended
  */
 public record ReplayReport(
     long inputs,
@@ -31,12 +31,12 @@ public record ReplayReport(
     NodeView view,
     Ending ending) {
 
-  /** Keeps an unmodifiable copy in the same order. */
+  /** Makes an unmodifiable copy of the counts, preserving their order. */
   public ReplayReport {
     kinds = Collections.unmodifiableMap(new LinkedHashMap<>(kinds));
   }
 
-  /** Whether everything that could be compared was equal. */
+  /** Returns whether everything that could be compared matched the recording. */
   public boolean isSame() {
     return switch (ending) {
       case Ending.Complete ignored -> true;
@@ -47,35 +47,35 @@ public record ReplayReport(
     };
   }
 
-  /** Why a replay ended. */
+  /** The reason why a replay ended. */
   public sealed interface Ending {
 
-    /** The recording was replayed to its end mark. */
+    /** The recording was replayed up to its end marker. */
     record Complete(Entry.EndReason reason, String detail) implements Ending {}
 
-    /** The requested number of inputs was replayed, and the recording has more. */
+    /** The requested number of inputs was replayed, and the recording contains more. */
     record Asked() implements Ending {}
 
     /**
-     * The recording has no end mark: the recorded process was killed, or its disk failed.
+     * The recording has no end marker, because the recorded process was killed or its disk failed.
      *
-     * @param bytes the size of the incomplete entry at its end
+     * @param bytes the size of the incomplete entry at the end of the file
      */
     record Torn(long bytes) implements Ending {}
 
     /**
-     * The node behaves differently from the recorded one.
+     * The node behaved differently from the recorded one.
      *
-     * @param where the number, from 1, and the name of the first input where it differs
-     * @param detail one line: what differs
+     * @param where the 1-based number and the name of the first input at which the behavior differs
+     * @param detail a one-line description of the difference
      */
     record Different(String where, String detail) implements Ending {}
 
     /**
      * The rest of the recording cannot be read.
      *
-     * @param position the byte of the file where the damaged entry starts
-     * @param detail one line: what is wrong
+     * @param position the file offset at which the corrupt entry starts
+     * @param detail a one-line description of the problem
      */
     record Damaged(long position, String detail) implements Ending {}
   }

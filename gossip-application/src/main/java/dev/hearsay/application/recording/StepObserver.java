@@ -30,12 +30,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Records the effects of a node's steps, and the answers of its ports. It works in the same way
- * when a node is recorded and when it is replayed, so that both can be compared.
+ * Records the effects of a node's steps and the answers from its ports. It works the same way
+ * during recording and replay, so the two runs can be compared.
  *
- * <p>Effects are calls of the transport, timers, jobs, events and replies to the embedder, each
- * with its parameters as text. Byte strings are represented by length and hash code, jobs by their
- * lane. Belongs to the thread that runs the node.
+ * <p>Effects are transport calls, timers, offloaded jobs, events and replies to the application,
+ * each with its parameters rendered as text. A byte string is represented by its length and hash
+ * code, and a job by its lane. This class is confined to the thread that runs the node.
  */
 final class StepObserver {
 
@@ -50,7 +50,7 @@ final class StepObserver {
     this.views = new RecordCodec<>(NodeView.class, TypeAdapters.of(codec));
   }
 
-  /** The same ports, observed. */
+  /** Wraps the ports so that they are observed. */
   NodePorts ports(NodePorts ports) {
     return new NodePorts(
         new ObservedComm(ports.comm()),
@@ -62,7 +62,7 @@ final class StepObserver {
         new ObservedMetrics(ports.metrics()));
   }
 
-  /** The same environment, observed. */
+  /** Wraps the environment so that it is observed. */
   NodeEnvironment environment(NodeEnvironment environment) {
     return new NodeEnvironment(
         new ObservedOffload(environment.offload()),
@@ -77,7 +77,10 @@ final class StepObserver {
         });
   }
 
-  /** The same randomness, observed; the numbers of all its forks are kept in one list. */
+  /**
+   * Wraps a source of randomness so that it is observed. The numbers from all its forks go into one
+   * list.
+   */
   Randomness randomness(Randomness randomness) {
     return new ObservedRandomness(randomness);
   }
@@ -91,7 +94,7 @@ final class StepObserver {
     return result;
   }
 
-  /** A SHA-256 over the state of the node and all effects of the steps that have ended. */
+  /** Returns a SHA-256 hash of the node's state and the effects of all completed steps. */
   Bytes stateHash(NodeView view) {
     MessageDigest digest = Sha256.digest();
     digest.update(fingerprint);
@@ -146,7 +149,10 @@ final class StepObserver {
     return answer;
   }
 
-  /** Passes short jobs on as such, so that a recorded node runs them where others do. */
+  /**
+   * Preserves the distinction between short and ordinary jobs, so that recording does not change
+   * which thread runs them.
+   */
   private final class ObservedOffload implements Offload<Input> {
     private final Offload<Input> offload;
 
@@ -174,7 +180,7 @@ final class StepObserver {
       this.comm = comm;
     }
 
-    /** Not an effect of the node, since the transport is started and closed from outside. */
+    /** Not recorded as an effect, because the node itself does not start or close the transport. */
     @Override
     public void start(CommListener listener) {
       comm.start(listener);

@@ -34,11 +34,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Defines how a recording stores the classes of the domain that are not records.
+ * Defines how a recording stores the domain classes that are not records.
  *
- * <p>Messages are stored as their envelopes and decoded again. Only a verifier can create verified
- * messages and blocks, so they are restored with the domain's own verifiers and a crypto that
- * accepts every signature.
+ * <p>Messages are stored as their envelopes and decoded again on replay. Only a verifier can create
+ * verified messages and blocks, so they are restored using the domain's own verifiers and a crypto
+ * service that accepts every signature.
  */
 final class TypeAdapters {
 
@@ -47,7 +47,7 @@ final class TypeAdapters {
 
   private record Time(long seconds, int nanos) {}
 
-  /** An envelope; the list has one secret or none. */
+  /** An envelope. The list holds at most one secret. */
   private record StoredEnvelope(Bytes payload, Bytes signature, List<SecretEnvelope> secret) {}
 
   /**
@@ -58,7 +58,7 @@ final class TypeAdapters {
 
   private record StoredBlock(ChannelId channel, SignedMessage message, BlockLink link) {}
 
-  /** A channel; the list has one own StateInfo or none. */
+  /** A channel. The list holds the node's own StateInfo, if it has one. */
   private record StoredChannel(
       ChannelConfig config,
       boolean left,
@@ -71,7 +71,7 @@ final class TypeAdapters {
     this.messages = new MessageVerifier(new AcceptAllCrypto(), codec);
   }
 
-  /** The adapters for all types in the inputs and views of a node. */
+  /** Returns the adapters for all types that occur in a node's inputs and views. */
   static List<Adapter<?, ?>> of(MessageCodec codec) {
     return new TypeAdapters(codec).all();
   }
@@ -167,7 +167,7 @@ final class TypeAdapters {
         channel.peers());
   }
 
-  /** Crypto without a key that accepts every signature. Used by recordings only. */
+  /** A crypto service that has no key and accepts every signature. Used only for recordings. */
   static final class AcceptAllCrypto implements MessageCryptoService {
 
     private final BlockLink link;
@@ -176,7 +176,7 @@ final class TypeAdapters {
       this(BlockLink.UNKNOWN);
     }
 
-    /** Returns the same hashes for every block. */
+    /** Creates a service that returns the given hashes for every block. */
     AcceptAllCrypto(BlockLink link) {
       this.link = link;
     }

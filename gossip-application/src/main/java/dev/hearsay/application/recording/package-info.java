@@ -4,11 +4,11 @@
  * Records a node and replays it.
  *
  * <p>{@link dev.hearsay.application.recording.Recorder} creates a node that writes each step to a
- * file: the input, the time, the answers of its ports and a fingerprint of its effects. {@link
- * dev.hearsay.application.recording.Replay} creates the same node from the file, on the calling
- * thread, without keys or network, and compares its behaviour. {@link
- * dev.hearsay.application.recording.Entry} defines the content of a recording, and {@link
- * dev.hearsay.application.recording.RecordCodec} its encoding.
+ * file: the input, the time, the answers from its ports and a fingerprint of its effects. {@link
+ * dev.hearsay.application.recording.Replay} recreates the node from that file and compares its
+ * behavior with the recording. The replay runs on the calling thread and needs neither keys nor a
+ * network. {@link dev.hearsay.application.recording.Entry} defines the content of a recording, and
+ * {@link dev.hearsay.application.recording.RecordCodec} defines its encoding.
  */
 @NullMarked
 package dev.hearsay.application.recording;

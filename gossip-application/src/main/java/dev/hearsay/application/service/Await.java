@@ -14,13 +14,13 @@ public final class Await {
   private Await() {}
 
   /**
-   * Waits until {@code stage} completes and returns its result. If the stage failed, its exception
-   * is thrown unwrapped, for example {@link UnknownChannelException}.
+   * Waits until {@code stage} completes and returns its result. If the stage failed, its exception,
+   * such as {@link UnknownChannelException}, is thrown unwrapped.
    *
-   * @param timeout how long to wait at most
+   * @param timeout the maximum time to wait
    * @throws TimeoutException if the stage did not complete in time; the command may still be
    *     executed
-   * @throws InterruptedException if the caller is interrupted while it waits
+   * @throws InterruptedException if the caller is interrupted while waiting
    */
   public static <T> T result(CompletionStage<T> stage, Duration timeout)
       throws TimeoutException, InterruptedException {

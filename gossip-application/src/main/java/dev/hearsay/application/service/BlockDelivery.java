@@ -5,9 +5,9 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * A block for a ledger. It counts as unread until {@link #done()} is called, so the limit for
- * unread blocks includes those that the reader holds back, for example because a lower one is
- * missing.
+ * A block delivered to a ledger. It counts as unread until {@link #done()} is called, so the limit
+ * on unread blocks includes blocks that the reader is holding back, for example because an earlier
+ * block is missing.
  */
 public final class BlockDelivery implements BlockNews {
 
@@ -28,17 +28,17 @@ public final class BlockDelivery implements BlockNews {
     return channel;
   }
 
-  /** The number of the block, unsigned. */
+  /** Returns the block number, unsigned. */
   public long number() {
     return number;
   }
 
-  /** The serialized block. */
+  /** Returns the serialized block. */
   public Bytes block() {
     return block;
   }
 
-  /** Marks the block as processed. Further calls have no effect. */
+  /** Marks the block as processed. Subsequent calls have no effect. */
   public void done() {
     receipt.markRead();
   }

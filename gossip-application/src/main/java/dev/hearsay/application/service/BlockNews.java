@@ -3,18 +3,21 @@ package dev.hearsay.application.service;
 
 import dev.hearsay.domain.id.ChannelId;
 
-/** An event of a channel for a ledger: a block, or the news that blocks will not come. */
+/**
+ * A channel event for a ledger: either a block, or a notification that some blocks will never
+ * arrive.
+ */
 public sealed interface BlockNews extends ChainNews permits BlockDelivery, BlockNews.GivenUp {
 
   @Override
   ChannelId channel();
 
   /**
-   * Blocks of this range that were not delivered yet will not be delivered: they are too far
-   * behind, or no peer has them.
+   * A range of skipped blocks. Any block in this range that has not been delivered yet never will
+   * be, because it is too old or no peer has it.
    *
-   * @param from the first number of the range, unsigned
-   * @param to the end of the range, exclusive, unsigned
+   * @param from the start of the range, inclusive and unsigned
+   * @param to the end of the range, exclusive and unsigned
    */
   record GivenUp(ChannelId channel, long from, long to) implements BlockNews {}
 }

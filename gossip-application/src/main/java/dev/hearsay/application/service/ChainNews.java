@@ -4,20 +4,21 @@ package dev.hearsay.application.service;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * An event of a channel for a ledger that stores only blocks whose lower ones are all there: {@link
- * BlockNews}, or blocks above a gap that turned out to be wrong.
+ * A channel event for a ledger that stores a block only after all earlier blocks. It is either a
+ * {@link BlockNews} event or a notification that blocks delivered after a gap turned out to be
+ * wrong.
  */
 public sealed interface ChainNews permits BlockNews, ChainNews.Withdrawn {
 
-  /** The channel. */
+  /** Returns the channel. */
   ChannelId channel();
 
   /**
-   * Delivered blocks of this range belong to a fork: the block below them, which comes next, does
-   * not fit them. Others with these numbers will be delivered.
+   * A range of delivered blocks that belong to a fork. They do not continue the block that precedes
+   * them, which is delivered next. Different blocks with the same numbers will be delivered later.
    *
-   * @param from the first number of the range, unsigned
-   * @param to the end of the range, exclusive, unsigned
+   * @param from the start of the range, inclusive and unsigned
+   * @param to the end of the range, exclusive and unsigned
    */
   record Withdrawn(ChannelId channel, long from, long to) implements ChainNews {}
 }

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Sends commands from the embedder's threads to the node loop. After the node has stopped, every
+ * Sends commands from the application's threads to the node loop. Once the node has stopped, every
  * command fails. Thread-safe.
  */
 final class CommandSender {
@@ -25,7 +25,7 @@ final class CommandSender {
     this.ended = ended;
   }
 
-  /** Sends a command; the stage completes with the reply. */
+  /** Sends a command and returns a stage that completes with the reply. */
   CompletionStage<Reply> request(Command command) {
     if (ended.getAsBoolean()) {
       return CompletableFuture.failedStage(PendingCommands.stopped());
@@ -33,19 +33,19 @@ final class CommandSender {
     long ticket = pending.next();
     CompletionStage<Reply> stage = pending.await(ticket);
     inputs.accept(new Input.Commanded(ticket, command));
-    // The node may have stopped meanwhile, without a reply to this command.
+    // The node may have stopped in the meantime without replying to this command.
     if (ended.getAsBoolean()) {
       pending.fail(ticket);
     }
     return stage;
   }
 
-  /** Whether the node has stopped. */
+  /** Returns whether the node has stopped. */
   boolean hasEnded() {
     return ended.getAsBoolean();
   }
 
-  /** Sends a command; the stage completes when it was executed. */
+  /** Sends a command and returns a stage that completes when it has been executed. */
   CompletionStage<Void> execute(Command command) {
     return request(command).thenAccept(reply -> {});
   }

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Sends messages of the embedder to selected peers. Selection and encoding run on the caller's
+ * Sends the application's messages to selected peers. Selection and encoding run on the caller's
  * thread.
  */
 final class DirectMessages implements IncomingMessage.Answers {
@@ -51,7 +51,7 @@ final class DirectMessages implements IncomingMessage.Answers {
     if (criteria.maxPeers() == 0) {
       return CompletableFuture.completedStage(AckReport.NOBODY);
     }
-    // A message that cannot be encoded is rejected here, not on the node loop.
+    // Encode here so that an invalid message fails on the caller's thread, not on the node loop.
     var ignored = codec.encode(message);
     try {
       return send(message, criteria, candidates(criteria));

@@ -30,147 +30,157 @@ import java.util.function.Predicate;
 public interface FabricGossipApi extends AutoCloseable {
 
   /**
-   * This node as other peers see it: external endpoint, metadata, PKI-ID and its newest alive
-   * message, without the internal endpoint.
+   * Returns this node as other peers see it: its external endpoint, metadata, PKI-ID and latest
+   * heartbeat, but not its internal endpoint.
    */
   NetworkMember selfMembershipInfo();
 
   /**
-   * This node's newest signed state info of a channel; empty if it is not in the channel, and for a
-   * moment after joining. It may be older than the last {@link #updateLedgerHeight}.
+   * Returns this node's latest signed StateInfo for a channel. The result is empty if the node is
+   * not in the channel, and briefly after it joins. It may not yet reflect the last call to {@link
+   * #updateLedgerHeight}.
    */
   Optional<SignedMessage> selfChannelInfo(ChannelId channel);
 
   /**
-   * Sends an unsigned message to peers, best effort: what cannot be delivered is dropped and
-   * counted. The tag is not checked.
+   * Sends an unsigned message to peers on a best-effort basis. Messages that cannot be delivered
+   * are dropped and counted. The tag is not checked.
    *
-   * @param peers their PKI-IDs must be known
-   * @return completes when the message is queued for sending, which does not promise delivery
-   * @throws IllegalArgumentException if a peer has no PKI-ID, or a part of the message is missing
+   * @param peers the recipients, whose PKI-IDs must be known
+   * @return a stage that completes when the message is queued for sending, which does not guarantee
+   *     delivery
+   * @throws IllegalArgumentException if a peer has no PKI-ID, or part of the message is missing
    */
   CompletionStage<Void> send(GossipMessage message, PeerAddress... peers);
 
   /**
-   * Sends a message to some peers and waits for their acknowledgements.
+   * Sends a message to the peers selected by the criteria and collects their acknowledgments.
    *
-   * @param message sent unsigned, with a new nonce
-   * @return the acknowledgements that arrived; fails with {@link NotEnoughPeersException} before
-   *     anything is sent, or with {@link NotEnoughAcksException} afterwards
+   * @param message the message, which is sent unsigned and with a new nonce
+   * @return a stage that completes with the acknowledgments received; it fails with {@link
+   *     NotEnoughPeersException} before anything is sent, or with {@link NotEnoughAcksException}
+   *     afterward
    */
   CompletionStage<AckReport> sendByCriteria(GossipMessage message, SendCriteria criteria);
 
-  /** The living members of all organizations, without this node; empty after {@link #close()}. */
+  /**
+   * Returns the live members of all organizations, excluding this node. The list is empty after
+   * {@link #close()}.
+   */
   List<NetworkMember> peers();
 
   /**
-   * The living and eligible peers of a channel that have not left it, without this node; empty
-   * after {@link #close()}.
+   * Returns the live, eligible peers that are currently in a channel, excluding this node. The list
+   * is empty after {@link #close()}.
    *
-   * @throws UnknownChannelException if the channel was not joined, or was left
+   * @throws UnknownChannelException if the node has not joined the channel or has left it
    */
   List<ChannelPeer> peersOfChannel(ChannelId channel);
 
   /**
-   * Changes the metadata in the next alive messages.
+   * Changes the metadata in future heartbeats.
    *
-   * @throws IllegalArgumentException if it is longer than the setting {@code maxMetadataBytes}
+   * @throws IllegalArgumentException if the metadata is larger than the {@code maxMetadataBytes}
+   *     setting
    */
   CompletionStage<Void> updateMetadata(Bytes metadata);
 
   /**
-   * Reports that the embedder's ledger holds all blocks of a channel below {@code height},
-   * unsigned. They are not delivered any more, and the next state info tells the height to other
-   * peers.
+   * Reports that the application's ledger holds all blocks of a channel below {@code height}, which
+   * is unsigned. These blocks are no longer delivered, and the next StateInfo advertises the height
+   * to other peers.
    */
   CompletionStage<Void> updateLedgerHeight(long height, ChannelId channel);
 
   /**
-   * Replaces the chaincodes in this node's state info of a channel, and publishes it at once.
+   * Replaces the chaincodes in this node's StateInfo for a channel, and publishes the StateInfo
+   * immediately.
    *
-   * @throws IllegalArgumentException if they do not fit into a state info
+   * @throws IllegalArgumentException if the chaincodes do not fit in a StateInfo
    */
   CompletionStage<Void> updateChaincodes(List<Content.Chaincode> chaincodes, ChannelId channel);
 
   /**
-   * Gossips a message of the embedder in its channel: a block, or a leadership message, which is
-   * signed with this node's key on the calling thread. The message is not verified, and this node's
-   * own subscribers do not get it. A block may be published again, and also after it was added to
-   * the ledger.
+   * Gossips a block or a leadership message in its channel on behalf of the application. A
+   * leadership message is signed with this node's key on the calling thread. The message is not
+   * verified, and this node's own subscribers do not receive it. A block may be published more than
+   * once, even after it has been added to the ledger.
    *
-   * @return completes when the message is stored and the queue of blocks to push is short enough,
-   *     so a caller that waits for it publishes no faster than the network forwards; peers that
-   *     accepted nothing for two seconds do not count. Fails with {@link
-   *     java.util.concurrent.RejectedExecutionException} if too many calls wait already, and with
-   *     {@link ForkedBlockException} if a block does not belong to the chain of its channel; it is
-   *     neither stored nor pushed then
+   * @return a stage that completes when the message is stored and the backlog of blocks to push is
+   *     small enough, so a caller that waits for it publishes no faster than the network can
+   *     forward. Peers that have accepted nothing for two seconds are excluded from the backlog.
+   *     The stage fails with {@link java.util.concurrent.RejectedExecutionException} if too many
+   *     calls are already waiting, and with {@link ForkedBlockException} if a block does not belong
+   *     to its channel's chain. In that case, the block is neither stored nor pushed.
    * @throws IllegalArgumentException if the tag does not match the content, the channel is missing,
-   *     or the content is not one that embedders gossip
+   *     or applications may not gossip this type of content
    * @throws dev.hearsay.domain.port.SigningException if this node's key cannot be used
    */
   CompletionStage<Void> gossip(GossipMessage message);
 
   /**
-   * A filter for the peers of a channel whose signed state info satisfies {@code predicate}, for
-   * example because a policy requires a signature of such a peer. It uses the state of the node at
-   * the time of each test, and runs on the thread that tests.
+   * Returns a filter that matches the channel peers whose signed StateInfo satisfies {@code
+   * predicate}. One use is to find peers whose signatures satisfy a policy. Each test uses the
+   * node's current state and runs on the thread that calls the filter.
    *
-   * @throws UnknownChannelException if the channel was not joined, or was left
+   * @throws UnknownChannelException if the node has not joined the channel or has left it
    */
   Predicate<NetworkMember> peerFilter(ChannelId channel, Predicate<PeerSignature> predicate);
 
   /**
-   * Subscribes to verified messages of channels: blocks that others published, pushed state infos,
-   * and leadership messages. The channel need not be joined yet. This is Fabric's {@code Accept}
-   * with {@code passThrough} set to false.
+   * Subscribes to verified channel messages: blocks published by other peers, pushed StateInfo
+   * messages, and leadership messages. The node does not need to have joined the channel yet. This
+   * is Fabric's {@code Accept} with {@code passThrough} set to false.
    *
-   * @throws IllegalArgumentException if the filter names a content that channels do not deliver
+   * @throws IllegalArgumentException if the filter specifies a content type that channels do not
+   *     deliver
    */
   Subscription<ChannelMessage> accept(MessageFilter<ChannelMessage> filter);
 
   /**
-   * Subscribes to messages of other peers as they arrive, before any check, except for handshakes,
-   * acknowledgements and empty messages. This is Fabric's {@code Accept} with {@code passThrough}
-   * set to true.
+   * Subscribes to messages from other peers as they arrive, before they are checked. Handshakes,
+   * acknowledgments and empty messages are excluded. This is Fabric's {@code Accept} with {@code
+   * passThrough} set to true.
    */
   Subscription<IncomingMessage> acceptPassThrough(MessageFilter<IncomingMessage> filter);
 
   /**
-   * Joins a channel, or updates its configuration. A configuration with a lower sequence number
-   * than the current one has no effect; a channel that was left has no current one. The
-   * configuration is trusted. After joining, the channel has no ledger height: see {@link
-   * #updateLedgerHeight}.
+   * Joins a channel or updates its configuration. A configuration with a lower sequence number than
+   * the current one has no effect, but a channel that the node has left has no current
+   * configuration. The configuration is trusted. A newly joined channel has no ledger height until
+   * {@link #updateLedgerHeight} is called.
    *
-   * @return completes when the configuration is in force; fails with {@link
-   *     IllegalArgumentException} if it cannot be used, for example because of a malformed
-   *     certificate
+   * @return a stage that completes when the configuration is in effect; it fails with {@link
+   *     IllegalArgumentException} if the configuration cannot be used, for example because of a
+   *     malformed certificate
    */
   CompletionStage<Void> joinChan(ChannelConfig config);
 
   /**
-   * Leaves a channel and informs its peers. The channel can be joined again. If it is not,
-   * organizations that are in no other channel of this node are no longer trusted after two publish
-   * intervals. Calls to join and to leave take effect in the order in which they were made.
+   * Leaves a channel and notifies its peers. The channel can be joined again. Otherwise, after two
+   * publish intervals, the node stops trusting organizations that are not in any of its other
+   * channels. Joins and leaves take effect in the order in which they were called.
    */
   CompletionStage<Void> leaveChan(ChannelId channel);
 
   /**
-   * Validates the identities that satisfy {@code suspect} again. Those that fail are removed, with
-   * their membership and connections; so are unused ones. The predicate runs on the caller's
-   * thread.
+   * Revalidates the identities that satisfy {@code suspect}. Identities that fail validation or are
+   * unused are removed, along with their membership and connections. The predicate runs on the
+   * caller's thread.
    *
-   * @return completes when the validation has started: its results show a little later
+   * @return a stage that completes when validation has started; the results become visible shortly
+   *     afterward
    */
   CompletionStage<Void> suspectPeers(Predicate<ValidatedIdentity> suspect);
 
-  /** All known identities, including that of this node. */
+  /** Returns all known identities, including this node's own. */
   List<ValidatedIdentity> identityInfo();
 
-  /** Whether a peer is known to belong to this node's organization. */
+  /** Returns whether a peer is known to belong to this node's organization. */
   boolean isInMyOrg(PkiId peer);
 
   /**
-   * Stops the node and closes its links. Further calls have no effect. This is Fabric's {@code
+   * Stops the node and closes its links. Subsequent calls have no effect. This is Fabric's {@code
    * Stop}.
    */
   @Override

@@ -4,19 +4,19 @@ package dev.hearsay.application.service;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * A block was not published, because it does not belong to the chain of its channel: this node
- * knows another block with its number, or its neighbours do not match. Somebody else has published
- * at the same time.
+ * Thrown when a block is not published because it does not belong to its channel's chain. Either
+ * this node has a different block with the same number, or the block does not match its neighbors.
+ * This means that another publisher was active at the same time.
  */
 public final class ForkedBlockException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates the exception.
+   * Creates an exception for the given block.
    *
-   * @param number the number of the block, unsigned
-   * @param detail what is wrong with it
+   * @param number the block number, unsigned
+   * @param detail a description of the problem
    */
   public ForkedBlockException(ChannelId channel, long number, String detail) {
     super(

@@ -18,50 +18,51 @@ import java.util.concurrent.CompletionStage;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running gossip node: the API for embedders. Thread-safe.
+ * The API through which an application uses a running gossip node. Thread-safe.
  *
  * <p>The methods of Fabric's {@code gossipSvc} are inherited from {@link FabricGossipApi}. The
- * methods declared here are Hearsay's additions. A wrapper must forward the default methods, too:
+ * methods declared here are Hearsay's additions. A wrapper must also forward the default methods:
  * {@link #limitStoredBlocks} and {@link #queuedMessages} fail by default, and {@link #serveBlocks}
  * only logs a warning.
  *
  * <p>Queries return the state after the node's last step and never block. Commands return a stage
- * that completes when the next query shows their effect; {@link Await} waits for it. A stage fails
- * with {@link IllegalStateException} if the node has stopped, and with {@link
- * UnknownChannelException} if the command names a channel that was not joined or was left. Invalid
- * arguments are rejected at once with {@link IllegalArgumentException}. Code of the embedder, such
- * as predicates and consumers, never runs on the node's own thread.
+ * that completes once their effect is visible to queries. Use {@link Await} to wait for it. A stage
+ * fails with {@link IllegalStateException} if the node has stopped, and with {@link
+ * UnknownChannelException} if the command refers to a channel that the node has not joined or has
+ * left. Invalid arguments are rejected immediately with {@link IllegalArgumentException}.
+ * Application code, such as predicates and consumers, never runs on the node's own thread.
  */
 public interface GossipService extends FabricGossipApi, AutoCloseable {
 
   /**
-   * Like {@link #updateLedgerHeight(long, ChannelId)}, for a ledger from an earlier run: this node
-   * does not know its last block, but rejects a next one that does not continue it.
+   * Reports the height like {@link #updateLedgerHeight(long, ChannelId)}, for a ledger from an
+   * earlier run. The node has not seen the ledger's last block, but uses its hash to reject a next
+   * block that does not continue the chain.
    *
-   * @param lastHash the hash of the last block, as {@link
-   *     dev.hearsay.domain.port.MessageCryptoService#linkOf} returns it; empty if it is not known
+   * @param lastHash the hash of the last block as returned by {@link
+   *     dev.hearsay.domain.port.MessageCryptoService#linkOf}, or empty if unknown
    */
   default CompletionStage<Void> updateLedgerHeight(long height, Bytes lastHash, ChannelId channel) {
     return updateLedgerHeight(height, channel);
   }
 
   /**
-   * Reports a new ledger height after each block or group of blocks. It costs less than {@link
-   * #updateLedgerHeight(long, Bytes, ChannelId)}, since nobody waits for it: the node may take it
-   * together with what it gets next, at most 50 ms later.
+   * Reports a new ledger height after each block or batch of blocks. This is cheaper than {@link
+   * #updateLedgerHeight(long, Bytes, ChannelId)} because the caller does not wait for it, so the
+   * node can handle it together with its next input, at most 50 ms later.
    *
-   * @param lastHash the hash of the last block; empty if it is not known
+   * @param lastHash the hash of the last block, or empty if unknown
    */
   default void ledgerGrew(long height, Bytes lastHash, ChannelId channel) {
     var ignored = updateLedgerHeight(height, lastHash, channel);
   }
 
   /**
-   * Limits the bytes of the blocks that all channels together store for other peers, beside the
-   * limit of each channel in the settings. When there are more, the channel that uses most drops
-   * its oldest blocks. Without this call, it is an eighth of the heap.
+   * Limits the total size of the blocks that all channels keep for other peers. This applies in
+   * addition to the per-channel limit in the settings. When the limit is exceeded, the channel that
+   * uses the most memory drops its oldest blocks. The default is one eighth of the heap.
    *
-   * @throws IllegalArgumentException if it is negative
+   * @throws IllegalArgumentException if {@code maxBytes} is negative
    * @throws UnsupportedOperationException if this implementation has no such limit
    */
   default CompletionStage<Void> limitStoredBlocks(long maxBytes) {
@@ -69,11 +70,11 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   }
 
   /**
-   * Gossips a block, like {@link #gossip(GossipMessage)}. The node does not deliver it to its own
-   * subscribers: {@link dev.hearsay.application.ledger.LedgerFollower#publish} also appends it to
-   * the ledger.
+   * Gossips a block, like {@link #gossip(GossipMessage)}. The node does not deliver the block to
+   * its own subscribers. To append it to the ledger as well, use {@link
+   * dev.hearsay.application.ledger.LedgerFollower#publish}.
    *
-   * @param number the number of the block, unsigned
+   * @param number the block number, unsigned
    * @param block the serialized block
    */
   default CompletionStage<Void> gossipBlock(ChannelId channel, long number, Bytes block) {
@@ -82,28 +83,29 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   }
 
   /**
-   * Subscribes to the blocks of a channel for a ledger. Each block counts as unread until {@link
-   * BlockDelivery#done()}. While too many are unread, only the lowest missing blocks are still
-   * delivered. If the channel stops waiting for a block, the reader gets {@link BlockNews.GivenUp}.
-   * If a block above a gap turns out to belong to a fork, the right one with the same number is
-   * delivered as well. The channel need not be joined yet.
+   * Subscribes to a channel's blocks on behalf of a ledger. Each block counts as unread until
+   * {@link BlockDelivery#done()} is called. While too many blocks are unread, only the lowest
+   * missing blocks are delivered. If the channel stops waiting for a block, the reader receives
+   * {@link BlockNews.GivenUp}. If a block after a gap turns out to belong to a fork, the correct
+   * block with the same number is delivered as well. The node does not need to have joined the
+   * channel yet.
    */
   Subscription<BlockNews> acceptBlocks(ChannelId channel);
 
   /**
-   * Like {@link #acceptBlocks}, but the reader also learns which blocks belong to a fork, before
-   * the right ones are delivered.
+   * Subscribes like {@link #acceptBlocks}, but also tells the reader which blocks belong to a fork
+   * before the correct blocks are delivered.
    */
   default Subscription<? extends ChainNews> acceptChain(ChannelId channel) {
     return acceptBlocks(channel);
   }
 
   /**
-   * Sets the ledger from which old blocks of a channel are read for other peers, instead of an
-   * earlier one. Without one, they only get blocks that the node has in memory. {@link
-   * dev.hearsay.application.ledger.LedgerFollower} does this for its ledger.
+   * Sets the ledger from which a channel's old blocks are served to other peers, replacing any
+   * previous ledger. Without a ledger, peers receive only the blocks that the node has in memory.
+   * {@link dev.hearsay.application.ledger.LedgerFollower} calls this for its own ledger.
    *
-   * <p>The default cannot serve the ledger, and logs a warning that says so.
+   * <p>The default implementation cannot serve the ledger and logs a warning.
    */
   default void serveBlocks(ChannelId channel, BlockReader ledger) {
     LoggerFactory.getLogger(GossipService.class)
@@ -115,37 +117,39 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   }
 
   /**
-   * The number of messages that this node has queued for each peer, because the peer or the network
-   * is slower than the node; peers without any are left out.
+   * Returns the number of messages that this node has queued for each peer because the peer or the
+   * network cannot keep up. Peers with no queued messages are omitted.
    *
-   * @return fails with {@link UnsupportedOperationException} if this implementation has no queues
+   * @return a stage with the counts; it fails with {@link UnsupportedOperationException} if this
+   *     implementation has no queues
    */
   default CompletionStage<Map<PkiId, Integer>> queuedMessages() {
     return CompletableFuture.failedStage(new UnsupportedOperationException("queuedMessages"));
   }
 
-  /** Connects to a bootstrap or anchor peer, and retries until it answers. */
+  /** Connects to a bootstrap or anchor peer, retrying until it responds. */
   CompletionStage<Void> connect(Seed seed);
 
   /**
-   * The listener for this node's events. Components above gossip report their own events to it,
-   * such as commits and private data, so that they appear under Fabric's metric names, too.
+   * Returns the listener for this node's events. Components built on top of gossip report their own
+   * events to it, such as commits and private data handling, so that those also appear under
+   * Fabric's metric names.
    */
   GossipMetrics metrics();
 
-  /** The state of the node after its last step. */
+  /** Returns the state of the node after its last step. */
   NodeView view();
 
   /**
-   * Completes after {@link #close()}, or exceptionally, with what was thrown, if a bug ended the
-   * node. Pending commands have failed by then. Dependent stages may run on the node's own thread,
-   * so they must be brief.
+   * Returns a stage that completes after {@link #close()}, or completes exceptionally with the
+   * cause if a bug stopped the node. All pending commands have failed by then. Dependent stages may
+   * run on the node's own thread, so they must finish quickly.
    */
   CompletionStage<Void> termination();
 
   /**
-   * Whether the node has failed. Unlike {@link #termination()}, a running node answers this before
-   * it cleans up, and even when the heap is exhausted.
+   * Returns whether the node has failed. A running node reports a failure here before it cleans up,
+   * and even when the heap is exhausted, which is not true of {@link #termination()}.
    */
   default boolean hasFailed() {
     return termination().toCompletableFuture().isCompletedExceptionally();

@@ -9,44 +9,45 @@ import dev.hearsay.domain.block.BlockSettings;
 import dev.hearsay.domain.connection.ConnectionSettings;
 
 /**
- * How much of the heap a node uses for blocks. Every limit in bytes gets a share of the heap as its
- * upper bound, so that a node in a small container keeps less instead of running out of memory.
- * With the default settings nothing changes from 1 GiB on.
+ * The limits on how much of the heap a node uses for blocks. Every byte limit is capped at a
+ * fraction of the heap, so that a node in a small container buffers less instead of running out of
+ * memory. With the default settings, the caps have no effect on heaps of 1 GiB or more.
  *
  * @param heapBytes the maximum size of the heap
  */
 @InternalApi
 public record HeapLimits(long heapBytes) {
 
-  /** The heap of this process. */
+  /** Returns the limits for this process's heap. */
   public static HeapLimits ofThisProcess() {
     return new HeapLimits(Runtime.getRuntime().maxMemory());
   }
 
-  /** The bytes of the blocks that all channels together store for other peers. */
+  /** Returns the maximum total size of the blocks that all channels keep for other peers. */
   long storedBlocks() {
     return heapBytes / 8;
   }
 
   /**
-   * The size of the largest block: on its way through the node there are several copies of it.
+   * Returns the maximum block size, allowing for the several copies of a block that exist as it
+   * passes through the node.
    *
-   * @param configured the limit if the heap permits it
+   * @param configured the limit to use if the heap is large enough
    */
   public int largestBlock(int configured) {
     return atMost(10, configured);
   }
 
   /**
-   * The size of the largest message that is received. It can contain several blocks.
+   * Returns the maximum size of a received message, which can contain several blocks.
    *
-   * @param configured the limit if the heap permits it
+   * @param configured the limit to use if the heap is large enough
    */
   public int largestMessage(int configured) {
     return atMost(4, configured);
   }
 
-  /** The settings with lower limits where the heap requires it. */
+  /** Returns the settings with their limits lowered as needed to fit the heap. */
   NodeSettings applyTo(NodeSettings settings) {
     return settings
         .with(limited(settings.connections()))
@@ -54,7 +55,7 @@ public record HeapLimits(long heapBytes) {
         .with(limited(settings.service()));
   }
 
-  /** The queues of each peer, and what arrives before it is handled. */
+  /** Caps the per-peer send queues and the incoming data that has not been handled yet. */
   private ConnectionSettings limited(ConnectionSettings settings) {
     ConnectionSettings.Lanes lanes = settings.lanes();
     return settings
@@ -70,7 +71,7 @@ public record HeapLimits(long heapBytes) {
                 lanes.messages(), atMost(32, lanes.lightBytes()), atMost(16, lanes.blockBytes())));
   }
 
-  /** The blocks in verification, and the largest block. */
+  /** Caps the blocks under verification and the maximum block size. */
   private BlockSettings limited(BlockSettings settings) {
     BlockSettings.Checks checks = settings.checks();
     return settings.with(limited ->
@@ -82,7 +83,7 @@ public record HeapLimits(long heapBytes) {
                 atMost(16, checks.maxBytes())));
   }
 
-  /** What publishers and subscribers hold back. */
+  /** Caps the backlogs of publishers and subscribers. */
   private ServiceSettings limited(ServiceSettings settings) {
     return settings.with(limited -> {
       limited.unpushed = limited(32, settings.unpushed());

@@ -8,8 +8,8 @@ import dev.hearsay.domain.message.ReceivedMessage;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A message as it arrived: its tag, its signature and the permissions of its sender are not
- * checked. Only the identity of the sender is verified.
+ * A message exactly as it arrived. Only the sender's identity has been verified. The tag, the
+ * signature and the sender's permissions have not been checked.
  */
 public final class IncomingMessage {
 
@@ -21,33 +21,33 @@ public final class IncomingMessage {
     this.answers = answers;
   }
 
-  /** Sends answers to the peer that a message came from. */
+  /** Sends responses to the peer that sent a message. */
   interface Answers {
     CompletionStage<Void> respond(ReceivedMessage to, GossipMessage message);
 
     CompletionStage<Void> acknowledge(ReceivedMessage message, String error);
   }
 
-  /** The message, its bytes, and the connection on which it arrived. */
+  /** Returns the message, its bytes, and the connection on which it arrived. */
   public ReceivedMessage received() {
     return received;
   }
 
-  /** The content of the message. */
+  /** Returns the content of the message. */
   public Content content() {
     return received.content();
   }
 
-  /** The sender and its verified handshake. */
+  /** Returns the sender and its verified handshake. */
   public ConnectionInfo from() {
     return received.from();
   }
 
   /**
-   * Answers on the connection on which the message arrived, unsigned. Never dials: without a
-   * connection to that peer the answer is dropped and counted.
+   * Sends an unsigned response on the connection on which the message arrived. This never opens a
+   * new connection. If the peer is no longer connected, the response is dropped and counted.
    *
-   * @return completes when the answer is queued for sending
+   * @return a stage that completes when the response is queued for sending
    */
   public CompletionStage<Void> respond(GossipMessage message) {
     return answers.respond(received, message);
@@ -56,7 +56,7 @@ public final class IncomingMessage {
   /**
    * Acknowledges the message.
    *
-   * @param error why its processing failed; empty for success
+   * @param error the reason why processing failed, or empty on success
    */
   public CompletionStage<Void> acknowledge(String error) {
     return answers.acknowledge(received, error);

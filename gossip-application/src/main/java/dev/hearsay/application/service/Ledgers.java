@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The embedder's ledgers, from which old blocks are read for other peers. Thread-safe. */
+/** The application's ledgers, from which old blocks are served to other peers. Thread-safe. */
 final class Ledgers {
 
   private static final Logger LOG = LoggerFactory.getLogger(Ledgers.class);
@@ -21,7 +21,10 @@ final class Ledgers {
     readers.put(channel, ledger);
   }
 
-  /** The ledger of a channel. It never throws, and has no blocks if the embedder gave none. */
+  /**
+   * Returns a reader for a channel's ledger. The reader never throws, and finds no blocks if the
+   * application has not registered a ledger.
+   */
   BlockReader of(ChannelId channel) {
     BlockReader ledger = readers.getOrDefault(channel, number -> Optional.empty());
     return number -> read(ledger, channel, number);

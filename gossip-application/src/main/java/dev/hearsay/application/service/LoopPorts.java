@@ -8,12 +8,12 @@ import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.Scheduler;
 
 /**
- * The adapters of a running node's loop. Timers and offloaded jobs return to the node that uses
+ * The adapters for a running node's loop. Timers and offloaded jobs return to the node that uses
  * them, so these two ports are supplied as factories.
  *
- * @param offload creates what runs the node's slow work
+ * @param offload creates the offload that runs the node's slow work
  * @param timers creates the node's scheduler
- * @param randomness used by this node only
+ * @param randomness a source of random numbers that only this node uses
  */
 public record LoopPorts(OffloadFactory offload, SchedulerFactory timers, Randomness randomness) {
 
@@ -27,11 +27,14 @@ public record LoopPorts(OffloadFactory offload, SchedulerFactory timers, Randomn
   /** Creates the {@link Scheduler} of a node. */
   @FunctionalInterface
   public interface SchedulerFactory {
-    /** Returns a scheduler that puts its due timers into {@code inbox}. */
+    /** Returns a scheduler that puts expired timers into {@code inbox}. */
     Scheduler<Input.TimerDue> create(NodeInbox inbox);
   }
 
-  /** The threads of {@code runtime}, the system clock, and secure random numbers. */
+  /**
+   * Returns adapters that use the threads of {@code runtime}, the system clock, and secure random
+   * numbers.
+   */
   public static LoopPorts defaults(NodeRuntime runtime) {
     return new LoopPorts(
         inbox -> runtime.offload().forNode(inbox.node(), inbox::isEmpty, inbox::put, inbox::fail),

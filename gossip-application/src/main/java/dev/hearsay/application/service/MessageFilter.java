@@ -9,37 +9,37 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Selects the messages of a subscription. The node applies {@code interest}. The predicate runs on
- * the thread that reads the subscription, so messages that it rejects have taken space in the
- * queue.
+ * A filter that selects the messages of a subscription. The node applies {@code interest}. The
+ * predicate runs on the thread that reads the subscription, so messages that it rejects still take
+ * up space in the queue.
  *
- * @param interest content types and channel
- * @param predicate a further condition
- * @param <T> the messages of the subscription
+ * @param interest the content types and channel to select
+ * @param predicate an additional condition
+ * @param <T> the type of the subscription's messages
  */
 public record MessageFilter<T>(Interest interest, Predicate<? super T> predicate) {
 
-  /** Selects all messages. */
+  /** Returns a filter that selects all messages. */
   public static <T> MessageFilter<T> everything() {
     return new MessageFilter<>(Interest.EVERYTHING, message -> true);
   }
 
-  /** Selects the blocks of a channel, both pushed and pulled. */
+  /** Returns a filter that selects a channel's blocks, both pushed and pulled. */
   public static MessageFilter<ChannelMessage> blocksOf(ChannelId channel) {
     return MessageFilter.<ChannelMessage>everything().in(channel).saying(Content.DataMessage.class);
   }
 
   /**
-   * Restricts this filter to one channel. It then excludes state infos of {@link
-   * GossipService#acceptPassThrough}, since they name no channel.
+   * Restricts this filter to one channel. With {@link GossipService#acceptPassThrough}, this
+   * excludes StateInfo messages, because they do not contain a channel name.
    */
   public MessageFilter<T> in(ChannelId channel) {
     return new MessageFilter<>(new Interest(interest.contents(), channel), predicate);
   }
 
-  /** Restricts this filter to these content types. */
+  /** Restricts this filter to the given content types. */
   @SafeVarargs
-  @SuppressWarnings("varargs") // the array is only read
+  @SuppressWarnings("varargs") // The array is only read.
   public final MessageFilter<T> saying(Class<? extends Content>... contents) {
     return new MessageFilter<>(new Interest(List.of(contents), interest.channel()), predicate);
   }

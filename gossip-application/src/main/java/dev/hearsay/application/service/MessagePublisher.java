@@ -20,12 +20,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Publishes messages of the embedder: checks, encodes and signs them on the caller's thread. Limits
- * the bytes of callers that do not wait for the stages.
+ * Publishes the application's messages, checking, encoding and signing them on the caller's thread.
+ * It limits the bytes in flight in case callers do not wait for the returned stages.
  */
 final class MessagePublisher {
 
-  /** The limit, as a multiple of the bytes that may wait to be pushed. */
+  /** The limit on bytes in flight, as a multiple of the maximum push backlog. */
   private static final int OPEN_BYTES_FACTOR = 4;
 
   private final MessageCodec codec;
@@ -75,8 +75,8 @@ final class MessagePublisher {
   }
 
   /**
-   * The node itself creates messages about membership, identities and state; others are sent to
-   * single peers.
+   * Returns whether applications may gossip this content. The node creates membership, identity and
+   * StateInfo messages itself, and the remaining types are sent to individual peers.
    */
   private static boolean isGossiped(Content content) {
     return content instanceof Content.DataMessage || content instanceof Content.LeadershipMessage;

@@ -5,21 +5,24 @@ import dev.hearsay.application.node.Input;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.Scheduler;
 
-/** The input queue of a running node, to which timers and offloaded jobs return. Thread-safe. */
+/**
+ * The input queue of a running node, which receives its expired timers and the results of its
+ * offloaded jobs. Thread-safe.
+ */
 public interface NodeInbox {
 
-  /** The PKI-ID of the node. */
+  /** Returns the PKI-ID of the node. */
   PkiId node();
 
   /** Queues an input for the node's thread. */
   void put(Input input);
 
-  /** Whether no input is waiting. */
+  /** Returns whether no inputs are pending. */
   boolean isEmpty();
 
-  /** Stops the node because an offloaded job has thrown. */
+  /** Stops the node because an offloaded job threw an exception or error. */
   void fail(Throwable bug);
 
-  /** The queue's own timers, which need no additional thread. */
+  /** Returns the queue's built-in scheduler, which needs no additional thread. */
   Scheduler<Input.TimerDue> timers();
 }

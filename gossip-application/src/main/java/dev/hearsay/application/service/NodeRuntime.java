@@ -5,7 +5,7 @@ import dev.hearsay.application.loop.OffloadPool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that all nodes of a process share for slow work.
+ * The threads that all nodes in a process share for slow work.
  *
  * <p>Close it after the nodes.
  */
@@ -15,11 +15,14 @@ public final class NodeRuntime implements AutoCloseable {
 
   private final OffloadPool offload;
 
-  /** Memory that lets a node report an {@link OutOfMemoryError} although the heap is full. */
-  @SuppressWarnings("UnusedVariable") // it only occupies memory
+  /**
+   * Reserved memory that lets a node report an {@link OutOfMemoryError} even though the heap is
+   * full.
+   */
+  @SuppressWarnings("UnusedVariable") // It exists only to occupy memory.
   private volatile byte @Nullable [] reserve = new byte[RESERVE_BYTES];
 
-  /** Starts one thread for slow work per processor, at least two. */
+  /** Starts one thread per CPU for slow work, with a minimum of two. */
   public NodeRuntime() {
     this(OffloadPool.defaultThreads());
   }

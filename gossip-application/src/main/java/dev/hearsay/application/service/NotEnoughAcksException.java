@@ -3,14 +3,14 @@ package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.AckReport;
 
-/** A message was sent, but fewer peers acknowledged it than required. */
+/** Thrown when a message was sent, but fewer peers acknowledged it than required. */
 public final class NotEnoughAcksException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   private final transient AckReport report;
 
-  /** Creates the exception for a send that ended with {@code report}. */
+  /** Creates an exception for a send that completed with {@code report}. */
   public NotEnoughAcksException(SendCriteria criteria, AckReport report) {
     super(
         "%s acknowledgements are needed%s: %s"
@@ -18,7 +18,7 @@ public final class NotEnoughAcksException extends RuntimeException {
     this.report = report;
   }
 
-  /** The acknowledgements that arrived. */
+  /** Returns the acknowledgments that were received. */
   public AckReport report() {
     return report;
   }

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
-/** Fewer peers satisfy the criteria of a send than must acknowledge it. Nothing was sent. */
+/**
+ * Thrown when fewer peers satisfy the send criteria than are required to acknowledge the message.
+ * Nothing was sent.
+ */
 public final class NotEnoughPeersException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   private final int found;
 
-  /** Creates the exception for a send for which only {@code found} peers qualify. */
+  /** Creates an exception for a send for which only {@code found} peers qualify. */
   public NotEnoughPeersException(SendCriteria criteria, int found) {
     super(
         "%s acknowledgements are needed%s, but %s peers satisfy the criteria"
@@ -16,7 +19,7 @@ public final class NotEnoughPeersException extends RuntimeException {
     this.found = found;
   }
 
-  /** The number of peers that satisfy the criteria. */
+  /** Returns the number of peers that satisfy the criteria. */
   public int found() {
     return found;
   }

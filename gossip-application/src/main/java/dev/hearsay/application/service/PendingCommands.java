@@ -11,22 +11,25 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The commands that wait for a reply of the node. Thread-safe. */
+/** The commands that are waiting for a reply from the node. Thread-safe. */
 final class PendingCommands {
 
-  /** Runs dependent stages, which may block. A thread of the common pool would have to be woken. */
+  /**
+   * Runs dependent stages, which may block. Using the common pool would require waking one of its
+   * threads.
+   */
   private static final Executor DEPENDENTS =
       task -> Thread.ofVirtual().name("hearsay-reply").start(task);
 
   private final AtomicLong last = new AtomicLong();
   private final Map<Long, CompletableFuture<Reply>> waiting = new ConcurrentHashMap<>();
 
-  /** A new, unique number. */
+  /** Returns a new, unique number. */
   long next() {
     return last.incrementAndGet();
   }
 
-  /** The stage of a command. It fails with an exception if the node rejects the command. */
+  /** Registers a command and returns its stage, which fails if the node rejects the command. */
   CompletionStage<Reply> await(long ticket) {
     CompletableFuture<Reply> stage = new CompletableFuture<>();
     waiting.put(ticket, stage);
@@ -34,8 +37,8 @@ final class PendingCommands {
   }
 
   /**
-   * Completes the stage of a command, asynchronously, so that dependent stages do not run on the
-   * node's thread.
+   * Completes a command's stage asynchronously, so that dependent stages do not run on the node's
+   * thread.
    */
   void replied(long ticket, Reply reply) {
     CompletableFuture<Reply> stage = waiting.remove(ticket);
@@ -61,7 +64,7 @@ final class PendingCommands {
     };
   }
 
-  /** Fails a command, because the node has stopped. */
+  /** Fails a command because the node has stopped. */
   void fail(long ticket) {
     CompletableFuture<Reply> stage = waiting.remove(ticket);
     if (stage != null) {
@@ -69,7 +72,7 @@ final class PendingCommands {
     }
   }
 
-  /** Fails all pending commands, because the node has stopped. */
+  /** Fails all pending commands because the node has stopped. */
   void failAll() {
     List.copyOf(waiting.keySet()).forEach(this::fail);
   }

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
 /**
- * Adds up what a subscriber has read, and reports it each time a sixteenth of the limit for unread
- * messages is reached. Thread-safe.
+ * Accumulates what a subscriber has read, and reports the total each time it reaches one sixteenth
+ * of the limit on unread messages. Thread-safe.
  */
 final class ReadReceipts {
 
@@ -31,7 +31,7 @@ final class ReadReceipts {
     this.otherStep = settings.unreadMessages().part(PARTS);
   }
 
-  /** Adds what was read, and reports the sum if it is large enough. */
+  /** Adds messages that were read, and reports the total if it has reached the threshold. */
   void add(boolean isBlock, Load load, BiConsumer<Load, Load> report) {
     Sum after = sum.updateAndGet(before -> before.plus(isBlock, load));
     if (isLargeEnough(after) && sum.compareAndSet(after, Sum.ZERO)) {
@@ -39,7 +39,10 @@ final class ReadReceipts {
     }
   }
 
-  /** If another reader adds at the same moment, that reader reports. */
+  /**
+   * Returns whether the total should be reported. If another reader adds to it concurrently, that
+   * reader reports it instead.
+   */
   private boolean isLargeEnough(Sum read) {
     return reaches(read.blocks(), blockStep) || reaches(read.others(), otherStep);
   }

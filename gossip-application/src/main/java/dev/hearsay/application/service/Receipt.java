@@ -5,7 +5,7 @@ import dev.hearsay.application.node.Load;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
-/** Reports once that a message was read or processed. Thread-safe. */
+/** Reports, at most once, that a message was read or processed. Thread-safe. */
 final class Receipt {
 
   private final ReadReceipts receipts;
@@ -15,7 +15,9 @@ final class Receipt {
   private final AtomicBoolean marked = new AtomicBoolean();
 
   /**
-   * @param report gets the sums for blocks and for other messages
+   * Creates a receipt for one message.
+   *
+   * @param report receives the totals for blocks and for other messages
    */
   Receipt(ReadReceipts receipts, boolean isBlock, int bytes, BiConsumer<Load, Load> report) {
     this.receipts = receipts;

@@ -66,7 +66,7 @@ public final class RunningNode implements GossipService {
   private static final String LOGGER_PREFIX = "hearsay.node.";
   private static final long STOP_MILLIS = 5_000;
 
-  /** Upper bound for the parts of a state info other than its chaincodes. */
+  /** An upper bound on the size of a StateInfo, excluding its chaincodes. */
   private static final int MAX_BYTES_BESIDE_CHAINCODES = 1_024;
 
   private final NodePorts ports;
@@ -87,19 +87,18 @@ public final class RunningNode implements GossipService {
   private volatile boolean failed;
 
   /**
-   * Starts a node. It accepts connections when this method returns.
+   * Starts a node. The node is accepting connections when this method returns.
    *
-   * <p>If the heap is smaller than 1 GiB, limits in bytes are lowered so that the node can live
-   * with it.
+   * <p>If the heap is smaller than 1 GiB, the byte limits in the settings are lowered to fit.
    *
-   * <p>The node logs its events for an operator, unless a listener in {@code ports} {@link
-   * GossipMetrics#replacesLog replaces} that. The logger is called {@code hearsay.node.} and the
-   * name in the node's certificate, with hyphens for dots, since log formats shorten what is before
-   * the last dot.
+   * <p>The node logs its events for the operator, unless a listener in {@code ports} {@link
+   * GossipMetrics#replacesLog replaces} that log. The logger name is {@code hearsay.node.} followed
+   * by the name in the node's certificate. Dots in that name become hyphens, because log formats
+   * abbreviate everything before the last dot.
    *
-   * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter lacks.
+   * <p>A warning is always logged for each {@link SecurityCheck} that the crypto adapter omits.
    *
-   * @param self how the node describes itself
+   * @param self the node's description of itself
    * @throws dev.hearsay.domain.port.CommException if the transport cannot start
    */
   public static RunningNode start(
@@ -108,8 +107,8 @@ public final class RunningNode implements GossipService {
   }
 
   /**
-   * Like {@link #start(NodeSettings, SelfDescription, NodePorts, NodeRuntime)}, with a node created
-   * by {@code maker}.
+   * Starts a node like {@link #start(NodeSettings, SelfDescription, NodePorts, NodeRuntime)}, using
+   * {@code maker} to create it.
    */
   public static RunningNode start(
       NodeSettings settings,
@@ -121,8 +120,8 @@ public final class RunningNode implements GossipService {
   }
 
   /**
-   * Like {@link #start(NodeSettings, SelfDescription, NodePorts, NodeRuntime, NodeMaker)}, with
-   * other adapters for slow work, timers and random numbers.
+   * Starts a node like {@link #start(NodeSettings, SelfDescription, NodePorts, NodeRuntime,
+   * NodeMaker)}, with custom adapters for slow work, timers and random numbers.
    */
   public static RunningNode start(
       NodeSettings settings,
@@ -239,7 +238,7 @@ public final class RunningNode implements GossipService {
     thread.fail(bug);
   }
 
-  /** Allocates nothing. */
+  /** Marks the node as failed without allocating memory. */
   private void markFailed() {
     failed = true;
     runtime.releaseMemoryReserve();
@@ -277,12 +276,14 @@ public final class RunningNode implements GossipService {
     subscriptions.endAll();
   }
 
-  /** Whether the node executes no more commands. */
+  /** Returns whether the node has stopped executing commands. */
   private boolean hasEnded() {
     return closed.get() || node.view().stopped();
   }
 
-  /** Passes what the node says to pending commands and subscriptions. Called on its thread. */
+  /**
+   * Routes the node's outputs to pending commands and subscriptions. Called on the node's thread.
+   */
   private void said(Output output) {
     if (output instanceof Output.Replied(long ticket, Reply reply)) {
       pending.replied(ticket, reply);
@@ -423,7 +424,8 @@ public final class RunningNode implements GossipService {
   }
 
   /**
-   * Other peers reject a state info that is too large, and would remove this node from the channel.
+   * Checks that the chaincodes fit in a StateInfo. Other peers would reject an oversized StateInfo
+   * and drop this node from the channel.
    */
   private void requireFits(List<Content.Chaincode> chaincodes) {
     Content.Properties properties = new Content.Properties(0, false, chaincodes);
@@ -515,7 +517,7 @@ public final class RunningNode implements GossipService {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    // Not sent as other commands are, because those fail once the node is closed.
+    // Queue this directly, because the usual path fails once the node is closed.
     put(new Input.Commanded(0, new Command.Stop()));
     try {
       thread.join(STOP_MILLIS);

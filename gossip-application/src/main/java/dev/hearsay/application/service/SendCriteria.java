@@ -7,14 +7,16 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * Selects the peers of a message that must be acknowledged.
+ * The criteria that select the recipients of a message that must be acknowledged.
  *
- * @param timeout how long each peer may take to acknowledge, including the time to connect
- * @param minAck how many peers must acknowledge. The send ends as soon as so many have. With 0 it
- *     waits for all answers and never fails
- * @param maxPeers to how many peers it is sent, chosen at random; with 0 nothing is sent
- * @param filter which members qualify; runs on the caller's thread
- * @param channel whose peers qualify; {@link ChannelId#NONE} for all living members
+ * @param timeout the time that each peer has to acknowledge the message, including the time to
+ *     connect
+ * @param minAck the number of peers that must acknowledge the message. The send completes as soon
+ *     as that many have. With 0, it waits for all responses and never fails.
+ * @param maxPeers the maximum number of recipients, which are chosen at random; with 0, nothing is
+ *     sent
+ * @param filter selects the members that qualify; runs on the caller's thread
+ * @param channel the channel whose peers qualify, or {@link ChannelId#NONE} for all live members
  */
 public record SendCriteria(
     Duration timeout,
@@ -24,10 +26,10 @@ public record SendCriteria(
     ChannelId channel) {
 
   /**
-   * Checks the values.
+   * Validates the values.
    *
    * @throws IllegalArgumentException if a number is negative, {@code minAck} exceeds {@code
-   *     maxPeers}, or the timeout is not positive although peers are asked
+   *     maxPeers}, or {@code maxPeers} is positive but the timeout is not
    */
   public SendCriteria {
     if (minAck < 0 || maxPeers < 0) {
@@ -43,17 +45,17 @@ public record SendCriteria(
     }
   }
 
-  /** Criteria for which all living members qualify. */
+  /** Returns criteria that match all live members. */
   public static SendCriteria of(Duration timeout, int minAck, int maxPeers) {
     return new SendCriteria(timeout, minAck, maxPeers, member -> true, ChannelId.NONE);
   }
 
-  /** The same criteria for the peers of a channel. */
+  /** Returns a copy that is restricted to the peers in a channel. */
   public SendCriteria in(ChannelId name) {
     return new SendCriteria(timeout, minAck, maxPeers, filter, name);
   }
 
-  /** The same criteria with a further condition. */
+  /** Returns a copy with an additional condition. */
   public SendCriteria matching(Predicate<NetworkMember> predicate) {
     return new SendCriteria(timeout, minAck, maxPeers, filter.and(predicate), channel);
   }

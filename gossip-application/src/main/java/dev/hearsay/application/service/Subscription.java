@@ -7,61 +7,62 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A queue of messages that a node fills and its subscriber empties: by iterating, by polling, or
- * with a consumer. Thread-safe; each message goes to one reader.
+ * A queue of messages that a node fills and a subscriber drains by iterating, polling, or
+ * registering a consumer. Thread-safe; each message goes to one reader.
  *
- * <p>The queue is bounded in count and bytes ({@code ServiceSettings}). Blocks are never skipped:
- * while too many are unread, their channel accepts only blocks that are already being verified and
- * the lowest missing ones, until half of the queue is read. The limit is {@code
- * ServiceSettings.unreadBlocks}. Other messages are dropped when the queue is full, and counted as
- * {@code SUBSCRIBER_FULL}. After a channel was left and joined again, its blocks are delivered
- * again, except for those below the ledger height.
+ * <p>The queue is bounded by count and size (see {@code ServiceSettings}). Blocks are never
+ * dropped. Instead, while too many are unread, their channel accepts only the lowest missing blocks
+ * and blocks that are already being verified, until half of the queue has been read. The limit is
+ * {@code ServiceSettings.unreadBlocks}. Other messages are dropped when the queue is full, and
+ * counted as {@code SUBSCRIBER_FULL}. If the node leaves and rejoins a channel, the channel's
+ * blocks are delivered again, except for those below the ledger height.
  *
- * <p>A subscription that is not read must not block its channel for others: if it holds too many
- * blocks and nothing was taken for {@code ServiceSettings.readerPatience}, the node closes it. The
- * messages in the queue can still be read; then reading throws {@link SubscriptionCutOffException}.
- * Subscribe again to continue.
+ * <p>An abandoned subscription must not block its channel for other subscribers. If it holds too
+ * many blocks and nothing has been read for {@code ServiceSettings.readerPatience}, the node closes
+ * it. The queued messages can still be read, after which reading throws {@link
+ * SubscriptionCutOffException}. Subscribe again to continue.
  *
- * <p>The subscription ends when it is closed, which discards unread messages, or when the node
- * stops; then the messages in the queue can still be read.
+ * <p>The subscription ends when it is closed or when the node stops. Closing it discards unread
+ * messages. If the node stops, the queued messages can still be read.
  *
- * @param <T> the messages
+ * @param <T> the type of the messages
  */
 public interface Subscription<T> extends Iterable<T>, AutoCloseable {
 
   /**
-   * Takes the next message, and waits for one if the queue is empty. Empty if none arrived in time,
-   * or if the subscription has ended.
+   * Removes and returns the next message, waiting for one if the queue is empty. Returns empty if
+   * no message arrives in time or the subscription has ended.
    *
-   * @param timeout how long to wait at most
-   * @throws InterruptedException if the reader is interrupted while it waits
-   * @throws SubscriptionCutOffException if the node closed the subscription because it was not
-   *     read, and the queue is empty
+   * @param timeout the maximum time to wait
+   * @throws InterruptedException if the reader is interrupted while waiting
+   * @throws SubscriptionCutOffException if the queue is empty and the node has closed the
+   *     subscription because it was not being read
    */
   Optional<T> poll(Duration timeout) throws InterruptedException;
 
   /**
-   * Whether reading returns nothing more. False if the node closed the subscription because it was
-   * not read, since the next read still throws.
+   * Returns whether there is nothing more to read. Returns false if the node closed the
+   * subscription because it was not being read, as the next read still has an exception to throw.
    */
   boolean hasEnded();
 
   /**
-   * Iterates over the messages as they arrive: {@code hasNext} waits for the next one, and is false
-   * at the end of the subscription or if the reader is interrupted. It throws {@link
-   * SubscriptionCutOffException} when {@link #poll} does.
+   * Returns an iterator over the messages as they arrive. Its {@code hasNext} method waits for the
+   * next message, and returns false when the subscription has ended or the reader is interrupted.
+   * It throws {@link SubscriptionCutOffException} in the same cases as {@link #poll}.
    */
   @Override
   Iterator<T> iterator();
 
   /**
-   * Passes every message to {@code consumer}, one at a time, on a new virtual thread, until the
-   * subscription ends. An exception of the consumer is reported as an event, and the next message
-   * follows. If the node closes the subscription because it was not read, that is reported, too.
+   * Passes each message to {@code consumer}, one at a time on a new virtual thread, until the
+   * subscription ends. If the consumer throws, the exception is reported as an event and delivery
+   * continues with the next message. An event is also reported if the node closes the subscription
+   * because it was not being read.
    */
   void consume(Consumer<? super T> consumer);
 
-  /** Ends the subscription and discards unread messages. Further calls have no effect. */
+  /** Ends the subscription and discards unread messages. Subsequent calls have no effect. */
   @Override
   void close();
 }

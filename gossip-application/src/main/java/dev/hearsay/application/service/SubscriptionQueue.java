@@ -14,22 +14,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue between the node and one subscriber. It has no limit of its own: the node counts unread
- * messages, and adds no more than the limits permit.
+ * The queue between the node and one subscriber. The queue itself is unbounded, because the node
+ * counts unread messages and enforces the limits.
  */
 final class SubscriptionQueue<T> implements Subscription<T> {
 
   private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
-  /** A message, and an action to run when it is taken. */
+  /** A message and the action to run when it is taken. */
   private record Entry<T>(T message, Runnable taken) {}
 
-  /** Receives events of the reader, on the reader's thread. */
+  /** A listener for reader events, called on the reader's thread. */
   interface Listener {
-    /** The consumer threw an exception, or reading ended with one. */
+    /** Reports that the consumer threw an exception, or that reading ended with one. */
     void failed(Throwable thrown);
 
-    /** The reader closed the subscription. */
+    /** Reports that the reader closed the subscription. */
     void closed();
   }
 
@@ -41,7 +41,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   private boolean ended;
   private boolean cutOff;
 
-  /** Whether a reader has read since the last call of {@link #cutOffIfUnread}. */
+  /** Whether the queue has been read since the last call to {@link #cutOffIfUnread}. */
   private boolean read;
 
   SubscriptionQueue(Predicate<? super T> predicate, Listener listener) {
@@ -50,9 +50,9 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   }
 
   /**
-   * Adds a message. Ignored after the end.
+   * Adds a message. Does nothing if the subscription has ended.
    *
-   * @param taken run by the reader that takes the message
+   * @param taken the action to run on the thread that takes the message
    */
   void put(T message, Runnable taken) {
     lock.lock();
@@ -66,7 +66,9 @@ final class SubscriptionQueue<T> implements Subscription<T> {
     }
   }
 
-  /** The node has stopped: the remaining messages can still be read. */
+  /**
+   * Ends the subscription because the node has stopped. The remaining messages can still be read.
+   */
   void end() {
     lock.lock();
     try {
@@ -78,10 +80,10 @@ final class SubscriptionQueue<T> implements Subscription<T> {
   }
 
   /**
-   * Ends the subscription if it holds messages and nothing was read since the last call. A later
-   * reader gets these messages, and then an exception.
+   * Ends the subscription if it holds messages and nothing has been read since the last call. A
+   * later reader receives the remaining messages, followed by an exception.
    *
-   * @return whether this call ended it
+   * @return whether this call ended the subscription
    */
   boolean cutOffIfUnread() {
     lock.lock();
@@ -124,7 +126,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
       long nanos = timeoutNanos;
       while (entries.isEmpty() && !ended && nanos > 0) {
         if (nanos == Long.MAX_VALUE) {
-          changed.await(); // without a timer, which would cost more than the message
+          changed.await(); // Avoids a timer, which would cost more than the message.
         } else {
           nanos = changed.awaitNanos(nanos);
         }
@@ -189,7 +191,8 @@ final class SubscriptionQueue<T> implements Subscription<T> {
 
   private void consumeAll(Consumer<? super T> consumer) {
     while (!hasEnded()) {
-      // This thread belongs to the subscription: only the consumer itself can have interrupted it.
+      // Clear any interrupt. The subscription owns this thread, so only the consumer can have
+      // interrupted it.
       Thread.interrupted();
       try {
         next().ifPresent(consumer);

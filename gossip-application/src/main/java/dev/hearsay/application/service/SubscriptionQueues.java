@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The queues from which the embedder reads what its subscriptions get. Thread-safe. */
+/** The queues from which the application reads its subscriptions. Thread-safe. */
 final class SubscriptionQueues {
 
   /** The content types that channels deliver. */
@@ -38,7 +38,7 @@ final class SubscriptionQueues {
   private final Map<Long, Route<ChannelMessage>> ofChannels = new ConcurrentHashMap<>();
   private final Map<Long, Route<ReceivedMessage>> ofArrivals = new ConcurrentHashMap<>();
 
-  /** Passes the messages of one subscription to its queue, and other news of blocks. */
+  /** Routes one subscription's messages and other block events to its queue. */
   private record Route<M>(SubscriptionQueue<?> queue, Consumer<M> put, Consumer<ChainNews> news) {
     Route(SubscriptionQueue<?> queue, Consumer<M> put) {
       this(queue, put, news -> {});
@@ -76,7 +76,8 @@ final class SubscriptionQueues {
   /**
    * Subscribes to the blocks of a channel.
    *
-   * @param kind {@link BlockNews} or {@link ChainNews}; others are dropped
+   * @param kind the event type, {@link BlockNews} or {@link ChainNews}; events of other types are
+   *     dropped
    */
   <N extends ChainNews> Subscription<N> acceptBlocks(ChannelId channel, Class<N> kind) {
     long id = pending.next();
@@ -163,7 +164,7 @@ final class SubscriptionQueues {
     };
   }
 
-  /** Passes what the node says to the subscription that it is for. */
+  /** Routes an output from the node to its subscription. */
   void accept(Output output) {
     switch (output) {
       case Output.Delivered(long id, ChannelMessage message) -> put(ofChannels.get(id), message);
@@ -192,7 +193,7 @@ final class SubscriptionQueues {
     }
   }
 
-  /** Ends a subscription if nothing was read from it since the last call. */
+  /** Ends a subscription if nothing has been read from it since the last call. */
   private void cutOffIfUnread(long subscription) {
     Route<?> route = ofChannels.get(subscription);
     if (route != null && route.queue().cutOffIfUnread()) {
@@ -202,14 +203,16 @@ final class SubscriptionQueues {
     }
   }
 
-  /** Without a route the subscription was closed, and the message is dropped. */
+  /**
+   * Routes a message, or drops it if the subscription has been closed and no longer has a route.
+   */
   private static <M> void put(@Nullable Route<M> route, M message) {
     if (route != null) {
       route.put().accept(message);
     }
   }
 
-  /** Ends all subscriptions, because the node has stopped. */
+  /** Ends all subscriptions because the node has stopped. */
   void endAll() {
     ofChannels.values().forEach(route -> route.queue().end());
     ofArrivals.values().forEach(route -> route.queue().end());

@@ -3,20 +3,20 @@ package dev.hearsay.application.service;
 
 import dev.hearsay.domain.id.ChannelId;
 
-/** A command or query named a channel that this node has not joined, or has left. */
+/** Thrown when a command or query refers to a channel that this node has not joined or has left. */
 public final class UnknownChannelException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   private final transient ChannelId channel;
 
-  /** Creates the exception for {@code channel}. */
+  /** Creates an exception for {@code channel}. */
   public UnknownChannelException(ChannelId channel) {
     super("channel '" + channel + "' is not joined: call joinChan first");
     this.channel = channel;
   }
 
-  /** The channel that was named. */
+  /** Returns the unknown channel. */
   public ChannelId channel() {
     return channel;
   }

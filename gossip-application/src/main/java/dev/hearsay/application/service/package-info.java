@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The API for embedders: starts a node, sends it commands and queries, and subscribes to messages.
+ * The API that applications use to start a node, send it commands and queries, and subscribe to
+ * messages.
  */
 @NullMarked
 package dev.hearsay.application.service;

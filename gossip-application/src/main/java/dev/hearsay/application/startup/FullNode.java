@@ -48,24 +48,31 @@ public final class FullNode implements AutoCloseable {
     channels.join(service, startup.commit(), listeners, delivery::fetch);
   }
 
-  /** The gossip node. */
+  /** Returns the gossip node. */
   public GossipService service() {
     return service;
   }
 
-  /** Verifies, publishes and commits blocks that do not come from peers or orderers. */
+  /**
+   * Returns the publisher that verifies, publishes and commits blocks from sources other than peers
+   * and orderers.
+   */
   public LedgerPublisher publisher() {
     return publisher;
   }
 
-  /** The state of each channel whose blocks this node fetches as a leader. Thread-safe. */
+  /**
+   * Returns the delivery status of each channel whose blocks this node fetches as a leader.
+   * Thread-safe.
+   */
   public List<DeliveryView> deliveries() {
     return deliveries.get();
   }
 
   /**
-   * Stops the node in the reverse order of its startup: it stops fetching blocks, the ledgers store
-   * their last blocks, and only then does gossip stop, because a configuration block needs it.
+   * Stops the node in the reverse order of its startup. The node first stops fetching blocks, and
+   * the ledgers store their last blocks. Gossip stops last, because committing a configuration
+   * block requires it.
    */
   @Override
   public void close() {

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Has a node fetch the blocks of its channels from orderers: always, while its organization has
- * elected it, or never, as the settings say.
+ * Fetches the blocks of a node's channels from orderers. Depending on the settings, it does so
+ * always, only while the node is its organization's elected leader, or never.
  */
 final class LeaderDelivery {
   private final DeliveryClientSettings settings;
@@ -27,10 +27,10 @@ final class LeaderDelivery {
   private final Supplier<List<DeliveryView>> views;
 
   /**
-   * Fetches no blocks yet.
+   * Creates an instance that does not fetch any blocks yet.
    *
-   * @param client creates the orderer client; called only if the node may lead
-   * @param closer ends the delivery; close it before the ledgers and the node
+   * @param client creates the orderer client; called only if the node can become a leader
+   * @param closer stops the delivery when closed; close it before the ledgers and the node
    * @throws dev.hearsay.domain.port.CommException if the TLS files cannot be used
    */
   LeaderDelivery(
@@ -63,12 +63,12 @@ final class LeaderDelivery {
     }
   }
 
-  /** The node has joined a channel, perhaps again, and may fetch its blocks from now on. */
+  /** Enables fetching for a channel that the node has joined or rejoined. */
   void fetch(JoinedChannel channel) {
     fetching.accept(channel);
   }
 
-  /** As {@link OrdererDelivery#views}. */
+  /** Returns the result of {@link OrdererDelivery#views}. */
   List<DeliveryView> views() {
     return views.get();
   }

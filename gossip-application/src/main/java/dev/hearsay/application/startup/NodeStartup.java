@@ -15,22 +15,23 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The startup sequence of a complete node, which corresponds to Fabric's {@code
- * GossipService.InitializeChannel} and what the peer calls before it:
+ * The startup sequence of a complete node. It corresponds to Fabric's {@code
+ * GossipService.InitializeChannel} and the calls that a Fabric peer makes before it:
  *
  * <ol>
- *   <li>start gossip, and connect to the bootstrap peers;
- *   <li>open the ledger of each channel, and join the channel;
- *   <li>fetch blocks from orderers, if the node is a leader.
+ *   <li>start gossip and connect to the bootstrap peers;
+ *   <li>open each channel's ledger and join the channel;
+ *   <li>fetch blocks from orderers if the node is a leader.
  * </ol>
  *
- * <p>It starts one node. The caller has chosen the adapters.
+ * <p>An instance starts one node, using adapters that the caller has chosen.
  *
- * @param plan what the node connects to and joins
+ * @param plan the peers to connect to and the channels to join
  * @param gossip starts the gossip node that a {@link NodeMaker} creates
- * @param commit the adapters that commit blocks
- * @param orderers creates the orderer client; called only if the node has channels and may lead
- * @param listeners creates the observers of committed blocks, and registers what has to be closed;
+ * @param commit the adapters for committing blocks
+ * @param orderers creates the orderer client; called only if the node has channels and can become a
+ *     leader
+ * @param listeners creates the listeners for committed blocks and registers any resources to close;
  *     called only if the node has channels
  */
 public record NodeStartup(
@@ -40,14 +41,17 @@ public record NodeStartup(
     @InternalApi Function<GossipService, OrdererClient> orderers,
     @InternalApi BiFunction<GossipService, Closer, List<CommitListener>> listeners) {
 
-  /** Like {@link #start(NodeMaker)}, with the dissemination strategy in the node's settings. */
+  /**
+   * Starts the node like {@link #start(NodeMaker)}, with the dissemination strategy from its
+   * settings.
+   */
   public FullNode start() {
     return start(GossipNode::new);
   }
 
   /**
-   * Starts the node. When this method returns, the node serves, has joined its channels, and is
-   * connecting to its bootstrap peers.
+   * Starts the node. When this method returns, the node is accepting connections, has joined its
+   * channels, and is connecting to its bootstrap peers.
    *
    * @throws dev.hearsay.application.base.SetupException if a channel cannot be joined
    * @throws dev.hearsay.domain.port.CommException if the address or a TLS file cannot be used
@@ -59,8 +63,8 @@ public record NodeStartup(
   }
 
   /**
-   * Carries out only the first step, for callers that start many nodes before any of them looks for
-   * its anchor peers. {@link FullNode#joinChannels} carries out the other steps.
+   * Performs only the first step, for callers that start many nodes before any of them contacts its
+   * anchor peers. {@link FullNode#joinChannels} performs the remaining steps.
    */
   @InternalApi
   public FullNode serve(NodeMaker maker) {

@@ -7,15 +7,15 @@ import dev.hearsay.domain.id.Endpoint;
 import java.util.List;
 
 /**
- * What a node does after it has started to serve.
+ * The plan that a node follows once it is accepting connections.
  *
- * @param bootstrap the peers of its organization that it connects to first
- * @param channels the channels that it joins; the caller closes them after the node
- * @param delivery whether and how it fetches blocks from orderers
+ * @param bootstrap the peers in the local organization to connect to first
+ * @param channels the channels to join; the caller closes them after the node
+ * @param delivery the settings for whether and how to fetch blocks from orderers
  */
 public record StartupPlan(
     List<Endpoint> bootstrap, ChannelManager channels, DeliveryClientSettings delivery) {
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the bootstrap peers. */
   public StartupPlan {
     bootstrap = List.copyOf(bootstrap);
   }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The startup sequence of a complete node: {@link dev.hearsay.application.startup.NodeStartup}. The
- * CLI, the demo, the benchmarks and embedded nodes all use it, whoever has chosen their adapters.
+ * The startup sequence of a complete node, implemented by {@link
+ * dev.hearsay.application.startup.NodeStartup}. The CLI, the demo, the benchmarks and embedded
+ * nodes all use it, regardless of how their adapters are chosen.
  */
 @NullMarked
 package dev.hearsay.application.startup;
