@@ -20,9 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The default ledger store: one gapless block log per channel in a directory. The operator has not
- * asked for these ledgers, so an unusable one never keeps the node from starting. It is moved
- * aside, or the channel runs without a ledger. Not thread-safe.
+ * The default ledger store, which keeps one gapless block log per channel in a directory. Because
+ * the operator did not explicitly ask for these ledgers, an unusable log never prevents the node
+ * from starting. Instead, the log is moved aside, or the channel runs without a ledger. Not
+ * thread-safe.
  */
 @InternalApi
 public final class BlockLogDirectory implements LedgerStore {
@@ -39,7 +40,7 @@ public final class BlockLogDirectory implements LedgerStore {
   /**
    * Creates a store. The directory is created when the first ledger is opened.
    *
-   * @param crypto of the node, which has not joined the channels yet
+   * @param crypto the node's crypto adapter, which must not have joined the channels yet
    */
   public BlockLogDirectory(Path directory, CryptoAdapter crypto, BlockFormat format) {
     this.directory = directory;
@@ -67,7 +68,7 @@ public final class BlockLogDirectory implements LedgerStore {
     return directory.resolve(FileNames.withSuffix(channel.channel().toString(), SUFFIX));
   }
 
-  /** Returns false, after a warning, if the node cannot write to the directory. */
+  /** Creates the directory. Logs a warning and returns false if the node cannot write to it. */
   private boolean createDirectory() {
     try {
       DurableFiles.createFolders(directory);
@@ -90,7 +91,7 @@ public final class BlockLogDirectory implements LedgerStore {
   }
 
   /**
-   * Moves an unusable log aside and starts a new one. If another node uses the log, or the disk
+   * Moves an unusable log aside and starts a new one. If another node is using the log, or the disk
    * fails, the channel runs without a ledger instead.
    */
   @Override

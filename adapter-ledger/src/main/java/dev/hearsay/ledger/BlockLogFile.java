@@ -11,13 +11,13 @@ import dev.hearsay.domain.provider.CryptoAdapter;
 import java.nio.file.Path;
 
 /**
- * Stores the only channel of a node in a block log that the user specifies. The log has gaps where
+ * Stores a node's only channel in a block log that the user specifies. The log has gaps where
  * blocks were skipped.
  *
- * @param file created if it does not exist
- * @param option the option that specifies the file, for error messages
- * @param crypto of the node, which has not joined the channel yet
- * @param format reads the stored blocks
+ * @param file the block log, which is created if it does not exist
+ * @param option the name of the option that specifies the file, for error messages
+ * @param crypto the node's crypto adapter, which must not have joined the channel yet
+ * @param format the format used to read the stored blocks
  */
 @InternalApi
 public record BlockLogFile(Path file, String option, CryptoAdapter crypto, BlockFormat format)

@@ -22,12 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recognizes a block log of another channel, also if that has the same name: such a log is left
- * over when the keys of a network are generated again.
+ * Detects a block log that belongs to a different channel, even one with the same name. Such a log
+ * is left behind when a network's keys are regenerated.
  *
- * <p>Of channels with the same name, the block after the one from which the node joins decides. It
- * belongs to the channel if it contains the hash of that one, or is signed as that one demands. A
- * log without this block is accepted, since the orderers may have changed in between.
+ * <p>To tell channels with the same name apart, this class examines the block that follows the join
+ * block. That block belongs to the channel if it contains the join block's hash, or if its
+ * signatures satisfy the join block's configuration. A log that does not contain this block is
+ * accepted, because the orderers may have changed since then.
  */
 final class BlockLogOrigin {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -38,7 +39,7 @@ final class BlockLogOrigin {
   private final CryptoAdapter crypto;
   private final BlockFormat format;
 
-  /** The hash of the block from which the node joins; empty if the crypto knows no hashes. */
+  /** The hash of the join block, or empty if the crypto adapter does not support hashes. */
   private final Bytes start;
 
   /** The number of the join block. */
@@ -47,10 +48,10 @@ final class BlockLogOrigin {
   private boolean hasDecided;
 
   /**
-   * Checks the blocks in {@code blockLog}, with which a node joins {@code channel}.
+   * Creates a checker for the {@code blockLog} with which a node joins {@code channel}.
    *
-   * @param setting the option that names the file, for errors
-   * @param crypto of the node, which has not joined the channel yet
+   * @param setting the name of the option that specifies the file, for error messages
+   * @param crypto the node's crypto adapter, which must not have joined the channel yet
    */
   BlockLogOrigin(
       String setting, Path blockLog, JoinBlock channel, CryptoAdapter crypto, BlockFormat format) {
@@ -68,16 +69,17 @@ final class BlockLogOrigin {
     return crypto.service().linkOf(block);
   }
 
-  /** The number of the first block after the join block. */
+  /** Returns the number of the first block after the join block. */
   long next() {
     return joined + 1;
   }
 
   /**
-   * Opens the log, and checks it.
+   * Opens the log and checks it.
    *
-   * @param log opens it, given the test for configuration blocks of {@link BlockLog#openLedger}
-   * @throws SetupException if it cannot be used, or belongs to another channel or network
+   * @param log a function that opens the log, given the configuration block predicate that {@link
+   *     BlockLog#openLedger} requires
+   * @throws SetupException if the log is unusable, or belongs to another channel or network
    */
   Ledger open(Function<BiPredicate<Ledger, Bytes>, Ledger> log) {
     StoredBlocks blocks = new StoredBlocks(format);
@@ -100,9 +102,9 @@ final class BlockLogOrigin {
   }
 
   /**
-   * Checks a log of which not all blocks were checked one by one.
+   * Checks a log whose blocks were not all checked individually.
    *
-   * @throws SetupException if it belongs to another channel or network
+   * @throws SetupException if the log belongs to another channel or network
    */
   void check(Ledger log) {
     log.configuration().ifPresent(this::checkConfiguration);
@@ -128,7 +130,7 @@ final class BlockLogOrigin {
             "its index lists block " + Long.toUnsignedString(number) + " as a configuration");
       }
     } catch (InvalidConfigException unusable) {
-      // it is a configuration block, and the ledger reports why it cannot be used
+      // It is still a configuration block, and the ledger reports why it cannot be used.
     }
   }
 
@@ -145,9 +147,9 @@ final class BlockLogOrigin {
   }
 
   /**
-   * Checks a block in the log, and summarizes it.
+   * Checks a block in the log and returns its summary.
    *
-   * @throws SetupException if it belongs to another channel or network, or is not a block
+   * @throws SetupException if the data belongs to another channel or network, or is not a block
    */
   BlockSummary check(Bytes block) {
     BlockLink link = linkOf(block);
@@ -198,12 +200,15 @@ final class BlockLogOrigin {
                 setting, blockLog, channel.channel(), Long.toUnsignedString(number), reason));
   }
 
-  /** Crypto verifies blocks of known channels only, so it gets to know this one for a moment. */
+  /**
+   * Verifies a block against the join block's configuration. The crypto adapter verifies blocks
+   * only for known channels, so the channel is registered temporarily.
+   */
   private boolean isSignedAsDemanded(long number, Bytes block) {
     try {
       crypto.channels().accept(channel.config());
     } catch (IllegalArgumentException unusable) {
-      return true; // joining the channel fails with the reason
+      return true; // Joining the channel will fail and report the reason.
     }
     try {
       return crypto.service().verifyBlock(channel.channel(), number, block)

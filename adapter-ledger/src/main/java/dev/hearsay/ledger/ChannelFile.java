@@ -30,11 +30,11 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * A file with the block from which a node joins a channel: the genesis block or a later
- * configuration block. Its signatures are not verified.
+ * A file that contains a channel's join block, which is either the genesis block or a later
+ * configuration block. The block's signatures are not verified.
  *
- * @param file the file
- * @param headline the number and hash of the block
+ * @param file the path of the file
+ * @param headline the block's number and hash
  * @param config the configuration in the block
  */
 public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig config)
@@ -42,7 +42,9 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   private static final int NONCE_BYTES = 24;
   private static final int MAX_BYTES = 100 << 20;
 
-  /** How much memory a node needs for each byte of a configuration, to read and apply it. */
+  /**
+   * The bytes of memory that a node needs per byte of configuration in order to read and apply it.
+   */
   private static final int MEMORY_PER_BYTE = 8;
 
   private static final String RIGHT_FILE =
@@ -52,19 +54,20 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
       "fetch it again, for example with 'peer channel fetch config'";
 
   /**
-   * Creates the genesis block of a new channel, reads it as a node does, and writes it. The file
-   * appears when it is complete.
+   * Creates the genesis block of a new channel, checks that a node can read it, and writes it to a
+   * file. The file appears only once it is complete.
    *
-   * @param file must not exist
-   * @throws IllegalArgumentException if a node could not join from it; the message is one line
-   * @throws SetupException if the file exists already or cannot be written
+   * @param file the file to create, which must not exist
+   * @throws IllegalArgumentException if a node could not join the channel from this block; the
+   *     message is a single line
+   * @throws SetupException if the file already exists or cannot be written
    */
   @InternalApi
   public static ChannelFile create(Path file, NewChannel channel) {
     return create(file, channel, HashFunction.SHA256);
   }
 
-  /** Likewise, for a network whose blocks have another hash function. */
+  /** Creates the genesis block file for a new channel whose blocks use the given hash function. */
   @InternalApi
   public static ChannelFile create(Path file, NewChannel channel, HashFunction hash) {
     byte[] nonce = new byte[NONCE_BYTES];
@@ -85,7 +88,10 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     return created;
   }
 
-  /** Of several writers one succeeds. One that is killed leaves a hidden file of another name. */
+  /**
+   * Writes a new file atomically. Only one of several concurrent writers succeeds. A writer that is
+   * killed leaves behind a hidden file with a different name.
+   */
   private static void writeNew(Path file, Bytes block) throws IOException {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new FileAlreadyExistsException(file.toString());
@@ -103,7 +109,10 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     DurableFiles.forceName(file);
   }
 
-  /** A link never replaces a file, unlike a move. Some file systems know no links. */
+  /**
+   * Creates a hard link, which unlike a move never replaces a file. Falls back to a move on file
+   * systems that do not support links.
+   */
   private static void link(Path file, Path existing) throws IOException {
     try {
       Files.createLink(file, existing);
@@ -115,10 +124,10 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   }
 
   /**
-   * Reads the file that an option names as {@code NAME=FILE}.
+   * Reads the file that an option specifies in the form {@code NAME=FILE}.
    *
    * @throws SetupException if the file does not exist, or does not contain a complete configuration
-   *     block of the channel
+   *     block for the channel
    */
   @InternalApi
   public static ChannelFile named(String option, String text) {
@@ -133,7 +142,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   }
 
   /**
-   * Reads a file of any channel.
+   * Reads a join block file for any channel.
    *
    * @throws SetupException if the file does not exist, or does not contain a complete configuration
    *     block
@@ -157,7 +166,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     return new ChannelFile(file, headline, config(file, headline, block));
   }
 
-  /** Makes sure that a file contains a complete block, and of a channel with peers. */
+  /** Checks that a file contains a complete block from a channel that peers can join. */
   private static BlockHeadline headline(Path file, Bytes block) {
     if (block.isEmpty()) {
       throw error(file, "empty, so the block was lost, damaged or truncated");
@@ -232,7 +241,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   }
 
   /**
-   * Reads the block again.
+   * Reads the block from the file again.
    *
    * @throws SetupException if the file has changed
    */

@@ -23,20 +23,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A ledger in a block log without gaps. It starts with the configuration block from which the node
- * has joined the channel. Where blocks are missing, it begins again in a new log, with the newest
- * configuration, and keeps the old log under another name. Likewise it goes on behind the last
- * block before a damage.
+ * A ledger backed by a block log that has no gaps. The log starts with the join block. If blocks
+ * are skipped, the ledger starts a new log with the newest configuration, and keeps the old log
+ * under a different name. If the log is corrupt, the ledger similarly continues in a new log after
+ * the last intact block.
  */
 final class GaplessLedger implements Ledger {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private final Path file;
 
-  /** A complete log that takes the place of this one. */
+  /** The path of a complete log that is about to replace the current log. */
   private final Path copy;
 
-  /** The same log while it is made. */
+  /** The path of the replacement log while it is being written. */
   private final Path unfinished;
 
   private final BiPredicate<Ledger, Bytes> configures;
@@ -44,11 +44,11 @@ final class GaplessLedger implements Ledger {
   private volatile BlockLog log;
 
   /**
-   * Opens a log, or creates it.
+   * Opens a log, creating it if necessary.
    *
-   * @param start the block from which the node joins the channel
-   * @param configures as for {@link BlockLog#openLedger}
-   * @throws UncheckedIOException as {@link BlockLog#openLedger} does
+   * @param start the join block
+   * @param configures the configuration block predicate for {@link BlockLog#openLedger}
+   * @throws UncheckedIOException under the same conditions as {@link BlockLog#openLedger}
    */
   GaplessLedger(Path file, Bytes start, BlockFormat format, BiPredicate<Ledger, Bytes> configures) {
     this.file = file;
@@ -67,7 +67,10 @@ final class GaplessLedger implements Ledger {
     }
   }
 
-  /** Opens the log, or the copy if a crash, or an error, has left it without its name. */
+  /**
+   * Opens the log. If a crash or an error interrupted a replacement, first renames the copy to
+   * complete it.
+   */
   private BlockLog openLog() {
     if (Files.notExists(file) && Files.exists(copy)) {
       move(copy, file);
@@ -84,7 +87,7 @@ final class GaplessLedger implements Ledger {
     }
   }
 
-  /** Copies the blocks before a damage into a new log, which takes the place of this one. */
+  /** Replaces a corrupt log with a new log that contains the blocks before the corruption. */
   private void keepIntact(UnusableBlockLogException damaged) {
     try {
       copyStart(damaged.intactBytes());
@@ -130,10 +133,10 @@ final class GaplessLedger implements Ledger {
   }
 
   /**
-   * Gives a closed log another name beside the old one.
+   * Renames a closed log, keeping it in the same directory.
    *
-   * @return its new name
-   * @throws UncheckedIOException if it keeps its name
+   * @return the new path
+   * @throws UncheckedIOException if the log cannot be renamed
    */
   static Path putAside(Path log) {
     Path aside = NumberedFile.unused(log, ".old-", 1);
@@ -150,7 +153,10 @@ final class GaplessLedger implements Ledger {
     }
   }
 
-  /** If the disk is full or the index does not match, the ledger continues in its current log. */
+  /**
+   * Switches to a log without gaps. If the disk is full or the index is inconsistent, the ledger
+   * keeps using its current log.
+   */
   private void removeGaps() {
     long first = log.first();
     try {
@@ -171,8 +177,8 @@ final class GaplessLedger implements Ledger {
   }
 
   /**
-   * Copies the newest configuration, and the blocks from {@code first} on, into a new log. If that
-   * fails, nothing is left of it.
+   * Copies the newest configuration and the blocks starting at {@code first} to a new log. If this
+   * fails, the partial copy is deleted.
    */
   private void copy(long first) {
     try (BlockLog target = BlockLog.openLedger(unfinished, 0, configures)) {
@@ -197,7 +203,7 @@ final class GaplessLedger implements Ledger {
     target.force();
   }
 
-  /** Continues in the copy, which has the blocks from {@code first} on. */
+  /** Switches to the copy, which contains the blocks starting at {@code first}. */
   private void useCopy(long first) {
     log.force();
     log.close();

@@ -7,17 +7,17 @@ import dev.hearsay.domain.InternalApi;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Finds names for files that shall not replace others. */
+/** Finds unused file names, so that existing files are not overwritten. */
 @InternalApi
 public final class NumberedFile {
 
   private NumberedFile() {}
 
   /**
-   * A file beside {@code file} that does not exist yet.
+   * Returns an unused path in the same directory as {@code file}.
    *
-   * @param suffix stands between the name of {@code file} and a number
-   * @param first the first number that is tried
+   * @param suffix the text to insert between the name of {@code file} and the number
+   * @param first the first number to try
    */
   public static Path unused(Path file, String suffix, int first) {
     int number = first;

@@ -9,15 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads files that have to fit into memory. */
+/** Reads entire files into memory, subject to a size limit. */
 @InternalApi
 public final class WholeFile {
   private WholeFile() {}
 
   /**
-   * Reads a file. What is read counts, and not only the size: pipes and devices have none.
+   * Reads a file. The limit applies to the bytes actually read as well as to the reported size,
+   * because pipes and devices do not report a size.
    *
-   * @return empty if it has more bytes
+   * @return the contents, or empty if the file is larger than {@code maxBytes}
    */
   public static Optional<byte[]> read(Path file, int maxBytes) throws IOException {
     if (Files.size(file) > maxBytes) {

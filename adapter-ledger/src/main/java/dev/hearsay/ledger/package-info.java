@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Keeps ledgers in block log files, and reads the configuration blocks from which a node joins its
+ * Stores ledgers in block log files, and reads the configuration blocks with which a node joins its
  * channels. {@link dev.hearsay.ledger.BlockLogDirectory} and {@link
  * dev.hearsay.ledger.BlockLogFile} implement {@link dev.hearsay.application.commit.LedgerStore}.
  */

@@ -10,7 +10,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The gauge of the time until a node's own certificates end. */
+/** A gauge that reports the time until a node's certificates expire. */
 @InternalApi
 public final class CertificateMetrics {
 
@@ -19,9 +19,10 @@ public final class CertificateMetrics {
   private CertificateMetrics() {}
 
   /**
-   * Adds the gauge to the metrics of a node. Each scrape computes it anew.
+   * Adds the gauge to a node's metrics. Its value is recomputed on each scrape.
    *
-   * @param ends when each certificate ends, by the value of the label {@code type}
+   * @param ends the expiration time of each certificate, keyed by the value of the {@code type}
+   *     label
    */
   public static void register(
       PrometheusGossipMetrics metrics, InstantSource clock, Supplier<Map<String, Instant>> ends) {

@@ -15,23 +15,23 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the exchanges of an HTTP server, each from the first byte of its request to the last one of
- * its response, in a virtual thread of its own. So a slow client delays nobody else.
+ * Runs each exchange of an HTTP server on its own virtual thread, from the first byte of the
+ * request to the last byte of the response. A slow client therefore does not delay other clients.
  *
- * <p>An exchange is interrupted if it exceeds the time limit, and the oldest one if there are more
- * than {@link #MAX_EXCHANGES}. This closes its connection, because the server reads and writes with
- * interruptible channels.
+ * <p>An exchange is interrupted if it exceeds the time limit. The oldest exchange is also
+ * interrupted if there are more than {@link #MAX_EXCHANGES}. Interrupting an exchange closes its
+ * connection, because the server uses interruptible channels.
  */
 final class HttpExchangeExecutor implements Executor {
 
-  /** How many exchanges run at once. One needs up to 100 KB for its buffers. */
+  /** The maximum number of concurrent exchanges. Each needs up to 100 KB for its buffers. */
   static final int MAX_EXCHANGES = 100;
 
   private final Duration timeLimit;
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, Thread.ofVirtual().name("http-timer").factory());
 
-  /** The running exchanges with their time limits, the oldest first; guarded by this object. */
+  /** The running exchanges and their timeout tasks, oldest first. Guarded by {@code this}. */
   private final Map<Thread, Future<?>> running = new LinkedHashMap<>();
 
   private boolean closed;
@@ -41,7 +41,10 @@ final class HttpExchangeExecutor implements Executor {
     timer.setRemoveOnCancelPolicy(true);
   }
 
-  /** Starts an exchange. If these threads are closed, the server closes the connection instead. */
+  /**
+   * Starts an exchange. If this executor is closed, it rejects the exchange, and the server closes
+   * the connection.
+   */
   @Override
   public synchronized void execute(Runnable exchange) {
     if (closed) {
@@ -79,7 +82,7 @@ final class HttpExchangeExecutor implements Executor {
     oldest.getKey().interrupt();
   }
 
-  /** Starts no more exchanges, and interrupts those that do not end within {@code patience}. */
+  /** Stops accepting exchanges, and interrupts any that do not finish within {@code patience}. */
   void close(Duration patience) {
     List<Thread> last = stop();
     Instant end = Instant.now().plus(patience);

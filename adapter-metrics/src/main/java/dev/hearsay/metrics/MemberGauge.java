@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Counts members by state. It remembers the state of each member, because the event of a forgotten
- * member does not say whether it was alive or dead. Members beyond {@link #MAX_MEMBERS} are not
+ * Counts members by state. It tracks each member's state, because the event for a forgotten member
+ * does not say whether the member was alive or dead. Members beyond {@link #MAX_MEMBERS} are not
  * counted. Thread-safe.
  */
 final class MemberGauge {
@@ -18,7 +18,7 @@ final class MemberGauge {
   /** The label whose values are {@code alive} and {@code dead}. */
   static final String LABEL = "state";
 
-  /** Larger than the membership table of a node. */
+  /** The maximum number of tracked members, which exceeds the size of a node's membership table. */
   static final int MAX_MEMBERS = 65_536;
 
   /** The state of a member. */
@@ -31,7 +31,7 @@ final class MemberGauge {
   private final GaugeDataPoint alive;
   private final GaugeDataPoint dead;
 
-  /** Counts into a gauge that has the label {@link #LABEL}. */
+  /** Creates an instance that updates the given gauge, which must have the label {@link #LABEL}. */
   MemberGauge(Gauge gauge) {
     alive = gauge.labelValues("alive");
     dead = gauge.labelValues("dead");

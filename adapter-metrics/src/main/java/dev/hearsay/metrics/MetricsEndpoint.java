@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * HTTP server that exposes the metrics of a node at {@code /metrics}. Owns its threads; closing
- * ends them.
+ * An HTTP server that exposes a node's metrics at {@code /metrics}. The server owns its threads and
+ * stops them when it is closed.
  */
 public final class MetricsEndpoint implements AutoCloseable {
   private static final String PATH = "/metrics";
@@ -26,7 +26,7 @@ public final class MetricsEndpoint implements AutoCloseable {
   /**
    * Starts the server.
    *
-   * @throws IOException with a message of one line, if the address cannot be bound
+   * @throws IOException if the address cannot be bound; the message is a single line
    */
   public static MetricsEndpoint start(
       PrometheusGossipMetrics metrics, MetricsEndpointSettings settings) throws IOException {
@@ -45,12 +45,12 @@ public final class MetricsEndpoint implements AutoCloseable {
     }
   }
 
-  /** Responds with the metrics, for a program that has an HTTP server of its own. */
+  /** Returns a handler that serves the metrics, for applications that run their own HTTP server. */
   public static HttpHandler handler(PrometheusGossipMetrics metrics) {
     return new MetricsHandler(metrics.registry());
   }
 
-  /** The port that the server listens on. */
+  /** Returns the port that the server listens on. */
   public int port() {
     return server.port();
   }

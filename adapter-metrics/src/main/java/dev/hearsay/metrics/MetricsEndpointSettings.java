@@ -3,17 +3,17 @@
 package dev.hearsay.metrics;
 
 /**
- * Address of the metrics server. It has no authentication, so the default is the loopback
- * interface.
+ * The address of the metrics server. The server has no authentication, so it listens on the
+ * loopback interface by default.
  *
  * @param host the host name or address to listen on
- * @param port the port; 0 for any free one
+ * @param port the port to listen on, or 0 for any free port
  */
 public record MetricsEndpointSettings(String host, int port) {
-  /** Any free port of the loopback interface. */
+  /** Any free port on the loopback interface. */
   public static final MetricsEndpointSettings DEFAULT = new MetricsEndpointSettings("127.0.0.1", 0);
 
-  /** Rejects an empty host and a port out of range. */
+  /** Rejects an empty host or an out-of-range port. */
   public MetricsEndpointSettings {
     if (host.isBlank()) {
       throw new IllegalArgumentException("the host for metrics is empty: name one, or 127.0.0.1");

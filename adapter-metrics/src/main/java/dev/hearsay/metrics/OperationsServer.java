@@ -20,13 +20,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An HTTP server for operators and their monitoring. Slow clients do not delay others, and their
- * number and time are limited. Owns its threads; closing ends them.
+ * An HTTP server for operators and monitoring systems. Slow clients do not delay other clients, and
+ * both the number and the duration of requests are limited. The server owns its threads and stops
+ * them when it is closed.
  *
- * <p>It is the JDK's server, whose other limits are system properties: a program that others can
- * connect to should set {@code jdk.httpserver.maxConnections}. This class sets {@code
- * sun.net.httpserver.nodelay} to {@code true} unless the program has set it, since each response
- * would otherwise take 40 ms longer.
+ * <p>This class uses the JDK's HTTP server, whose other limits are set through system properties.
+ * An application that accepts remote connections should set {@code jdk.httpserver.maxConnections}.
+ * This class sets {@code sun.net.httpserver.nodelay} to {@code true} unless the application has
+ * already set it, because each response would otherwise take 40 ms longer.
  */
 @InternalApi
 public final class OperationsServer implements AutoCloseable {
@@ -48,12 +49,12 @@ public final class OperationsServer implements AutoCloseable {
   /**
    * Starts a server.
    *
-   * @param tls the configuration of TLS; null for plain HTTP
-   * @param timeLimit the time from the first byte of a request to the last one of its response;
-   *     then the connection is closed
-   * @param handlers the handlers by path. One whose path ends with a slash gets all requests below
-   *     it; others only those for exactly their path. The rest is answered with 404. A handler may
-   *     leave the exchange open, and is called by many threads at once
+   * @param tls the TLS configuration, or null for plain HTTP
+   * @param timeLimit the maximum time from the first byte of a request to the last byte of its
+   *     response, after which the connection is closed
+   * @param handlers the handlers, keyed by path. A path that ends with a slash matches all paths
+   *     below it, and any other path must match exactly. Unmatched requests receive a 404 response.
+   *     Handlers are called concurrently and do not need to close the exchange
    * @throws IOException if the address cannot be bound
    */
   public static OperationsServer start(
@@ -87,7 +88,7 @@ public final class OperationsServer implements AutoCloseable {
     return server;
   }
 
-  /** The server itself also passes requests for longer paths to a handler. */
+  /** Restricts a handler to an exact path, because the JDK's server matches by prefix. */
   private static HttpHandler exactly(String path, HttpHandler handler) {
     return exchange -> {
       if (exchange.getRequestURI().getPath().equals(path)) {
@@ -106,7 +107,10 @@ public final class OperationsServer implements AutoCloseable {
     };
   }
 
-  /** An exception would otherwise close the connection without a response or a line in the log. */
+  /**
+   * Calls a handler and catches its exceptions, which would otherwise close the connection without
+   * a response or a log entry.
+   */
   private static void handle(HttpHandler handler, HttpExchange exchange) throws IOException {
     try {
       handler.handle(exchange);
@@ -128,7 +132,7 @@ public final class OperationsServer implements AutoCloseable {
     }
   }
 
-  /** The port that the server listens on. */
+  /** Returns the port that the server listens on. */
   public int port() {
     return server.getAddress().getPort();
   }

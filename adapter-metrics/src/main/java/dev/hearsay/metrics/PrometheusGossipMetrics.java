@@ -37,16 +37,17 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
- * All metrics of a node, and the events that change them.
+ * Defines all of a node's Prometheus metrics, and updates them from the node's events.
  *
- * <p>Metrics that Fabric has too carry Fabric's names (settings §6). Each instance has its own
- * registry, so several nodes of one process are scraped separately.
+ * <p>Metrics that also exist in Fabric use Fabric's names (settings §6). Each instance has its own
+ * registry, so several nodes in one process can be scraped separately.
  *
- * <p>The number of series is bounded: label values are enum constants, or names of channels that
- * this node takes part in. Nothing that a peer sends becomes a label value. Series of enum
- * constants start at zero, so that {@code rate()} sees the first increment.
+ * <p>The number of series is bounded, because label values are either enum constants or the names
+ * of channels that this node participates in. Nothing that a peer sends becomes a label value.
+ * Series for enum constants are initialized to zero so that {@code rate()} sees the first
+ * increment.
  *
- * <p>Thread-safe. An event costs a few atomic increments.
+ * <p>This class is thread-safe. Each event costs a few atomic increments.
  */
 public final class PrometheusGossipMetrics implements GossipMetrics {
 
@@ -54,7 +55,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   private static final String ROUTE = "route";
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** Upper bounds of all histograms, in seconds. */
+  /** The bucket upper bounds for all histograms, in seconds. */
   private static final double[] BUCKETS = {
     0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10
   };
@@ -145,9 +146,9 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   // ---- channels
 
   /**
-   * The channels that have series, with the value of their label. Series are changed only within an
-   * update of this map, so that an event that comes late does not bring back those of a channel
-   * that was left.
+   * The channels that have series, mapped to their label values. Series are changed only inside an
+   * update of this map, so that a late event cannot recreate the series of a channel that the node
+   * has left.
    */
   private final Map<ChannelId, String> configuredChannels = new ConcurrentHashMap<>();
 
@@ -192,7 +193,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   private final Map<PrivateDataStep, Histogram> privateDataDurations =
       new EnumMap<>(PrivateDataStep.class);
 
-  /** Registers all metrics; those of a channel have no series before the channel is configured. */
+  /** Registers all metrics. Per-channel metrics have no series until the channel is configured. */
   public PrometheusGossipMetrics() {
     gauge("gossip_start_time_seconds", "when all counters were at zero, in seconds since 1970")
         .set((double) Instant.now().getEpochSecond());
@@ -243,7 +244,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     };
   }
 
-  /** Starts the series of the reasons that can occur with this queue. */
+  /** Initializes a series for each drop reason that can occur for this queue. */
   private void initDrops(Queue queue) {
     switch (queue) {
       case CONTROL_LANE, MEMBERSHIP_LANE, STATE_INFO_LANE, BLOCK_LANE -> {
@@ -255,14 +256,14 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     }
   }
 
-  /** The registry of this node, to be scraped. */
+  /** Returns this node's registry, for scraping. */
   public PrometheusRegistry registry() {
     return registry;
   }
 
   /**
-   * Sets to zero what a node that has ended knew and had open, before another one continues with
-   * these metrics. Everything that was counted stays.
+   * Resets the gauges for the peers and links of a node that has stopped, so that another node can
+   * reuse these metrics. Counters keep their values.
    */
   public void onNodeEnded() {
     links.set(0);
@@ -386,7 +387,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     ifConfigured(id, channel -> ordererFailures.labelValues(channel, cause.name()).inc());
   }
 
-  /** Message types that peers send repeatedly, as values of the label {@code type}. */
+  /** The message types that can arrive as duplicates, used as values of the {@code type} label. */
   private enum Duplicate {
     ALIVE,
     BLOCK,
@@ -406,7 +407,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     }
   }
 
-  /** Starts all series of the channel at zero, unless it has them already. */
+  /** Initializes all of a channel's series to zero, unless they already exist. */
   private void addSeries(ChannelId id) {
     configuredChannels.compute(
         id,

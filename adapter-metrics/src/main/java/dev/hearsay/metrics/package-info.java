@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Exposes the events of a node as Prometheus metrics.
+ * Exposes a node's events as Prometheus metrics.
  *
- * <p>{@link dev.hearsay.metrics.PrometheusGossipMetrics} defines every metric and says which event
- * changes it; {@link dev.hearsay.metrics.MetricsEndpoint} serves them over HTTP, with the server
- * that is also used for the node's other operations.
+ * <p>{@link dev.hearsay.metrics.PrometheusGossipMetrics} defines every metric and the events that
+ * update it. {@link dev.hearsay.metrics.MetricsEndpoint} serves the metrics over HTTP, using the
+ * same server implementation as the node's other operations endpoints.
  */
 @NullMarked
 package dev.hearsay.metrics;

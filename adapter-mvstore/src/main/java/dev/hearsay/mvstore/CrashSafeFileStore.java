@@ -12,18 +12,21 @@ import org.h2.mvstore.SingleFileStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An MVStore file whose header always points to the last commit that is on the disk.
+ * An MVStore file whose header always points to the last commit on disk.
  *
  * <p>H2 writes each commit as a chunk and updates the header only occasionally. After a crash, it
- * follows links from chunk to chunk, starting at the header. A store that reuses free space
- * immediately overwrites those links, so a crash during one commit would silently undo earlier
- * commits. This class relies on H2's internals; {@code CrashRecoveryTest} checks them.
+ * follows links from chunk to chunk, starting at the header. If a store reuses free space
+ * immediately, it overwrites those links, so a crash during one commit would silently undo earlier
+ * commits. This class relies on H2 internals, which {@code CrashRecoveryTest} checks.
  */
 class CrashSafeFileStore extends SingleFileStore {
 
   private static final int CACHE_MEGABYTES = 4;
 
-  /** H2 removes this header field when it writes a chunk, and then writes the header. */
+  /**
+   * A header field whose presence makes H2 rewrite the header, without the field, when it writes a
+   * chunk.
+   */
   private static final String CLEAN_SHUTDOWN = "clean";
 
   CrashSafeFileStore() {
@@ -38,7 +41,7 @@ class CrashSafeFileStore extends SingleFileStore {
           new MVStore.Builder()
               .adoptFileStore(this)
               .autoCommitDisabled()
-              // otherwise H2 commits automatically when many changes are waiting
+              // Otherwise, H2 commits automatically when many changes are pending.
               .autoCommitBufferSize(0)
               .open();
       // Recovery never needs an earlier version.
@@ -51,7 +54,7 @@ class CrashSafeFileStore extends SingleFileStore {
     }
   }
 
-  /** Commits the unsaved changes of this file's store and forces them to the disk. */
+  /** Commits the unsaved changes in this file's store and flushes them to disk. */
   void commit(MVStore store) {
     storeHeader.put(CLEAN_SHUTDOWN, 1);
     try {

@@ -9,7 +9,10 @@ import java.nio.ByteBuffer;
 import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;
 
-/** How entries are written to the file. A change needs a new name for the map that holds them. */
+/**
+ * The file format of entries. If the format changes, the map that holds the entries must be
+ * renamed.
+ */
 final class EntryType extends BasicDataType<Entry> {
 
   private static final int OVERHEAD_BYTES = 200;
@@ -19,7 +22,7 @@ final class EntryType extends BasicDataType<Entry> {
     return new Entry[size];
   }
 
-  /** Only an estimate, for the cache. */
+  /** Returns an estimate of the entry's size, which is used only for the cache. */
   @Override
   public int getMemory(Entry entry) {
     return OVERHEAD_BYTES

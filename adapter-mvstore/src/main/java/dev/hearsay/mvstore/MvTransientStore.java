@@ -22,24 +22,24 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps private data in a file that only its owner can read. They are forced to the disk before
- * {@link #put} returns, so they survive the end of the process and of the machine.
+ * Stores private data in a file that only its owner can read. Data is flushed to disk before {@link
+ * #put} returns, so it survives a crash of the process or the machine.
  *
- * <p>Purged data leave the file, too: it is rewritten as soon as possible without having others
- * wait for more than a thousandth of the time.
+ * <p>Purged data is also erased from the file. To do this, the file is rewritten as soon as
+ * possible, but without blocking callers for more than 0.1% of the time.
  *
- * <p>One thread reads and writes the file. It saves the changes of all waiting calls at once, so
- * that many calls at a time need little more than one. After a failure, such as a full disk, the
- * next call opens the file again. Only one process at a time can open it.
+ * <p>A single thread reads and writes the file. It saves the changes from all waiting calls in one
+ * commit, so many concurrent calls take little longer than one. After a failure, such as a full
+ * disk, the next call reopens the file. Only one process at a time can open the file.
  */
 public final class MvTransientStore implements TransientStore {
 
-  /** How many calls are saved at once, at most. */
+  /** The maximum number of calls saved in one commit. */
   private static final int MAX_BATCH = 1_000;
 
   private static final long RETRY_NANOS = 1_000_000_000;
 
-  /** How much longer than it takes to rewrite the file is the time between two such. */
+  /** The pause between two rewrites of the file, as a multiple of the time that a rewrite takes. */
   private static final int REWRITE_PAUSE = 1_000;
 
   private static final String CLOSED = "the transient store is closed";
@@ -51,17 +51,23 @@ public final class MvTransientStore implements TransientStore {
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("hearsay-transient-store").factory());
 
-  /** Null after a failure. This and the next four are used by {@link #thread} only. */
+  /**
+   * The open file, or null after a failure. This field and the next four are confined to {@link
+   * #thread}.
+   */
   private @Nullable StoreFile file;
 
   private boolean closed;
 
-  /** Why the file could not be opened; null if it was not tried since it was open. */
+  /**
+   * The reason why the file could not be opened, or null if no attempt has failed since it was last
+   * open.
+   */
   private @Nullable UncheckedIOException unusable;
 
   private long triedAt;
 
-  /** When the file may be rewritten again. */
+  /** The earliest time at which the file may be rewritten again. */
   private long rewriteAt = System.nanoTime();
 
   private MvTransientStore(Path path, long maxBytes) {
@@ -70,13 +76,14 @@ public final class MvTransientStore implements TransientStore {
   }
 
   /**
-   * Opens a store, or creates it.
+   * Opens a store, creating it if necessary.
    *
-   * @param path the file. Its folder should contain nothing else: other users lose access to it
-   * @param maxBytes how much is kept, including about half a kilobyte for each entry. The file may
-   *     be twice as large
-   * @throws UncheckedIOException if the file cannot be written, is damaged, or is open already; the
-   *     message has one line and names the file
+   * @param path the file. Its directory should contain nothing else, because other users lose
+   *     access to that directory
+   * @param maxBytes the size limit, which includes about half a kilobyte of overhead per entry. The
+   *     file may grow to twice this size
+   * @throws UncheckedIOException if the file is not writable, is corrupt, or is already open; the
+   *     message is a single line that includes the file name
    */
   public static MvTransientStore open(Path path, long maxBytes) {
     MvTransientStore store = new MvTransientStore(path, maxBytes);
@@ -90,10 +97,10 @@ public final class MvTransientStore implements TransientStore {
   }
 
   /**
-   * Like {@link #open(Path, long)}, but does not wait until the file is open. If it cannot be
-   * opened, all calls fail until it can.
+   * Opens a store like {@link #open(Path, long)}, but without waiting for the file to be opened. If
+   * the file cannot be opened, all calls fail until it can.
    *
-   * @param failed gets the message if the first attempt fails, on the thread of the store
+   * @param failed called on the store's thread with the error message if the first attempt fails
    */
   public static MvTransientStore open(Path path, long maxBytes, Consumer<String> failed) {
     MvTransientStore store = new MvTransientStore(path, maxBytes);
@@ -145,7 +152,7 @@ public final class MvTransientStore implements TransientStore {
     });
   }
 
-  /** A call that waits for its changes to be saved. */
+  /** A call that is waiting for its changes to be saved. */
   private static final class Call<T> {
     private final Function<StoreFile, T> action;
     private final CompletableFuture<T> saved = new CompletableFuture<>();
@@ -211,7 +218,10 @@ public final class MvTransientStore implements TransientStore {
     }
   }
 
-  /** A file is rewritten when it is opened. The longer this takes, the later is the next time. */
+  /**
+   * Rewrites the file by reopening it, if a rewrite is due. The longer this takes, the longer the
+   * pause before the next rewrite.
+   */
   private void rewriteIfDue(StoreFile current) {
     long begin = System.nanoTime();
     if (current.isToBeRewritten() && begin - rewriteAt >= 0) {
@@ -223,7 +233,7 @@ public final class MvTransientStore implements TransientStore {
     }
   }
 
-  /** Tries at most once a second, since each block asks for it. */
+  /** Opens the file. Retries are limited to one per second, because every block triggers a call. */
   private StoreFile openFile() {
     if (unusable != null && System.nanoTime() - triedAt < RETRY_NANOS) {
       throw unusable;
@@ -262,7 +272,7 @@ public final class MvTransientStore implements TransientStore {
     thread.close();
   }
 
-  /** Closes the file when the calls before this one are saved. Later ones fail. */
+  /** Closes the file once all earlier calls are saved. Later calls fail. */
   void closeFile() {
     if (!thread.isShutdown()) {
       thread.execute(() -> {

@@ -14,8 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a file in a folder of its own that only its owner can read, from the first moment on. On
- * file systems without such permissions, the user's defaults apply.
+ * Creates a file in a dedicated directory, so that only its owner can read it from the moment it is
+ * created. On file systems without POSIX permissions, the user's defaults apply.
  */
 final class PrivateFile {
 
@@ -26,7 +26,7 @@ final class PrivateFile {
   private PrivateFile() {}
 
   /**
-   * Creates folder and file unless they exist, and takes the permissions from others if they do.
+   * Creates the directory and the file. If they already exist, revokes other users' access to them.
    */
   static void create(Path file) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
@@ -49,13 +49,17 @@ final class PrivateFile {
     }
   }
 
-  /** Otherwise a power failure could take a new file with all its content. */
+  /**
+   * Flushes a directory and its ancestors to disk. Otherwise, a new file and all its contents could
+   * be lost in a power failure.
+   */
   static void forceNames(@Nullable Path folder) {
     for (Path each = folder; each != null; each = each.getParent()) {
       try (FileChannel names = FileChannel.open(each, StandardOpenOption.READ)) {
         names.force(true);
       } catch (IOException impossible) {
-        // a system without this, such as Windows, or a folder above ours that others have made
+        // Not supported on some systems, such as Windows, or for a parent directory that another
+        // user created.
       }
     }
   }

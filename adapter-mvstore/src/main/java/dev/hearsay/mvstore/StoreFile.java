@@ -25,25 +25,31 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.type.DataType;
 
-/** The open file of a {@link MvTransientStore}. Used by one thread. */
+/** The open file of an {@link MvTransientStore}. Confined to one thread. */
 final class StoreFile {
 
-  /** Changes wait in memory until they are saved, so larger ones are saved in steps. */
+  /** The step size for saving large changes, which are held in memory until they are saved. */
   private static final int STEP_BYTES = 4 << 20;
 
-  /** Parts of the file that have less content are compacted. */
+  /** Parts of the file whose fill rate is below this percentage are compacted. */
   private static final int CONTENT_PERCENT = 90;
 
-  /** The file is compacted when it is larger than this, and than twice its content. */
+  /**
+   * The file is compacted only if it is larger than this and more than twice the size of its
+   * contents.
+   */
   private static final long SMALL_FILE_BYTES = 16 << 20;
 
   /**
-   * The open files of this process. It must not open one again: on most systems, closing it then
-   * would release the lock that keeps other processes out.
+   * The files that this process has open. A file must not be opened twice, because on most systems
+   * closing it again would release the lock that keeps other processes out.
    */
   private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
 
-  /** This map exists while something purged may be left in the unused parts of the file. */
+  /**
+   * The name of a marker map, which exists while purged data may remain in unused parts of the
+   * file.
+   */
   private static final String PURGED = "purged";
 
   private final Path file;
@@ -63,9 +69,9 @@ final class StoreFile {
   }
 
   /**
-   * Opens a file, or creates it.
+   * Opens a file, creating it if necessary.
    *
-   * @throws UncheckedIOException with one line for the operator if that is not possible
+   * @throws UncheckedIOException if that fails; the message is a single line for the operator
    */
   static StoreFile open(Path path, long maxBytes) {
     try {
@@ -106,8 +112,8 @@ final class StoreFile {
   }
 
   /**
-   * Copies all that is kept into a new file in place of this one. If that is not possible, for
-   * example because the disk is full, this file stays in use.
+   * Copies all live data to a new file that replaces this one. If that fails, for example because
+   * the disk is full, this file stays in use.
    */
   private StoreFile rewrite(long maxBytes) throws IOException {
     Path copy = file.resolveSibling(file.getFileName() + ".new");
@@ -147,11 +153,11 @@ final class StoreFile {
     try {
       Files.deleteIfExists(copy);
     } catch (IOException later) {
-      // it is deleted before the next copy
+      // The file will be deleted before the next copy is made.
     }
   }
 
-  /** What the operator should know about a failure, and do. */
+  /** Returns a description of a failure for the operator, including how to fix it. */
   static String reason(Throwable failure) {
     if (failure instanceof OutOfMemoryError) {
       return "it is damaged, or the heap too small; move it away, and a new one is created";
@@ -171,7 +177,10 @@ final class StoreFile {
     return code == DataUtils.ERROR_FILE_LOCKED ? "another node has it open" : failure.toString();
   }
 
-  /** H2 has no checksums for values, so damage can also show as keys or pages that do not match. */
+  /**
+   * Returns whether a failure indicates corruption. H2 has no checksums for values, so corruption
+   * can also show up as inconsistent keys or pages.
+   */
   private static boolean isInconsistency(Throwable failure) {
     return failure instanceof NoSuchElementException
         || failure instanceof IndexOutOfBoundsException
@@ -212,22 +221,24 @@ final class StoreFile {
     return data;
   }
 
-  /** As {@link TransientData#purge}. */
+  /**
+   * Calls {@link TransientData#purge}, and marks the file for rewriting if anything was removed.
+   */
   void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
     boolean wasMarked = isToBeRewritten();
-    // first, since a large change is saved in steps
+    // Set the marker first, because a large change is saved in steps.
     store.openMap(PURGED);
     if (!data.purge(channel, block, purges, writeSets) && !wasMarked) {
       store.removeMap(PURGED);
     }
   }
 
-  /** Whether something purged may be left in the file. It is gone when the file is opened again. */
+  /** Returns whether purged data may remain in the file. Reopening the file erases such data. */
   boolean isToBeRewritten() {
     return store.hasMap(PURGED);
   }
 
-  /** Forces all changes since the last call to the disk, all or none. */
+  /** Atomically flushes all changes since the last call to disk. */
   void save() {
     if (store.hasUnsavedChanges()) {
       data.seal();
@@ -235,14 +246,17 @@ final class StoreFile {
     }
   }
 
-  /** Saves what needs much memory. To be called only when the data may be saved as they are. */
+  /**
+   * Saves the pending changes if they use too much memory. Call this only when the data is in a
+   * consistent state.
+   */
   void saveLarge() {
     if (store.getUnsavedMemory() > STEP_BYTES) {
       save();
     }
   }
 
-  /** Gives unused space back, a part at a time. */
+  /** Reclaims unused space, one step at a time. */
   void compact() {
     boolean isSparse = disk.size() > SMALL_FILE_BYTES && disk.size() > 2 * data.bytes();
     if (isSparse && store.compact(CONTENT_PERCENT, STEP_BYTES)) {

@@ -5,12 +5,15 @@ import java.nio.ByteBuffer;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.type.StringDataType;
 
-/** Text as {@link StringDataType} writes it. A wrong length in a damaged file costs no memory. */
+/**
+ * Strings in the format of {@link StringDataType}, with checks that keep a corrupt length from
+ * causing a huge allocation.
+ */
 final class TextType extends StringDataType {
 
   static final TextType INSTANCE = new TextType();
 
-  /** H2 splits pages at 48 keys. */
+  /** A generous upper bound, given that H2 splits pages at 48 keys. */
   private static final int MAX_KEYS_PER_PAGE = 1 << 12;
 
   /** H2 calls this with the key count from the file, before it allocates the rest of a page. */
@@ -25,14 +28,14 @@ final class TextType extends StringDataType {
 
   @Override
   public String read(ByteBuffer in) {
-    // each character has at least one byte
+    // Each character takes at least one byte.
     return DataUtils.readString(in, readLength(in));
   }
 
   /**
-   * Reads the length of what follows.
+   * Reads a length prefix.
    *
-   * @throws org.h2.mvstore.MVStoreException if less follows
+   * @throws org.h2.mvstore.MVStoreException if the length exceeds the remaining bytes
    */
   static int readLength(ByteBuffer in) {
     int length = DataUtils.readVarInt(in);

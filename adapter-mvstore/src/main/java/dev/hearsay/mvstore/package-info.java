@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Private data in a file, in H2's MVStore. */
+/** Stores private data in a file, using H2's MVStore. */
 @NullMarked
 package dev.hearsay.mvstore;
 

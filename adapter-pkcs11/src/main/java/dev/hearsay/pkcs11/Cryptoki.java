@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The functions of a PKCS #11 library that signing needs. Thread-safe, except that a session is
- * used by one thread at a time.
+ * The functions of a PKCS #11 library that are needed for signing. Implementations are thread-safe,
+ * except that each session may be used by only one thread at a time.
  *
- * <p>{@code C_Logout} and {@code C_CloseAllSessions} are left out on purpose: they affect all code
- * in the process that uses the token.
+ * <p>{@code C_Logout} and {@code C_CloseAllSessions} are deliberately omitted, because they affect
+ * all code in the process that uses the token.
  *
  * <p>Not promised: that a call ever returns.
  */
 interface Cryptoki {
 
   /**
-   * A token, as {@code C_GetTokenInfo} describes it.
+   * A token, as described by {@code C_GetTokenInfo}.
    *
-   * @param label empty if the token is not initialized
+   * @param label the token's label, or empty if the token is not initialized
    */
   record Token(long slot, String label, String serialNumber, PinState pinState) {}
 
@@ -43,10 +43,13 @@ interface Cryptoki {
    */
   boolean initialize() throws CryptokiException;
 
-  /** {@code C_Finalize}: ends every session of the process. No other call may be in progress. */
+  /**
+   * Calls {@code C_Finalize}, which closes every session in the process. No other call may be in
+   * progress.
+   */
   void finalizeLibrary() throws CryptokiException;
 
-  /** The slots that have a token. */
+  /** Returns the slots that contain a token. */
   List<Long> getSlotList() throws CryptokiException;
 
   Token getTokenInfo(long slot) throws CryptokiException;
@@ -61,6 +64,9 @@ interface Cryptoki {
   /** Finds an object by its {@code CKA_ID}. Private objects are visible only after login. */
   OptionalLong findObject(long session, ObjectClass kind, byte[] id) throws CryptokiException;
 
-  /** Signs a hash with ECDSA. The signature consists of R and S, which have the same length. */
+  /**
+   * Signs a hash with ECDSA. The signature is the concatenation of R and S, which have the same
+   * length.
+   */
   byte[] sign(long session, long key, byte[] hash) throws CryptokiException;
 }

@@ -6,26 +6,31 @@ import static java.util.Map.entry;
 import java.util.Map;
 import java.util.Set;
 
-/** A function of a PKCS #11 library has failed. */
+/** Thrown when a function in a PKCS #11 library fails. */
 final class CryptokiException extends Exception {
 
   static final long OK = 0;
   static final long ALREADY_LOGGED_IN = 0x100;
   static final long ALREADY_INITIALIZED = 0x191;
 
-  /** The PIN is wrong, invalid, too short or too long, expired, locked, or has never been set. */
+  /**
+   * The codes for a PIN that is wrong, invalid, too short, too long, expired, locked, or not set.
+   */
   private static final Set<Long> PIN_REFUSED = Set.of(0xA0L, 0xA1L, 0xA2L, 0xA3L, 0xA4L, 0x102L);
 
-  /** The key has the wrong size or type, may not sign, or the token does not support ECDSA. */
+  /**
+   * The codes for a key that has the wrong size or type or is not allowed to sign, and for a token
+   * that does not support ECDSA.
+   */
   private static final Set<Long> KEY_UNSUITABLE = Set.of(0x62L, 0x63L, 0x68L, 0x70L);
 
-  /** The session is closed or invalid, or the library has been finalized. */
+  /** The codes for a closed or invalid session, and for a finalized library. */
   private static final Set<Long> SESSION_GONE = Set.of(0xB0L, 0xB3L, 0x190L);
 
-  /** The device has failed or has been removed, or its token is not present. */
+  /** The codes for a failed or removed device, and for a missing token. */
   private static final Set<Long> DEVICE_GONE = Set.of(0x30L, 0x32L, 0xE0L);
 
-  /** The names that operators see most often. */
+  /** The names of the codes that operators see most often. */
   private static final Map<Long, String> NAMES =
       Map.ofEntries(
           entry(0x05L, "CKR_GENERAL_ERROR"),
@@ -48,7 +53,7 @@ final class CryptokiException extends Exception {
     this.code = code;
   }
 
-  /** What the function has returned, a {@code CKR_} code. */
+  /** Returns the {@code CKR_} code that the function returned. */
   long code() {
     return code;
   }

@@ -12,10 +12,10 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
  * The connection to the tokens of one PKCS #11 library, shared by all keys in the process. After a
- * failure it reconnects with a new session, which leaves other users of the library undisturbed.
+ * failure, it reconnects with a new session, which does not disturb other users of the library.
  * Thread-safe.
  *
- * <p>Not promised: that a method ever returns. Call it through a {@link Watchdog}.
+ * <p>Not promised: that a method ever returns. Call this class through a {@link Watchdog}.
  */
 final class Hsm {
 
@@ -39,10 +39,10 @@ final class Hsm {
   }
 
   /**
-   * Finds the token that has a key, and logs in.
+   * Finds the token that holds a key, and logs in to it.
    *
-   * @return the slot of the token
-   * @throws TokenException if that fails
+   * @return the token's slot
+   * @throws TokenException if the key cannot be found or the login fails
    */
   long connect(KeyName key) {
     inUse.readLock().lock();
@@ -62,9 +62,9 @@ final class Hsm {
   }
 
   /**
-   * Signs a hash, and reconnects once if necessary.
+   * Signs a hash, reconnecting once if necessary.
    *
-   * @throws TokenException if that fails
+   * @throws TokenException if signing fails
    */
   byte[] sign(KeyName key, byte[] hash) {
     inUse.readLock().lock();
@@ -91,8 +91,9 @@ final class Hsm {
   }
 
   /**
-   * Looks the key up every time: after the HSM or the library has restarted, an old handle can
-   * refer to another key. Returns empty if the key is not visible, as after a logout.
+   * Signs a hash using the token in the given slot. The key is looked up every time, because an old
+   * handle can refer to a different key after the HSM or the library restarts. Returns empty if the
+   * key is not visible, for example after a logout.
    */
   private Optional<byte[]> signIn(long slot, KeyName key, byte[] hash) throws CryptokiException {
     return sessions.use(
@@ -107,8 +108,9 @@ final class Hsm {
   }
 
   /**
-   * Finalizes the library, which ends every session of the process; the next operation initializes
-   * it again. Does nothing if other code initialized the library, or a call is still in progress.
+   * Finalizes the library, which closes every session in the process. The next operation
+   * reinitializes it. Does nothing if other code initialized the library, or if a call is still in
+   * progress.
    *
    * @return whether the library was finalized
    */

@@ -10,13 +10,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * One search for the token that has a private key, which ends logged in to that token.
+ * A single search for the token that holds a private key. A successful search leaves the process
+ * logged in to that token.
  *
- * <p>Several tokens can have the same label; the label of a YubiHSM cannot even be changed. Only a
- * login reveals private keys, but the PIN may be wrong for the other tokens and count toward their
- * lockout. So the search first tries tokens that show the key's ID without a login, on a public key
- * or a certificate. Then it tries the rest, starting with those that have seen no wrong PIN, and
- * skips any that one more wrong PIN would lock.
+ * <p>Several tokens can have the same label. On a YubiHSM, the label cannot even be changed.
+ * Private keys are visible only after a login, but the PIN may be wrong for the other tokens and
+ * count toward their lockout. The search therefore first tries tokens that expose the key's ID
+ * without a login, on a public key or a certificate. It then tries the rest, starting with those
+ * that have no failed logins, and skips any token that one more wrong PIN would lock.
  */
 final class KeySearch {
 
@@ -26,7 +27,7 @@ final class KeySearch {
   private final TokenSettings settings;
   private final Bytes id;
 
-  /** Why some tokens could not be searched. */
+  /** The reasons why some tokens could not be searched. */
   private final List<TokenException> failures = new ArrayList<>();
 
   KeySearch(Cryptoki library, Sessions sessions, Logins logins, TokenSettings settings, Bytes id) {
@@ -38,9 +39,9 @@ final class KeySearch {
   }
 
   /**
-   * Returns the slot of the token.
+   * Returns the slot of the token that holds the key.
    *
-   * @throws TokenException if no token is found that has the key
+   * @throws TokenException if no such token is found
    */
   long findSlot() throws CryptokiException {
     List<Token> tokens = tokensWithLabel();
@@ -58,7 +59,7 @@ final class KeySearch {
         return token.slot();
       }
     }
-    // A token that is unavailable may be the right one, so its failure matters most.
+    // An unavailable token may be the right one, so report its failure in preference to others.
     throw failures.stream()
         .max(Comparator.comparing(TokenException::isTemporary))
         .orElseGet(() -> missingKey(settings, id));
@@ -96,7 +97,10 @@ final class KeySearch {
     return found;
   }
 
-  /** The label is wrong only if the HSM is evidently working. */
+  /**
+   * Creates the exception for a missing token. It blames the label only if the HSM is clearly
+   * working.
+   */
   private TokenException missingToken(
       List<String> otherLabels, List<CryptokiException> unreadable) {
     String reason = settings.library() + " has no token with the label '" + settings.label() + "'";
@@ -131,7 +135,10 @@ final class KeySearch {
         });
   }
 
-  /** Like {@link #hasKey}, for a token that may have another owner. Failures are collected. */
+  /**
+   * Checks a token like {@link #hasKey}, but allows for the token belonging to someone else.
+   * Failures are collected instead of thrown.
+   */
   private boolean tryHasKey(Token token) {
     if (token.pinState() == PinState.FINAL_TRY_OR_LOCKED) {
       failures.add(

@@ -7,8 +7,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Logs in to tokens without locking them. A token locks after a few wrong PINs, so a PIN that may
- * be wrong is sent to each token only once in the life of the process. Thread-safe.
+ * Logs in to tokens without triggering a lockout. A token locks after a few wrong PINs, so a PIN
+ * that may be wrong is sent to each token only once during the lifetime of the process.
+ * Thread-safe.
  */
 final class Logins {
 
@@ -17,7 +18,10 @@ final class Logins {
   private final Set<Attempt> inProgress = ConcurrentHashMap.newKeySet();
   private final Map<Attempt, TokenException> refused = new ConcurrentHashMap<>();
 
-  /** A PIN and a token. The slot is left out because it can change when the HSM restarts. */
+  /**
+   * A combination of PIN and token. The slot is omitted because it can change when the HSM
+   * restarts.
+   */
   private record Attempt(TokenSettings settings, String serialNumber) {}
 
   Logins(Cryptoki library) {
@@ -25,10 +29,10 @@ final class Logins {
   }
 
   /**
-   * Logs in, unless the token has refused this PIN before.
+   * Logs in, unless the token has rejected this PIN before.
    *
-   * @throws TokenException if the PIN is refused, or an earlier login has not returned yet
-   * @throws CryptokiException if the login has failed for a reason other than the PIN
+   * @throws TokenException if the PIN is rejected, or an earlier login has not returned yet
+   * @throws CryptokiException if the login fails for a reason other than the PIN
    */
   void login(long session, Token token, TokenSettings settings) throws CryptokiException {
     Attempt attempt = new Attempt(settings, token.serialNumber());

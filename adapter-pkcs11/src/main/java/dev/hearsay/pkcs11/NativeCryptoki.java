@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a native PKCS #11 library through JNA. {@code CK_ULONG} must have 64 bits, as it does on
+ * Calls a native PKCS #11 library through JNA. {@code CK_ULONG} must be 64 bits wide, as it is on
  * Linux and macOS.
  */
 final class NativeCryptoki implements Cryptoki {
@@ -65,7 +65,7 @@ final class NativeCryptoki implements Cryptoki {
   private static final long USER_PIN_LOCKED = 0x40000;
   private static final int MAX_SIGNATURE_BYTES = 256;
 
-  // The layout of CK_TOKEN_INFO
+  // These constants describe the layout of CK_TOKEN_INFO.
   private static final int TOKEN_INFO_BYTES = 256;
   private static final int LABEL_BYTES = 32;
   private static final int SERIAL_NUMBER_OFFSET = 80;
@@ -78,13 +78,14 @@ final class NativeCryptoki implements Cryptoki {
   private final String name;
   private @Nullable Linked linked;
 
-  /** A library and its function list. JNA unloads a library that nothing refers to. */
+  /** A library and its function list. The reference keeps JNA from unloading the library. */
   private record Linked(NativeLibrary library, Pointer functions) {}
 
   /**
-   * The library is loaded by the first call, because loading runs its code and can block, too.
+   * Creates an instance. The library is not loaded until the first call, because loading runs the
+   * library's code and can also block.
    *
-   * @param name a file, or a name that the system looks up
+   * @param name the path of the library, or a library name for the system to resolve
    */
   NativeCryptoki(String name) {
     this.name = name;
@@ -107,7 +108,7 @@ final class NativeCryptoki implements Cryptoki {
     try {
       return link();
     } catch (LinkageError e) {
-      // the reason is in the second line, or in the only one
+      // The reason is on the second line, or on the first if there is only one.
       String reason =
           String.valueOf(e.getMessage())
               .lines()
@@ -150,7 +151,7 @@ final class NativeCryptoki implements Cryptoki {
   }
 
   private void call(Call call, @Nullable Object... arguments) throws CryptokiException {
-    // after its version, the list has one pointer for each function
+    // The list contains a version field followed by one pointer per function.
     Pointer address = functions().getPointer((1L + call.position) * Native.POINTER_SIZE);
     long answer = Function.getFunction(address).invokeLong(arguments);
     if (answer != CryptokiException.OK) {
@@ -223,7 +224,7 @@ final class NativeCryptoki implements Cryptoki {
   @Override
   public OptionalLong findObject(long session, ObjectClass kind, byte[] id)
       throws CryptokiException {
-    // two attributes, each with type, address and length of its value; then the values
+    // The template holds two attributes (type, value address, value length), then the values.
     long values = 2 * 3 * Long.BYTES;
     try (Memory template = new Memory(values + Long.BYTES + id.length)) {
       long address = Pointer.nativeValue(template) + values;

@@ -6,9 +6,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lends out sessions. One session is kept open for each token that has a key, however many keys are
- * opened, because some HSMs allow only a few sessions. Thread-safe: a session that is in use is not
- * lent out again, so an operation that never returns does not block later ones.
+ * A pool of PKCS #11 sessions. Some HSMs allow only a few sessions, so just one is kept open for
+ * each token that holds a key, no matter how many keys are opened. This class is thread-safe. A
+ * session that is in use is never handed out again, so an operation that hangs does not block later
+ * operations.
  */
 final class Sessions {
 
@@ -16,7 +17,7 @@ final class Sessions {
   private final Set<Long> keptSlots = ConcurrentHashMap.newKeySet();
   private final Map<Long, Long> idleBySlot = new ConcurrentHashMap<>();
 
-  /** Something to do in a session. */
+  /** An operation to run in a session. */
   @FunctionalInterface
   interface Operation<T> {
     T run(long session) throws CryptokiException;
@@ -38,7 +39,8 @@ final class Sessions {
       giveBack(slot, session);
       throw e;
     } catch (CryptokiException e) {
-      // The handle of a session that is gone may soon belong to the host application.
+      // Do not close a session that is gone, because its handle may be reassigned to the host
+      // application.
       if (!e.isSessionGone()) {
         close(session);
       }
@@ -46,17 +48,20 @@ final class Sessions {
     }
   }
 
-  /** Keeps a session with this slot open from now on, and with it the login. */
+  /** Keeps a session open for this slot from now on, which also preserves the login. */
   void keepOpen(long slot) {
     keptSlots.add(slot);
   }
 
-  /** Forgets all sessions, because the library has ended them. */
+  /** Forgets all sessions, because the library has closed them. */
   void forgetAll() {
     idleBySlot.clear();
   }
 
-  /** Some HSMs refuse read-only sessions, and write-protected tokens refuse read-write ones. */
+  /**
+   * Opens a read-write session, falling back to read-only. Some HSMs reject read-only sessions, and
+   * write-protected tokens reject read-write sessions.
+   */
   private long open(long slot) throws CryptokiException {
     try {
       return library.openSession(slot, /* readWrite= */ true);

@@ -3,7 +3,9 @@ package dev.hearsay.pkcs11;
 
 import org.jspecify.annotations.Nullable;
 
-/** An HSM cannot be used. The message is one line with the cause and the fix. */
+/**
+ * Thrown when an HSM cannot be used. The message is a single line that gives the cause and the fix.
+ */
 public final class TokenException extends RuntimeException {
 
   private final boolean temporary;
@@ -22,8 +24,8 @@ public final class TokenException extends RuntimeException {
   }
 
   /**
-   * True if the HSM is unavailable, so that the same settings may work later. False if the settings
-   * are wrong: the library, the label, the PIN or the key.
+   * Returns true if the HSM is unavailable, so the same settings may work later. Returns false if
+   * the library, label, PIN or key is misconfigured.
    */
   public boolean isTemporary() {
     return temporary;

@@ -14,13 +14,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ECDSA key in an HSM, which signs with it and never reveals it. The token needs no certificate.
- * Thread-safe; each library creates one signature at a time.
+ * An ECDSA private key that is held in an HSM. The HSM signs with the key and never reveals it. The
+ * token does not need to contain a certificate. This class is thread-safe, but each library creates
+ * only one signature at a time.
  *
- * <p>A signature fails with a {@link TokenException} if the HSM reports an error or does not
- * respond within 5 seconds. Later signatures reconnect automatically.
+ * <p>Signing fails with a {@link TokenException} if the HSM reports an error or does not respond
+ * within 5 seconds. The key reconnects automatically for later signatures.
  *
- * <p>A key does not need to be closed: all keys in a token share one session, which stays open
+ * <p>A key does not need to be closed. All keys in a token share one session, which stays open
  * until the process exits.
  */
 public final class TokenKey implements PrivateKey {
@@ -33,7 +34,9 @@ public final class TokenKey implements PrivateKey {
 
   private static final Bytes TEST_HASH = HashFunction.SHA256.hash(Bytes.utf8("test"));
 
-  /** Libraries stay loaded, because they may have threads of their own. */
+  /**
+   * The drivers by library. Libraries are never unloaded, because they may run their own threads.
+   */
   private static final Map<String, Driver> DRIVERS = new ConcurrentHashMap<>();
 
   private final KeyName name;
@@ -42,7 +45,7 @@ public final class TokenKey implements PrivateKey {
   private final Timing timing;
   private final boolean exclusive;
 
-  /** What all keys of one library share. */
+  /** The state shared by all keys that use the same library. */
   record Driver(Hsm hsm, Watchdog watchdog, Timing timing) {}
 
   /** The timeouts, and the delay between attempts to open a key. */
@@ -58,13 +61,13 @@ public final class TokenKey implements PrivateKey {
 
   /**
    * Finds a key and checks that it can sign. If the HSM is unavailable, this method makes ten
-   * attempts, 100 ms apart, and waits up to 20 seconds for a response. A refused PIN is never sent
+   * attempts, 100 ms apart, and waits up to 20 seconds for a response. A rejected PIN is never sent
    * again.
    *
    * <p>Your application may use the same library, for example through SunPKCS11. The key never
    * finalizes the library, logs out, or closes sessions that it did not open.
    *
-   * @param settings the token
+   * @param settings the token that holds the key
    * @param id the ID of the key; Fabric uses the SHA-256 hash of the public key
    * @throws TokenException if the key cannot be used
    */
@@ -73,9 +76,10 @@ public final class TokenKey implements PrivateKey {
   }
 
   /**
-   * Like {@link #open(TokenSettings, Bytes)}, for a process in which only {@code TokenKey}s use the
-   * library. If reconnecting fails, the key also finalizes and reinitializes the library, which
-   * some libraries need after an outage. That ends every session of the process.
+   * Opens a key like {@link #open(TokenSettings, Bytes)}, for a process in which only {@code
+   * TokenKey} instances use the library. If reconnecting fails, the key also finalizes and
+   * reinitializes the library, which some libraries require after an outage. This closes every
+   * session in the process.
    */
   public static TokenKey openExclusive(TokenSettings settings, Bytes id) {
     return open(driver(settings), new KeyName(settings, id), /* exclusive= */ true);
@@ -125,12 +129,14 @@ public final class TokenKey implements PrivateKey {
     watchdog.call(timing.signTimeout(), () -> hsm.sign(name, TEST_HASH.toArray()));
   }
 
-  /** Signs with such keys. It need not be registered. */
+  /**
+   * Returns the security provider that signs with these keys. It does not need to be registered.
+   */
   public static Provider provider() {
     return TokenProvider.INSTANCE;
   }
 
-  /** Signs a hash. The signature consists of R and S, which have the same length. */
+  /** Signs a hash. The signature is the concatenation of R and S, which have the same length. */
   byte[] sign(byte[] hash) {
     return watchdog.call(timing.signTimeout(), () -> signOrRestart(hash));
   }
@@ -151,13 +157,13 @@ public final class TokenKey implements PrivateKey {
     return "EC";
   }
 
-  /** Null, because the key has no encoding. */
+  /** Returns null, because the key has no encoding. */
   @Override
   public @Nullable String getFormat() {
     return null;
   }
 
-  /** Null, because the key cannot be read. */
+  /** Returns null, because the key cannot be extracted. */
   @Override
   public byte @Nullable [] getEncoded() {
     return null;

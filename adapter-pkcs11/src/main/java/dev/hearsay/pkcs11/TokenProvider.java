@@ -7,7 +7,10 @@ import java.security.Provider;
 import java.util.List;
 import java.util.Map;
 
-/** Offers the signatures of identities with a {@link TokenKey}. */
+/**
+ * A security provider for the signature algorithms that identities use, backed by a {@link
+ * TokenKey}.
+ */
 final class TokenProvider extends Provider {
 
   static final Provider INSTANCE = new TokenProvider();

@@ -2,11 +2,12 @@
 package dev.hearsay.pkcs11;
 
 /**
- * Where a token of an HSM is found. {@link #toString} leaves out the PIN.
+ * The settings for accessing a token in an HSM. {@link #toString} omits the PIN.
  *
- * @param library the PKCS #11 library of the HSM: a file, or a name that the system looks up
+ * @param library the HSM's PKCS #11 library, as a path or as a library name for the system to
+ *     resolve
  * @param label the label of the token, which is a partition of the HSM
- * @param pin the PIN of the user
+ * @param pin the user PIN
  */
 public record TokenSettings(String library, String label, String pin) {
 

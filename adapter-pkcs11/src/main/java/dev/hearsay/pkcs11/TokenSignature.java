@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Hashes a message, and has an HSM sign the hash. The signature is encoded in DER. */
+/** Hashes a message and sends the hash to an HSM for signing. The signature is DER-encoded. */
 final class TokenSignature extends SignatureSpi {
 
   private final MessageDigest hash;

@@ -17,13 +17,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Puts a deadline on operations that call a native library. Thread-safe.
+ * Enforces a deadline on operations that call a native library. Thread-safe.
  *
- * <p>A native call cannot be interrupted, so each operation runs on a daemon thread, one operation
- * at a time. An operation that misses its deadline is abandoned and keeps its thread. Later
- * operations then fail immediately, until the abandoned one returns. Because it may never return,
- * for example on a dead connection, another operation is let through after a pause that doubles
- * each time. At most {@value #MAX_ABANDONED} threads are ever blocked.
+ * <p>A native call cannot be interrupted, so operations run on daemon threads, one operation at a
+ * time. An operation that misses its deadline is abandoned and keeps its thread. Later operations
+ * then fail immediately until the abandoned one returns. Because it may never return, for example
+ * on a dead connection, another operation is let through after a pause that doubles each time. At
+ * most {@value #MAX_ABANDONED} threads are ever blocked.
  */
 final class Watchdog {
 
@@ -49,8 +49,9 @@ final class Watchdog {
   /**
    * Runs an operation and returns its result.
    *
-   * @param timeout limits the wait for other callers, and then the operation
-   * @throws TokenException if the time runs out, or the caller is interrupted
+   * @param timeout the time limit, which applies separately to waiting for other callers and to the
+   *     operation
+   * @throws TokenException if the timeout expires or the caller is interrupted
    */
   <T> T call(Duration timeout, Supplier<T> operation) {
     try {

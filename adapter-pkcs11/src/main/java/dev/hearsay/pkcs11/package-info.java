@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Private keys in hardware security modules (HSMs), which are reached through their PKCS #11
- * library. Start with {@link dev.hearsay.pkcs11.TokenKey}, which is such a key.
+ * Support for private keys in hardware security modules (HSMs), which are accessed through a PKCS
+ * #11 library. The entry point is {@link dev.hearsay.pkcs11.TokenKey}.
  *
- * <p>A signature passes through {@code Watchdog} (the deadline), {@code Hsm} (reconnecting) and
- * {@code Cryptoki} (the native calls). {@code KeySearch} chooses the token, {@code Sessions} lends
- * out sessions, and {@code Logins} prevents PIN lockout.
+ * <p>A signing request passes through {@code Watchdog} (deadlines), {@code Hsm} (reconnection) and
+ * {@code Cryptoki} (native calls). {@code KeySearch} chooses the token, {@code Sessions} pools
+ * sessions, and {@code Logins} prevents PIN lockout.
  */
 @NullMarked
 package dev.hearsay.pkcs11;

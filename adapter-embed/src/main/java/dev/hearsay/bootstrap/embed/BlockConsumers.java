@@ -10,12 +10,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Passes the blocks of each channel to the embedder's consumer, and knows when one is running. */
+/**
+ * Passes each channel's blocks to the application's consumer, and tracks which threads are running
+ * a consumer.
+ */
 final class BlockConsumers implements CommitListener {
   private final Map<ChannelId, Consumer<LedgerBlock>> consumers;
   private final Set<Thread> running = ConcurrentHashMap.newKeySet();
 
-  /** Consumers for all channels that the node joins. */
+  /** Creates an instance with the consumers for all channels that the node joins. */
   BlockConsumers(Map<ChannelId, Consumer<LedgerBlock>> consumers) {
     this.consumers = Map.copyOf(consumers);
   }
@@ -34,9 +37,9 @@ final class BlockConsumers implements CommitListener {
   }
 
   /**
-   * Checks that no consumer makes this call, which would wait for itself.
+   * Checks that the caller is not a block consumer, which would deadlock waiting for itself.
    *
-   * @throws IllegalStateException if one does
+   * @throws IllegalStateException if called from a block consumer
    */
   void requireOtherThread(String action) {
     if (running.contains(Thread.currentThread())) {

@@ -29,8 +29,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node within the program that starts it. It finds the other peers of its channels, and hands
- * over their blocks:
+ * A node that runs inside your application. It discovers the other peers in its channels and passes
+ * the channels' blocks to your code:
  *
  * <pre>{@code
  * EmbeddedNode.member("Org1MSP", Path.of("keys/peerOrganizations/org1/peers/peer0.org1"))
@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  *     .start()
  * }</pre>
  *
- * <p>It logs to SLF4J what an operator should know, such as peers that cannot be reached.
- * Thread-safe.
+ * <p>The node uses SLF4J to log events that matter to operators, such as unreachable peers. This
+ * class is thread-safe.
  */
 public final class EmbeddedNode implements AutoCloseable {
   private final GossipService service;
@@ -52,7 +52,7 @@ public final class EmbeddedNode implements AutoCloseable {
   private final AtomicBoolean closing = new AtomicBoolean();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  /** A node that runs and has joined its channels; {@code closer} ends it. */
+  /** Wraps a running node that has joined its channels. Closing {@code closer} stops the node. */
   EmbeddedNode(
       GossipService service,
       Endpoint endpoint,
@@ -76,11 +76,11 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   /**
-   * A node with the keys of a member of an organization, in the folders that {@code cryptogen} and
-   * {@code hearsay crypto generate} create.
+   * Returns a builder for a node that uses the keys of an organization's member, in the directory
+   * layout that {@code cryptogen} and {@code hearsay crypto generate} create.
    *
-   * @param mspId the MSP ID of the organization, such as {@code Org1MSP}
-   * @param folder the folder of the member, which contains {@code msp} and {@code tls}
+   * @param mspId the organization's MSP ID, such as {@code Org1MSP}
+   * @param folder the member's directory, which contains {@code msp} and {@code tls}
    */
   public static NodeBuilder member(String mspId, Path folder) {
     Path tls = folder.resolve("tls");
@@ -89,10 +89,11 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   /**
-   * A node with the identity in an MSP folder. Name its TLS files as well.
+   * Returns a builder for a node that uses the identity in an MSP directory. You must specify the
+   * TLS files separately.
    *
-   * @param mspId the MSP ID of the organization, such as {@code Org1MSP}
-   * @param folder the MSP folder, with {@code signcerts} and {@code keystore}
+   * @param mspId the organization's MSP ID, such as {@code Org1MSP}
+   * @param folder the MSP directory, which contains {@code signcerts} and {@code keystore}
    */
   public static NodeBuilder msp(String mspId, Path folder) {
     return new NodeBuilder((keys, algorithm) -> bouncyCastle(mspId, folder, keys, algorithm));
@@ -113,7 +114,10 @@ public final class EmbeddedNode implements AutoCloseable {
     return crypto.adapter();
   }
 
-  /** A node with another crypto adapter, which may implement all three ports. */
+  /**
+   * Returns a builder for a node that uses a custom crypto adapter. A single object may implement
+   * all three ports.
+   */
   public static NodeBuilder crypto(
       MessageCryptoService service, SecurityAdvisor advisor, ChannelConfigurations channels) {
     CryptoAdapter identity = new CryptoAdapter(service, advisor, channels);
@@ -126,21 +130,27 @@ public final class EmbeddedNode implements AutoCloseable {
     });
   }
 
-  /** Where other peers reach the node. The port is the real one if any free one was asked for. */
+  /**
+   * Returns the address at which other peers reach the node. If port 0 was requested, the address
+   * contains the actual port.
+   */
   public String endpoint() {
     return endpoint.text();
   }
 
   /**
-   * Publishes a block to the peers of the own organization, and returns when they can take the next
-   * one. The consumer of the channel gets it as well. A program can publish the blocks that it
-   * receives from an orderer; {@link dev.hearsay.crypto.block.BlockMaker} creates some without one.
+   * Publishes a block to the peers in the local organization, and returns once they are ready for
+   * the next block. The channel's consumer also receives the block. An application can publish
+   * blocks that it receives from an orderer, or use {@link dev.hearsay.crypto.block.BlockMaker} to
+   * create blocks without an orderer.
    *
-   * @param block {@code common.Block} of fabric-protos, signed by orderers of the channel
-   * @throws IllegalArgumentException if it is not a valid block of a channel of this node
-   * @throws ForkedBlockException if it does not continue the chain of its channel
-   * @throws IllegalStateException if the node or the ledger of the channel has ended, or a consumer
-   *     of blocks calls this
+   * @param block a serialized {@code common.Block} from fabric-protos, signed by the channel's
+   *     orderers
+   * @throws IllegalArgumentException if the data is not a valid block for one of this node's
+   *     channels
+   * @throws ForkedBlockException if the block does not extend the channel's chain
+   * @throws IllegalStateException if the node or the channel's ledger has stopped, or if called
+   *     from a block consumer
    */
   public void publish(Bytes block) {
     consumers.requireOtherThread("publish");
@@ -155,23 +165,25 @@ public final class EmbeddedNode implements AutoCloseable {
         });
   }
 
-  /** Everything else that a node can do, such as messages to single peers. */
+  /** Returns the node's full gossip API, for example to send messages to individual peers. */
   public GossipService service() {
     return service;
   }
 
   /**
-   * Completes when the node was closed. Fails with the exception that ended the node, or the ledger
-   * of a channel: that of its consumer, for example.
+   * Returns a stage that completes when the node is closed. If an exception stops the node or a
+   * channel's ledger, for example an exception thrown by a block consumer, the stage completes
+   * exceptionally with it.
    */
   public CompletionStage<Void> termination() {
     return ended.minimalCompletionStage();
   }
 
   /**
-   * Ends the node when the consumers have returned. Further calls have no effect.
+   * Stops the node after any running block consumers have returned. Subsequent calls have no
+   * effect.
    *
-   * @throws IllegalStateException if a consumer of blocks calls this
+   * @throws IllegalStateException if called from a block consumer
    */
   @Override
   public void close() {

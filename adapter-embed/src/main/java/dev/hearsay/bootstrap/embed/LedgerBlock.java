@@ -8,15 +8,16 @@ import dev.hearsay.wire.TransactionPayloads;
 import java.util.List;
 
 /**
- * The next block of a channel. The signatures of the orderers are valid.
+ * A block that is delivered to the application in ledger order. The orderers' signatures are valid.
  *
- * @param channel the channel
- * @param number the number, unsigned; the genesis block has number 0
- * @param serialized the block as Fabric's peers send it: {@code common.Block} of fabric-protos
+ * @param channel the channel that the block belongs to
+ * @param number the unsigned block number; the genesis block is number 0
+ * @param serialized the block as Fabric peers send it, which is a serialized {@code common.Block}
+ *     from fabric-protos
  */
 public record LedgerBlock(ChannelId channel, long number, Bytes serialized) {
 
-  /** The data of each transaction, without its header. */
+  /** Returns the data of each transaction, without its header. */
   public List<Bytes> payloads() {
     return TransactionPayloads.in(serialized);
   }

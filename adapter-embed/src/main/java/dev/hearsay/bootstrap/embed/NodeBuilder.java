@@ -66,8 +66,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a node, and starts it. Only {@link #endpoint} is required, and TLS files if {@link
- * EmbeddedNode#member} has not named them; all else has Fabric's defaults. Not thread-safe.
+ * Configures and starts a node. Only the {@link #endpoint} and the TLS files are required, and
+ * {@link EmbeddedNode#member} already sets the TLS files. All other settings use Fabric's defaults.
+ * Not thread-safe.
  */
 public final class NodeBuilder {
   private static final String ALL_INTERFACES = "0.0.0.0";
@@ -92,31 +93,31 @@ public final class NodeBuilder {
   private ElectionSettings election = ElectionSettings.defaults();
   private boolean started;
 
-  /** A transport that does not belong to the node, or serves on the embedder's server. */
+  /** A transport that the application supplied, or that runs on the application's server. */
   private record Transport(Comm comm, TlsTrust tls) {}
 
   /**
    * A channel to join.
    *
-   * @param ledger where its blocks are stored
-   * @param blocks gets them
+   * @param ledger the factory for the store that holds the channel's blocks
+   * @param blocks the consumer of the channel's blocks
    */
   private record Channel(
       Path file, Function<CryptoAdapter, LedgerStore> ledger, Consumer<LedgerBlock> blocks) {}
 
-  /** Reads the identity of a node when that starts. */
+  /** Loads a node's identity when the node starts. */
   @FunctionalInterface
   interface Identity {
     /**
-     * Opens the crypto of the node.
+     * Opens the node's crypto adapter.
      *
-     * @param keys has the private key; null for the MSP folder
-     * @param algorithm of its keys; null if it is one of Fabric's
+     * @param keys the source of the private key, or null to use the MSP directory
+     * @param algorithm the key algorithm, or null for one that Fabric supports
      */
     CryptoAdapter open(@Nullable PrivateKeySource keys, @Nullable SignatureAlgorithm algorithm);
   }
 
-  /** A node with this identity. */
+  /** Creates a builder for a node with the given identity. */
   NodeBuilder(Identity identity) {
     this.identity = identity;
   }
@@ -124,13 +125,13 @@ public final class NodeBuilder {
   // ---- addresses
 
   /**
-   * Where other peers reach the node: {@code host:port}. With port 0, the node takes any free one,
-   * and {@link EmbeddedNode#endpoint()} returns it.
+   * Sets the {@code host:port} address at which other peers reach the node. If the port is 0, the
+   * node picks any free port, and {@link EmbeddedNode#endpoint()} returns the actual address.
    *
-   * <p>The node listens at this port on all interfaces, but on loopback alone if the host is {@code
-   * localhost} or a loopback address.
+   * <p>The node listens on this port on all interfaces, or only on the loopback interface if the
+   * host is {@code localhost} or a loopback address.
    *
-   * @throws IllegalArgumentException if it is not {@code host:port}
+   * @throws IllegalArgumentException if the address is not in the form {@code host:port}
    */
   public NodeBuilder endpoint(String address) {
     endpoint = parse("endpoint", address);
@@ -138,10 +139,12 @@ public final class NodeBuilder {
   }
 
   /**
-   * Where peers of other organizations reach the node, if not at {@link #endpoint}. Empty text
-   * hides the node from them, as Fabric does by default.
+   * Sets the address at which peers in other organizations reach the node, if it differs from the
+   * {@link #endpoint}. An empty string hides the node from other organizations, which is the
+   * default in Fabric.
    *
-   * @throws IllegalArgumentException if it is neither empty nor {@code host:port}
+   * @throws IllegalArgumentException if the address is neither empty nor in the form {@code
+   *     host:port}
    */
   public NodeBuilder externalEndpoint(String address) {
     externalEndpoint = address.isEmpty() ? Endpoint.NONE : Endpoint.parse(address);
@@ -149,9 +152,10 @@ public final class NodeBuilder {
   }
 
   /**
-   * The address at which the node listens, if it does not follow from {@link #endpoint}.
+   * Sets the address that the node listens on, overriding the one derived from the {@link
+   * #endpoint}.
    *
-   * @throws IllegalArgumentException if it is not {@code host:port}
+   * @throws IllegalArgumentException if the address is not in the form {@code host:port}
    */
   public NodeBuilder listen(String address) {
     listen = parse("listen address", address);
@@ -159,11 +163,12 @@ public final class NodeBuilder {
   }
 
   /**
-   * Connects to peers and orderers on other machines through an HTTP proxy, which looks up their
-   * names. Call this before {@link #grpcService}.
+   * Routes connections to remote peers and orderers through an HTTP proxy, which also resolves
+   * their host names. Call this before {@link #grpcService}.
    *
-   * @param url such as {@code http://proxy.example:3128}; empty text, the default, for none but
-   *     that which the variable {@code HTTPS_PROXY} names for orderers
+   * @param url the proxy URL, such as {@code http://proxy.example:3128}. The default is an empty
+   *     string, which means no proxy, except that orderer connections honor the {@code HTTPS_PROXY}
+   *     environment variable
    */
   public NodeBuilder proxy(String url) {
     proxy = url;
@@ -178,10 +183,10 @@ public final class NodeBuilder {
   }
 
   /**
-   * Adds peers of the own organization, through which the node finds all others. It tries them
-   * until they answer.
+   * Adds bootstrap peers in the local organization, through which the node discovers all other
+   * peers. The node retries them until they respond.
    *
-   * @throws IllegalArgumentException if one is not {@code host:port}
+   * @throws IllegalArgumentException if an address is not in the form {@code host:port}
    */
   public NodeBuilder bootstrap(String... peers) {
     for (String peer : peers) {
@@ -193,32 +198,37 @@ public final class NodeBuilder {
   // ---- channels
 
   /**
-   * Joins a channel from its genesis block, or a later configuration block, and passes the blocks
-   * that follow to {@code blocks}: in order, each once, one at a time, also those that this node
-   * publishes. The configuration in a block is in force before the next one comes.
+   * Joins a channel using its genesis block or a later configuration block, and passes all
+   * subsequent blocks to {@code blocks}. Blocks are passed in order, one at a time, and once each,
+   * including blocks that this node publishes. A configuration in a block takes effect before the
+   * next block is passed.
    *
-   * <p>Nothing is stored: after a restart, the blocks come again from the first one on, as far as
-   * other peers have them. If {@code blocks} throws, the node gets no more blocks of the channel,
-   * and {@link EmbeddedNode#termination()} fails.
+   * <p>Nothing is stored. After a restart, blocks are delivered again from the beginning, as far as
+   * other peers still have them. If {@code blocks} throws an exception, the node receives no more
+   * blocks for the channel, and {@link EmbeddedNode#termination()} completes exceptionally.
    *
-   * @param file the block
+   * @param file the file that contains the join block
    */
   public NodeBuilder channel(Path file, Consumer<LedgerBlock> blocks) {
     channels.add(new Channel(file, crypto -> LedgerStore.none(), blocks));
     return this;
   }
 
-  /** Like {@link #channel(Path, Consumer)}, for a node that only passes blocks on to others. */
+  /**
+   * Joins a channel like {@link #channel(Path, Consumer)}, for a node that only forwards blocks to
+   * other peers.
+   */
   public NodeBuilder channel(Path file) {
     return channel(file, block -> {});
   }
 
   /**
-   * Like {@link #channel(Path, Consumer)}, but continues after a restart. Each block is appended to
-   * a file when {@code blocks} returns; other peers get old blocks from there.
+   * Joins a channel like {@link #channel(Path, Consumer)}, but resumes where it left off after a
+   * restart. Each block is appended to a block log after {@code blocks} returns, and the node
+   * serves old blocks to other peers from that log.
    *
-   * @param blockLog the file; created if it does not exist
-   * @param blocks after a crash it can get the last blocks again
+   * @param blockLog the block log file, which is created if it does not exist
+   * @param blocks the block consumer, which may receive the last few blocks again after a crash
    */
   public NodeBuilder channel(Path file, Path blockLog, Consumer<LedgerBlock> blocks) {
     channels.add(
@@ -228,9 +238,11 @@ public final class NodeBuilder {
   }
 
   /**
-   * Like {@link #channel(Path, Path, Consumer)}, with a ledger of the program instead of a file.
+   * Joins a channel like {@link #channel(Path, Path, Consumer)}, but stores the blocks in a ledger
+   * that the application provides instead of in a file.
    *
-   * @param ledger empty, or with blocks that this channel had before; the node closes it
+   * @param ledger a ledger that is empty or contains this channel's earlier blocks; the node closes
+   *     it
    */
   public NodeBuilder channel(Path file, Ledger ledger, Consumer<LedgerBlock> blocks) {
     channels.add(new Channel(file, crypto -> channel -> ledger, blocks));
@@ -238,8 +250,9 @@ public final class NodeBuilder {
   }
 
   /**
-   * Fetches the blocks of all channels from their orderers, like a static leader of Fabric, and
-   * publishes them to the own organization. Otherwise they come from other peers alone.
+   * Makes the node fetch the blocks of all channels from their orderers, like a static leader in
+   * Fabric, and publish them to the local organization. By default, the node receives blocks only
+   * from other peers.
    */
   public NodeBuilder fetchFromOrderers() {
     leadership = Leadership.STATIC;
@@ -247,11 +260,12 @@ public final class NodeBuilder {
   }
 
   /**
-   * Like {@link #fetchFromOrderers}, but only for the channels in which the peers of the
-   * organization have elected this node, like a Fabric peer with {@code useLeaderElection}.
+   * Makes the node fetch blocks like {@link #fetchFromOrderers}, but only for channels in which the
+   * organization's peers have elected it leader. This corresponds to {@code useLeaderElection} on a
+   * Fabric peer.
    *
-   * @param times those of all peers of the organization; {@link ElectionSettings#defaults()} are
-   *     Fabric's
+   * @param times the election timing, which should be the same for all peers in the organization;
+   *     {@link ElectionSettings#defaults()} returns Fabric's values
    */
   public NodeBuilder fetchFromOrderersIfElected(ElectionSettings times) {
     leadership = Leadership.ELECTED;
@@ -262,12 +276,12 @@ public final class NodeBuilder {
   // ---- transport
 
   /**
-   * The TLS files of the node, in PEM format.
+   * Sets the node's TLS files, which must be in PEM format.
    *
-   * @param certificate presented to clients and servers
-   * @param key its private key
-   * @param authorities of the own organization; those of others are in the configuration of the
-   *     channels
+   * @param certificate the certificate to present to clients and servers
+   * @param key the certificate's private key
+   * @param authorities the CA certificates of the local organization; the CAs of other
+   *     organizations come from the channel configurations
    */
   public NodeBuilder tls(Path certificate, Path key, Path... authorities) {
     security =
@@ -276,18 +290,18 @@ public final class NodeBuilder {
     return this;
   }
 
-  /** Uses no TLS. All nodes of a network must do the same. */
+  /** Disables TLS. All nodes in the network must do the same. */
   public NodeBuilder withoutTls() {
     security = new TransportSecurity.Plaintext();
     return this;
   }
 
   /**
-   * Fabric's gossip service, for a gRPC server of the program. The node then opens none. Add the
-   * service with {@link GossipGrpcService#addTo}, start the server, and then the node. Call this
-   * after {@link #tls}.
+   * Returns Fabric's gossip service for use on the application's own gRPC server, in which case the
+   * node does not start a server. Add the service with {@link GossipGrpcService#addTo}, start the
+   * server, and then start the node. Call this method after {@link #tls}.
    *
-   * <p>The server must present the certificate of the node and request one of its clients.
+   * <p>The server must present the node's certificate and request a certificate from each client.
    */
   public GossipGrpcService grpcService() {
     GrpcComm comm = grpc(new Listen.EmbeddersServer());
@@ -296,9 +310,10 @@ public final class NodeBuilder {
   }
 
   /**
-   * Uses another transport than gRPC. The node closes it.
+   * Uses a custom transport instead of gRPC. The node closes the transport when it stops.
    *
-   * @param tls receives the authorities of the channels; often the same object
+   * @param tls the recipient of the channels' CA certificates, which is often the same object as
+   *     {@code comm}
    */
   public NodeBuilder transport(Comm comm, TlsTrust tls) {
     closer.register(comm);
@@ -330,8 +345,8 @@ public final class NodeBuilder {
   // ---- keys
 
   /**
-   * The algorithm of identity keys, if Fabric does not have it. All nodes of a network need the
-   * same.
+   * Sets the algorithm for identity keys, if it is not one that Fabric supports. All nodes in the
+   * network must use the same algorithm.
    */
   public NodeBuilder algorithm(SignatureAlgorithm identities) {
     algorithm = identities;
@@ -339,15 +354,19 @@ public final class NodeBuilder {
   }
 
   /**
-   * The private key of the node, if it is in no file of the MSP folder, but in a hardware module,
-   * for example. Its bytes need not be readable: a registered provider that accepts the key signs.
+   * Sets the node's private key, for keys that are not stored in the MSP directory, such as keys in
+   * an HSM. The key does not have to be extractable, because signing is done by a registered
+   * provider that accepts it.
    */
   public NodeBuilder privateKey(PrivateKey key) {
     keys = ski -> new PrivateKeySource.Found(key, null);
     return this;
   }
 
-  /** Like {@link #privateKey(PrivateKey)}, with a provider that need not be registered. */
+  /**
+   * Sets the private key like {@link #privateKey(PrivateKey)}, along with a signing provider that
+   * does not have to be registered.
+   */
   public NodeBuilder privateKey(PrivateKey key, Provider signer) {
     keys = ski -> new PrivateKeySource.Found(key, signer);
     return this;
@@ -356,7 +375,7 @@ public final class NodeBuilder {
   // ---- everything else
 
   /**
-   * Adds a listener to all events of the node, such as {@link
+   * Adds a listener for all of the node's events, such as {@link
    * dev.hearsay.metrics.PrometheusGossipMetrics}.
    */
   public NodeBuilder metrics(GossipMetrics listener) {
@@ -364,16 +383,16 @@ public final class NodeBuilder {
     return this;
   }
 
-  /** Replaces Fabric's timing and limits. */
+  /** Replaces the default timing settings and limits, which are based on Fabric's. */
   public NodeBuilder settings(NodeSettings changed) {
     settings = changed;
     return this;
   }
 
   /**
-   * Pushes blocks by a strategy of your own, whatever the {@link #settings} say.
+   * Pushes blocks with a custom strategy, overriding the strategy in the {@link #settings}.
    *
-   * @param strategies creates the strategy of the node
+   * @param strategies the provider that creates the node's strategy
    */
   public NodeBuilder strategy(StrategyProvider strategies) {
     maker = NodeMaker.withStrategy(strategies);
@@ -383,14 +402,15 @@ public final class NodeBuilder {
   // ---- start
 
   /**
-   * Starts the node. When this returns, it serves and has joined its channels, and is connecting to
-   * its bootstrap peers.
+   * Starts the node. When this method returns, the node is accepting connections, has joined its
+   * channels, and is connecting to its bootstrap peers.
    *
-   * @throws IllegalStateException if the endpoint or the TLS files are missing, or this builder has
-   *     started a node before
-   * @throws ConfigurationException if a channel cannot be joined; this and the following exceptions
-   *     have a message of one line
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP folder cannot be used
+   * @throws IllegalStateException if the endpoint or the TLS files are missing, or if this builder
+   *     has already started a node
+   * @throws ConfigurationException if a channel cannot be joined; this exception and the following
+   *     ones have single-line messages
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP directory cannot be
+   *     used
    * @throws dev.hearsay.domain.port.CommException if a TLS file or the port cannot be used
    */
   public EmbeddedNode start() {
@@ -480,7 +500,7 @@ public final class NodeBuilder {
         proxy.isEmpty() ? System.getenv() : Map.of("HTTPS_PROXY", proxy));
   }
 
-  /** Opens a server of the node's own, so that its port is known. */
+  /** Starts the node's own server, so that its port is known. */
   private Transport serve(ListenAddress address) {
     ListenAddress where =
         listen != null ? listen : new ListenAddress(interfaceOf(address.host()), address.port());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * For programs that run a node within themselves: {@link dev.hearsay.bootstrap.embed.EmbeddedNode}
- * starts one with Fabric's defaults, without Guice.
+ * The API for running a node inside an application. {@link
+ * dev.hearsay.bootstrap.embed.EmbeddedNode} starts a node with Fabric's defaults, without Guice.
  */
 @NullMarked
 package dev.hearsay.bootstrap.embed;

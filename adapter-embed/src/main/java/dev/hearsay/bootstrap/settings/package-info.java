@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** The exception with which an embedded node rejects its settings. */
+/** Contains the exception that an embedded node throws when its settings are invalid. */
 @NullMarked
 package dev.hearsay.bootstrap.settings;
 

@@ -4,18 +4,18 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.InternalApi;
 
 /**
- * Back-pressure of slow subscribers: which blocks are accepted, from most to fewest. What is
- * rejected now is fetched later.
+ * Which blocks a channel currently accepts, ordered from most to least permissive. Slow subscribers
+ * use this to apply backpressure. Rejected blocks are fetched later.
  */
 @InternalApi
 public enum BlockAdmission {
-  /** Any. */
+  /** All blocks are accepted. */
   ALL,
   /**
-   * The lowest ones that are missing below delivered ones, since a subscriber that wants them in
-   * order waits for these; as many as {@link LookAhead} permits.
+   * Only the lowest blocks that are missing below already delivered blocks are accepted, because a
+   * subscriber that reads in order is waiting for them. {@link LookAhead} limits their number.
    */
   MISSING,
-  /** None. */
+  /** No blocks are accepted. */
   NONE
 }

@@ -4,25 +4,26 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.trust.VerifiedBlock;
 
-/** What happens to the blocks of a channel, for those who keep them. */
+/** An event about a channel's blocks, for components that store them. */
 @InternalApi
 public sealed interface BlockEvent {
 
   /**
-   * A block was verified and is new. Each number comes once, in the order of verification, unless
-   * it is {@linkplain Withdrawn withdrawn}.
+   * A new block passed verification. Blocks are delivered in the order in which they were verified,
+   * and each block number is delivered only once unless it is {@linkplain Withdrawn withdrawn}.
    */
   record Delivered(VerifiedBlock block) implements BlockEvent {}
 
-  /** An event that names blocks by their numbers. Subscribers get it as it is. */
+  /** An event that refers to a range of block numbers. It is passed to subscribers unchanged. */
   sealed interface OfRange extends BlockEvent {}
 
-  /** The missing blocks of a range will not be delivered any more. */
+  /** The missing blocks in a range were skipped and will never be delivered. */
   record GivenUp(BlockRange range) implements OfRange {}
 
   /**
-   * Delivered blocks belong to a fork: others with these numbers will be delivered. None of them
-   * continues the ledger, since the block below them was missing until now.
+   * Previously delivered blocks turned out to belong to a fork, and other blocks with the same
+   * numbers will be delivered. None of the withdrawn blocks can have extended the ledger, because
+   * the block below them was missing until now.
    */
   record Withdrawn(BlockRange range) implements OfRange {}
 }

@@ -18,49 +18,50 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Fetches the blocks that a channel lacks, and chooses the way: {@link LazyPush}, the pull, or
- * {@link StateTransfer}, which {@link dev.hearsay.domain.block} compares.
+ * Fetches a channel's missing blocks using {@link LazyPush}, pull, or {@link StateTransfer}. See
+ * {@link dev.hearsay.domain.block} for a comparison of the three mechanisms.
  *
  * <ul>
- *   <li>The lazy push asks first. The pull begins when {@link MissingBlocks} finds a block overdue.
- *   <li>If the node is far behind, or a gap does not move, ranges are requested. While they arrive,
- *       the pull asks for nothing.
- *   <li>Nothing is requested that the {@link BlockGate} would reject.
- *   <li>Nothing is requested that is {@link InTransit}.
- *   <li>What {@link LostBlockDetector} finds that nobody has is given up.
+ *   <li>Lazy push is tried first. Pull starts when {@link MissingBlocks} finds that a block is
+ *       overdue.
+ *   <li>If the node is far behind, or a gap persists, state transfer requests ranges of blocks.
+ *       Pull requests nothing while these ranges are arriving.
+ *   <li>Blocks that the {@link BlockGate} would reject are not requested.
+ *   <li>Blocks that are already {@link InTransit} are not requested.
+ *   <li>Blocks are skipped once {@link LostBlockDetector} concludes that no peer has them.
  * </ul>
  *
- * <p>{@link ChannelBlocks} owns it, and tells it what happens to blocks, what peers claim, and
- * which timers are due. It only reads what the channel has; changes go through the {@link
- * Receiver}. The pull and the lazy push also answer their messages from other peers, out of the
- * store.
+ * <p>{@link ChannelBlocks} owns the fetcher and notifies it of block events, the heights that peers
+ * claim, and timers. The fetcher only reads the channel's state and makes all changes through the
+ * {@link Receiver}. Pull and lazy push also serve requests from other peers, using the block store.
  */
 final class BlockFetcher {
 
-  /** The pull waits this many times as long as the lazy push, which can ask a peer or two. */
+  /** Pull waits this many push timeouts, which gives lazy push time to ask one or two peers. */
   private static final int PUSH_TIMEOUTS_BEFORE_PULL = 4;
 
-  /** Takes the results. */
+  /** Receives the results of fetching. */
   interface Receiver {
 
     /**
-     * Has a requested block verified.
+     * Submits a requested block for verification.
      *
-     * @return why it is rejected without a verification; empty if it is being verified
+     * @return the reason if the block is rejected without verification, or empty if it is being
+     *     verified
      */
     Optional<Rejection> admit(SignedMessage block, PkiId from, Now now);
 
-    /** Whether a block is on its way from this node to a peer. */
+    /** Returns whether this node is currently sending the block to the peer. */
     boolean isSending(PkiId peer, long number);
 
-    /** Whether a block is arriving in parts. */
+    /** Returns whether the block is arriving in parts. */
     boolean comesInParts(long number);
 
-    /** The missing blocks below this number will not come. */
+    /** Skips all missing blocks below the given number, because they will never arrive. */
     void giveUpBelow(long bound, Now now);
   }
 
-  /** The missing blocks that are probably on their way, so that a request would be wasted. */
+  /** The missing blocks that are probably in transit, and are therefore not worth requesting. */
   interface InTransit {
     boolean contains(long number, Now now);
   }
@@ -163,16 +164,16 @@ final class BlockFetcher {
     pull.stop();
   }
 
-  // ---- what happens to a block, in this order
+  // ---- block lifecycle, in order
 
-  /** A peer pushes a copy, which is not verified yet. */
+  /** Called when a peer pushes a copy of a block, before the copy is verified. */
   void pushed(long number, PkiId from, Now now) {
     lazyPush.pushed(number, from, now);
   }
 
   /**
-   * A new block is stored, and counts as delivered. Its place in the round is free for the next
-   * request, and it may have opened a gap or moved the lowest one.
+   * Called when a new block is stored and marked as delivered. This frees its slot in the pull
+   * round for another request. The block may also have opened a gap or moved the lowest gap.
    */
   void stored(long number, int bytes, Now now) {
     lost.stored(number);
@@ -184,37 +185,40 @@ final class BlockFetcher {
   }
 
   /**
-   * Subscribers have got the block, so the gate knows whether they can take more: the lazy push
-   * asks for the blocks below it.
+   * Called after subscribers have received the block, when the gate knows whether they can accept
+   * more. Lazy push then requests the missing blocks below it.
    *
-   * @return the peer that pushed the block while it was requested from another
+   * @return the peer, if any, that pushed the block while it was being requested from another peer
    */
   Optional<PkiId> delivered(long number, BlockRoute route, Now now) {
     return lazyPush.held(number, route, now);
   }
 
   /**
-   * The block is pushed on, if it is to be. Only now is it named to others, who might ask for it.
+   * Advertises the newest block to other peers. Must be called after any forwarding of the block
+   * has started, because the peers might otherwise request it.
    */
   void announce(Now now) {
     lazyPush.tell(now);
   }
 
-  /** A peer has pushed a whole block that is valid, whether or not it was the first copy. */
+  /**
+   * Called when a peer has pushed a valid block in one piece, even if it was not the first copy.
+   */
   void pushedWhole(long number, int bytes, Now now) {
     largePushes.pushed(number, bytes, now);
   }
 
-  // ---- what happens to other copies
+  // ---- duplicate and rejected copies
 
-  /** A copy has passed its verification after another one. */
+  /** Called when a copy passes verification after another copy of the same block already has. */
   void superfluous(long number, Now now) {
     pull.dropped(BlockName.of(number), now);
   }
 
   /**
-   * A copy has failed. If that is the fault of the copy, another peer is asked at once; if it came
-   * too early or found no room, the block is missing as before.
+   * Called when a copy is rejected. If the copy itself was bad, another peer is asked immediately.
+   * If it only arrived too early or the node was overloaded, the block simply remains missing.
    */
   void rejected(Copy copy, Rejection reason, Now now) {
     if (reason == Rejection.OVERLOADED || reason == Rejection.EARLY_BLOCK) {
@@ -229,17 +233,19 @@ final class BlockFetcher {
     }
   }
 
-  /** Whether a block was fetched in the prefix tree, and has not been pushed on since. */
+  /**
+   * Returns whether the block was fetched from a prefix tree member and has not been forwarded yet.
+   */
   boolean hasOnlyPulled(long number) {
     return lazyPush.hasOnlyPulled(number);
   }
 
-  /** The push of a fetched block has come after all, and is passed on. */
+  /** Called when the push of an already fetched block finally arrives and is forwarded. */
   void pushedLate(long number) {
     lazyPush.pushedLate(number);
   }
 
-  // ---- what peers and subscribers tell
+  // ---- notifications from peers and subscribers
 
   void heightClaimed(long height) {
     missing.heightClaimed(height);
@@ -249,14 +255,14 @@ final class BlockFetcher {
     missing.heightClaimedByOtherOrg(height);
   }
 
-  /** A peer of the own organization has pushed any block, so it may have older ones. */
+  /** Notes that a peer in the local organization pushed a block, and so may have older blocks. */
   void onPushFrom(PkiId peer) {
     lost.onPushFrom(peer);
   }
 
   /**
-   * The gate accepts more than before, or a block will not arrive in parts: fetches what is
-   * missing.
+   * Resumes fetching missing blocks. Called when the gate starts to accept more blocks, or when a
+   * block that was expected in parts will not arrive.
    */
   void resume(Now now) {
     if (gate.mayPull()) {
@@ -324,7 +330,7 @@ final class BlockFetcher {
     }
   }
 
-  /** Tells the pull what is wanted, and takes what it brings. */
+  /** Tells pull which blocks are wanted, and receives the pulled blocks. */
   private final class PulledBlocks implements BlockPull.Receiver {
 
     @Override
@@ -368,7 +374,10 @@ final class BlockFetcher {
       receiver.admit(block, from, now).ifPresent(reason -> notAdmitted(number, reason, from, now));
     }
 
-    /** If the same bytes are in verification already, its result decides. */
+    /**
+     * Handles a block that was not admitted. If an identical copy is already being verified, the
+     * request stays open until that verification completes.
+     */
     private void notAdmitted(long number, Rejection reason, PkiId from, Now now) {
       reports.rejected(reason, from, number);
       if (reason != Rejection.KNOWN_BLOCK || delivered.isPast(number)) {

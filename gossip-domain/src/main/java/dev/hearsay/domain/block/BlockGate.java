@@ -6,8 +6,9 @@ import dev.hearsay.domain.time.Now;
 import java.util.Optional;
 
 /**
- * Rejects blocks before their verification: known ones, too large ones, and those for which
- * subscribers or the verification have no room. Those who fetch blocks ask it beforehand.
+ * Rejects blocks before verification if they are already known, if they are too large, or if
+ * subscribers or verification have no capacity for them. Components that fetch blocks consult the
+ * gate before sending a request.
  */
 final class BlockGate {
 
@@ -25,24 +26,27 @@ final class BlockGate {
     this.store = store;
   }
 
-  /** Sets which blocks are accepted; returns whether that is more than before. */
+  /** Sets which blocks are accepted, and returns whether the new setting is more permissive. */
   boolean setAdmission(BlockAdmission allowed) {
     boolean wider = allowed.compareTo(admission) < 0;
     admission = allowed;
     return wider;
   }
 
-  /** How far ahead ranges are requested, and blocks are accepted while subscribers lag behind. */
+  /**
+   * Returns the limit on how far ahead ranges are requested, and on how far ahead blocks are
+   * accepted while subscribers are lagging.
+   */
   LookAhead lookAhead() {
     return lookAhead;
   }
 
-  /** Whether a block with this number would be accepted now. */
+  /** Returns whether a block with this number would currently be accepted. */
   boolean wants(long number) {
     return rejectionOf(number).isEmpty();
   }
 
-  /** Whether any pulled block would be accepted. */
+  /** Returns whether at least one pulled block could currently be accepted. */
   boolean mayPull() {
     return switch (admission) {
       case ALL -> true;
@@ -52,10 +56,10 @@ final class BlockGate {
   }
 
   /**
-   * Admits a block to verification. An assembled block is admitted even if it is known, because the
-   * result tells whether its source has really spread the block.
+   * Admits a block to verification. A block that was reassembled from parts is admitted even if it
+   * is already known, because the result shows whether its source really distributed that block.
    *
-   * @return why it is rejected; empty if it is admitted
+   * @return the reason if the block is rejected, or empty if it is admitted
    */
   Optional<Rejection> admit(PendingBlocks.Copy copy, Now now) {
     Optional<Rejection> rejection = rejectionOf(copy.number());
@@ -68,7 +72,7 @@ final class BlockGate {
     return pending.admit(copy, now);
   }
 
-  /** Why a block with this number would be rejected, whatever it contains. */
+  /** Returns the reason, if any, to reject a block with this number regardless of its content. */
   private Optional<Rejection> rejectionOf(long number) {
     boolean admitted =
         switch (admission) {
@@ -82,7 +86,9 @@ final class BlockGate {
     return delivered.isPast(number) ? Optional.of(rejectionOfKnown(number)) : Optional.empty();
   }
 
-  /** The reason for rejecting a block that was delivered, is in the ledger, or was given up. */
+  /**
+   * Returns the rejection reason for a block that was delivered, is in the ledger, or was skipped.
+   */
   Rejection rejectionOfKnown(long number) {
     return delivered.isOld(number) && !store.contains(number)
         ? Rejection.OLD_BLOCK

@@ -7,11 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Limits the bytes of the blocks that all channels of a node store for other peers. Each {@link
- * BlockStore} has a limit of its own as well.
+ * Limits the total size of the blocks that a node stores for other peers, across all channels. Each
+ * {@link BlockStore} also has its own limit.
  *
- * <p>When there are too many bytes, the channel that uses most of them drops its lowest blocks. So
- * a busy channel cannot take what the others need.
+ * <p>When the limit is exceeded, the channel that uses the most memory evicts its lowest-numbered
+ * blocks. This keeps a busy channel from starving the others.
  *
  * <p>Owned by the node loop.
  */
@@ -21,13 +21,13 @@ public final class BlockMemory {
   private final List<BlockStore> stores = new ArrayList<>();
   private long maxBytes = Long.MAX_VALUE;
 
-  /** Without a limit. */
+  /** Creates an instance with no limit. */
   public BlockMemory() {}
 
   /**
-   * Sets the limit, and drops what exceeds it.
+   * Sets the limit, and evicts blocks until it is met.
    *
-   * @throws IllegalArgumentException if it is negative
+   * @throws IllegalArgumentException if the limit is negative
    */
   public void limit(long bytes) {
     if (bytes < 0) {
@@ -45,7 +45,7 @@ public final class BlockMemory {
     stores.remove(store);
   }
 
-  /** Called after a block was stored. */
+  /** Evicts blocks until the limit is met. Called after a block is stored. */
   void dropExcess() {
     while (bytes() > maxBytes) {
       stores.stream().max(Comparator.comparingLong(BlockStore::bytes)).orElseThrow().dropLowest();

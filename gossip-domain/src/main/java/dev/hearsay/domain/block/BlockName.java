@@ -4,7 +4,7 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.id.Bytes;
 import java.util.OptionalLong;
 
-/** The digest of a block in a pull: its number in decimal digits, without leading zeros. */
+/** The digest that identifies a block in a pull: its decimal number, without leading zeros. */
 final class BlockName {
 
   private static final int MAX_DIGITS = 20;
@@ -12,12 +12,14 @@ final class BlockName {
 
   private BlockName() {}
 
-  /** The digest of the block with this number, unsigned. */
+  /** Returns the digest for an unsigned block number. */
   static Bytes of(long number) {
     return Bytes.utf8(Long.toUnsignedString(number));
   }
 
-  /** The number that a digest stands for; empty if it is not that of a block. */
+  /**
+   * Returns the block number that a digest represents, or empty if it is not a valid block digest.
+   */
   static OptionalLong parse(Bytes name) {
     int digits = name.length();
     if (digits == 0 || digits > MAX_DIGITS || (digits > 1 && name.at(0) == '0')) {

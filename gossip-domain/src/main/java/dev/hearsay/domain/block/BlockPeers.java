@@ -7,36 +7,39 @@ import dev.hearsay.domain.id.PkiId;
 import java.util.List;
 
 /**
- * The peers of a channel from which blocks can be fetched: alive, with a known StateInfo. Those of
- * the own organization offer blocks by pull; all return ranges of blocks. The order of each list is
- * reproducible.
+ * The peers in a channel from which blocks can be fetched, meaning live peers whose StateInfo is
+ * known. Peers in the local organization offer blocks by pull, and all peers serve ranges of
+ * blocks. Every list has a deterministic order.
  *
- * <p>{@code ChannelPeers} implements it.
+ * <p>Implemented by {@code ChannelPeers}.
  */
 @InternalApi
 public interface BlockPeers {
 
-  /** Those of the own organization. */
+  /** Returns the peers in the local organization. */
   List<Reachable> ofOwnOrg();
 
-  /** Those of the own organization that claim a ledger height, unsigned, above {@code height}. */
+  /**
+   * Returns the peers in the local organization that claim a ledger height above {@code height}.
+   * Heights are unsigned.
+   */
   List<Reachable> ofOwnOrgAbove(long height);
 
   /**
-   * Those of other organizations that claim a ledger height, unsigned, above {@code height}, and
-   * whose endpoint is known.
+   * Returns the peers in other organizations that have a known endpoint and claim a ledger height
+   * above {@code height}. Heights are unsigned.
    */
   List<Reachable> ofOtherOrgsAbove(long height);
 
   /**
-   * Those of the own organization that take part in the {@link
-   * dev.hearsay.domain.routing.PrefixTree}, in the order of their PKI-IDs, beginning with the one
-   * after this node. Empty if this node does not take part.
+   * Returns the peers in the local organization that participate in the {@link
+   * dev.hearsay.domain.routing.PrefixTree}, ordered by PKI-ID and starting with the peer that
+   * follows this node. The list is empty if this node does not participate.
    */
   default List<Reachable> inTree() {
     return List.of();
   }
 
-  /** The ledger height that a peer claims, unsigned; 0 if its StateInfo is not known. */
+  /** Returns the unsigned ledger height that a peer claims, or 0 if its StateInfo is unknown. */
   long heightClaimedBy(PkiId peer);
 }

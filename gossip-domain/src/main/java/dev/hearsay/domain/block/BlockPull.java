@@ -25,46 +25,47 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * The pull of recent blocks, for the {@link dev.hearsay.domain.pull.PullEngine}.
+ * Adapts the {@link dev.hearsay.domain.pull.PullEngine} to pull recent blocks.
  *
- * <p>Each block of an update is checked on its own, so a bad one does not affect the others. A
- * hello carries the height below which nothing is missing, so that nodes of this kind offer each
- * other all that is useful. Others are offered the newest eleven blocks.
+ * <p>Each block in an update is checked separately, so a bad block does not affect the others. A
+ * hello carries the height below which the sender is missing nothing, which lets Hearsay nodes
+ * offer each other every useful block. Other peers are offered the newest eleven blocks.
  *
- * <p>A large response can outlast its round, so requests are recorded in {@link BlockRequests}.
+ * <p>A large response can arrive after its round has ended, so requests are also recorded in {@link
+ * BlockRequests}.
  */
 final class BlockPull implements PullMediator {
 
-  /** Takes the pulled blocks, and says what is missing. */
+  /** Receives pulled blocks and reports which blocks are missing. */
   interface Receiver {
 
-    /** Whether a block would be accepted and is not on its way already. */
+    /** Returns whether the block would be accepted and is not already in transit. */
     boolean wants(long number, Now now);
 
-    /** Whether a block is on its way from this node to a peer. */
+    /** Returns whether this node is currently sending the block to the peer. */
     boolean isSending(PkiId peer, long number);
 
-    /** Whether a block was delivered, is in the ledger, or was given up. */
+    /** Returns whether the block was delivered, is in the ledger, or was skipped. */
     boolean isPast(long number);
 
-    /** Whether a copy of a block is being verified. */
+    /** Returns whether a copy of the block is being verified. */
     boolean isBeingVerified(long number);
 
-    /** A requested block has arrived. */
+    /** Called when a requested block arrives. */
     void pulled(long number, SignedMessage block, PkiId from, Now now);
 
     /**
-     * A peer has listed all blocks that it has.
+     * Called when a peer has sent a complete list of its blocks.
      *
-     * @param lowest the lowest of those that are not below {@link #deliveredHeight}; the highest
-     *     number if there is none
+     * @param lowest the lowest listed number at or above {@link #deliveredHeight}, or the highest
+     *     possible number if there is none
      */
     void listed(PkiId peer, long lowest, Now now);
 
-    /** Whether a block is overdue. */
+    /** Returns whether any block is overdue. */
     boolean isBehind();
 
-    /** Nothing below is missing. */
+    /** Returns the height below which no block is missing. */
     long deliveredHeight();
   }
 
@@ -118,8 +119,8 @@ final class BlockPull implements PullMediator {
   }
 
   /**
-   * Half of the verifications, so that pushed blocks find room beside those that were requested.
-   * Fewer if blocks are large, because a Fabric peer returns all of them in one message.
+   * Returns half of the verification capacity, which leaves room for pushed blocks. The limit is
+   * lower if blocks are large, because a Fabric peer returns all requested blocks in one message.
    */
   @Override
   public int maxInFlight() {
@@ -152,7 +153,7 @@ final class BlockPull implements PullMediator {
     return requests.timeLeft(numberOf(digest), now).isPositive();
   }
 
-  /** Records the arrival of any update, before its blocks are checked. */
+  /** Records the arrival of an update. Called for every update, before its blocks are checked. */
   void onUpdate(List<Envelope> blocks, PkiId from, Now now) {
     if (blocks.isEmpty()) {
       requests.declined(from);
@@ -179,7 +180,7 @@ final class BlockPull implements PullMediator {
     return isResponse;
   }
 
-  /** Takes those blocks of an update that were ever requested from its sender. */
+  /** Accepts the blocks in an update that were requested from its sender at any time. */
   void takeRequested(List<Envelope> blocks, ConnectionInfo from, Now now) {
     for (Envelope block : blocks) {
       open(block, from, now).ifPresent(item -> takeRequested(item, from, now));
@@ -201,7 +202,7 @@ final class BlockPull implements PullMediator {
     return BlockName.parse(name).orElseThrow();
   }
 
-  /** A full list may be incomplete, so it proves nothing. */
+  /** Records the peer's listing, unless it has the maximum length and so may be incomplete. */
   @Override
   public void onDigest(ConnectionInfo owner, List<Bytes> names, Now now) {
     if (names.size() < maxNames) {
@@ -262,14 +263,14 @@ final class BlockPull implements PullMediator {
         Rejection.KNOWN_BLOCK, from, "block " + item.digest().toUtf8() + " has arrived already");
   }
 
-  /** Whether a peer may pull at all was checked before. */
+  /** Returns the digests to offer. The caller has already checked that the peer may pull. */
   @Override
   public List<Bytes> offer(ConnectionInfo requester, Bytes hint, Now now) {
     OptionalLong height = BlockName.parse(hint);
     return height.isPresent() ? store.namesFrom(height.getAsLong()) : store.newestNames();
   }
 
-  /** A block that is on its way to the requester is not sent again. */
+  /** Excludes blocks that are already being sent to the requester. */
   @Override
   public Predicate<Bytes> disclosedTo(ConnectionInfo requester, Now now) {
     PkiId peer = requester.peer().pkiId();

@@ -4,10 +4,10 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.InternalApi;
 
 /**
- * Consecutive block numbers, unsigned.
+ * A range of consecutive, unsigned block numbers.
  *
- * @param from the lowest
- * @param to one more than the highest
+ * @param from the first number, inclusive
+ * @param to the end of the range, exclusive
  */
 @InternalApi
 public record BlockRange(long from, long to) {}

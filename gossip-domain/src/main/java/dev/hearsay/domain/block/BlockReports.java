@@ -33,7 +33,7 @@ record BlockReports(ChannelId channel, GossipMetrics metrics, Rejections rejecti
         new GossipEvent.BlockDelivered(channel, number, route, from, block.length(), sinceArrival));
   }
 
-  /** Reports a block that does not belong to the chain, and did not come from a peer just now. */
+  /** Reports a block that does not belong to the chain and was not just received from a peer. */
   void forked(String source, String detail) {
     rejections.add(Rejection.WRONG_PREVIOUS_HASH, source, detail);
   }
@@ -46,7 +46,7 @@ record BlockReports(ChannelId channel, GossipMetrics metrics, Rejections rejecti
             .formatted(Long.toUnsignedString(fork.from()), Long.toUnsignedString(fork.to() - 1)));
   }
 
-  /** Reports that {@code count} blocks below a number are given up. */
+  /** Reports that {@code count} blocks below the given number were skipped. */
   void skipped(long below, long count) {
     metrics.on(new GossipEvent.BlocksSkipped(channel, below, count));
   }

@@ -9,15 +9,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The blocks that this node has requested, by any of the three ways of fetching.
+ * Tracks the blocks that this node has requested by lazy push, pull or state transfer.
  *
  * <ul>
- *   <li>A requested block is accepted from the peer that was asked, however late it arrives.
- *   <li>It is not requested again while the response may still be in transit. That timeout follows
- *       the expected size of the response and the speed of earlier responses, and is zero for a
- *       small response.
- *   <li>The first large block is a surprise, so its timeouts are too short. Therefore the timeout
- *       backs off when many peers in a row leave a request for a block unanswered.
+ *   <li>A requested block is accepted from the peer that was asked, no matter how late it arrives.
+ *   <li>A block is not requested again while the response may still be in transit. The timeout is
+ *       based on the expected size of the response and the speed of earlier responses. It is zero
+ *       for small responses.
+ *   <li>The size of the first large block cannot be predicted, so its timeouts are too short. The
+ *       timeout therefore backs off when many peers in a row fail to answer a request for the same
+ *       block.
  * </ul>
  */
 final class BlockRequests {
@@ -26,20 +27,24 @@ final class BlockRequests {
   private static final int PEERS_BEFORE_BACKOFF = 6;
   private static final int MAX_DOUBLINGS = 4;
 
-  /** A peer that has not answered is asked for the same block after this many timeouts. */
+  /** The number of timeouts to wait before asking an unresponsive peer for the same block again. */
   private static final int TIMEOUTS_BEFORE_REPEAT = 4;
 
   private record Question(PkiId peer, long number) {}
 
-  /** One message that requested blocks. */
+  /** A single request message, which may ask for several blocks. */
   private static final class Request {
     private final int blocks;
     private final long sentNanos;
 
-    /** How many peers in a row were asked for one of its blocks, including this peer. */
+    /**
+     * The number of consecutive peers, including this one, asked for one of the requested blocks.
+     */
     private int peersAsked = 1;
 
-    /** Whether the peer was asked before, so that its response may be to the earlier request. */
+    /**
+     * Whether the peer was asked before, in which case its response may be to the earlier request.
+     */
     private boolean isRepeated;
 
     private boolean isAnswered;
@@ -78,9 +83,9 @@ final class BlockRequests {
   }
 
   /**
-   * Records a response. Requested blocks that it lacks may be requested again.
+   * Records a response. Any requested blocks that it omits may be requested again.
    *
-   * @param number any block of the request
+   * @param number the number of any block in the request
    * @param bytes the size of the whole response
    */
   void answered(PkiId peer, long number, long bytes, Now now) {
@@ -93,7 +98,7 @@ final class BlockRequests {
     }
   }
 
-  /** A peer has answered its last request without any block. */
+  /** Records that a peer answered its latest request with no blocks. */
   void declined(PkiId peer) {
     Request request = latestToPeer.remove(peer);
     if (request != null) {
@@ -101,17 +106,22 @@ final class BlockRequests {
     }
   }
 
-  /** Whether a block was requested from a peer, and that peer has not returned it yet. */
+  /**
+   * Returns whether the block was requested from the peer and has not been received from it yet.
+   */
   boolean wasSent(PkiId peer, long number) {
     return questions.containsKey(new Question(peer, number));
   }
 
-  /** A peer has returned a block. Another copy would be unsolicited. */
+  /** Records that a peer returned a block. Any further copy from that peer is unsolicited. */
   void received(PkiId peer, long number) {
     questions.remove(new Question(peer, number));
   }
 
-  /** How much longer the last request for a block may take; zero or less if it is over. */
+  /**
+   * Returns the time until the latest request for the block times out, or zero or less if no
+   * request is outstanding.
+   */
   Duration timeLeft(long number, Now now) {
     Request request = latest.get(number);
     return request == null || request.isAnswered
@@ -119,7 +129,7 @@ final class BlockRequests {
         : timeoutOf(request).plus(backoffOf(request)).minus(now.since(request.sentNanos));
   }
 
-  /** Whether a peer has recently failed to answer a request for a block. */
+  /** Returns whether the peer recently failed to answer a request for the block. */
   boolean hasFailed(PkiId peer, long number, Now now) {
     Request request = questions.get(new Question(peer, number));
     return request != null

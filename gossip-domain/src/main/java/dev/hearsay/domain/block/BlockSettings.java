@@ -7,14 +7,15 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Which blocks of a channel are stored for other peers, and when missing ones are pulled.
+ * Settings that control which of a channel's blocks are stored for other peers, and when missing
+ * blocks are pulled.
  *
- * @param pull the intervals and limits of the pull
- * @param gapPatience how long to wait for a push of a missing block before it is pulled
- * @param store limits of the stored blocks
- * @param checks limits of the verification
- * @param rememberedNumbers how many runs of delivered blocks are remembered that have missing ones
- *     between them; if there are more, the lowest missing blocks are given up
+ * @param pull the pull intervals and limits
+ * @param gapPatience how long to wait for a missing block to be pushed before pulling it
+ * @param store the limits on stored blocks
+ * @param checks the limits on verification
+ * @param rememberedNumbers the maximum number of runs of delivered blocks, separated by gaps, to
+ *     track; beyond this limit, the lowest missing blocks are skipped
  */
 public record BlockSettings(
     PullSettings pull, Duration gapPatience, Store store, Checks checks, int rememberedNumbers) {
@@ -24,21 +25,21 @@ public record BlockSettings(
   private static final int SWEEPS_PER_TTL = 100;
 
   /**
-   * Limits of the blocks that are stored for other peers.
+   * Limits on the blocks that are stored for other peers.
    *
-   * @param maxBytes the maximum size of all blocks with their envelopes; the lowest numbers are
-   *     removed first
+   * @param maxBytes the maximum total size of the blocks, including their envelopes; the
+   *     lowest-numbered blocks are evicted first
    * @param ttl how long a block is stored
-   * @param maxBlockCount the greatest distance from the highest number, as Fabric's
-   *     maxBlockCountToStore, so that one more block than that is stored; 0 for no such limit. A
-   *     missing block that is further behind is delivered, but not stored
+   * @param maxBlockCount the maximum distance from the highest block number, or 0 for no limit. As
+   *     with Fabric's {@code maxBlockCountToStore}, up to {@code maxBlockCount + 1} blocks are
+   *     stored. A missing block that is further behind is delivered but not stored
    */
   public record Store(long maxBytes, Duration ttl, int maxBlockCount) {
 
     /**
-     * Checks the values.
+     * Validates the limits.
      *
-     * @throws IllegalArgumentException naming the invalid value
+     * @throws IllegalArgumentException if a value is invalid; the message identifies the value
      */
     public Store {
       Require.positive("maxBytes", maxBytes);
@@ -47,26 +48,26 @@ public record BlockSettings(
           maxBlockCount >= 0, "maxBlockCount", maxBlockCount, "be 0 for no limit, or more");
     }
 
-    /** The interval between two sweeps for expired blocks. */
+    /** Returns the interval between sweeps for expired blocks. */
     Duration sweepInterval() {
       return ttl.dividedBy(SWEEPS_PER_TTL);
     }
   }
 
   /**
-   * Limits of the blocks that are verified at the same time.
+   * Limits on the blocks that are verified concurrently.
    *
-   * @param maxBlockBytes the size of the largest block, with its envelope
-   * @param maxNumbers how many different block numbers
-   * @param maxCopies how many different copies of one number
-   * @param maxBytes the total size; a single larger block is verified alone
+   * @param maxBlockBytes the maximum size of a block, including its envelope
+   * @param maxNumbers the maximum number of distinct block numbers
+   * @param maxCopies the maximum number of distinct copies with the same block number
+   * @param maxBytes the maximum total size; a block that exceeds it is verified on its own
    */
   public record Checks(int maxBlockBytes, int maxNumbers, int maxCopies, long maxBytes) {
 
     /**
-     * Checks the values.
+     * Validates the limits.
      *
-     * @throws IllegalArgumentException if one is not positive
+     * @throws IllegalArgumentException if a value is not positive
      */
     public Checks {
       Require.positive("maxBlockBytes", maxBlockBytes);
@@ -76,7 +77,8 @@ public record BlockSettings(
     }
 
     /**
-     * Blocks of 100 MiB, like Fabric's messages; 1,024 numbers with 4 copies each, 64 MiB in total.
+     * Returns the default limits: 100 MiB per block (Fabric's message size limit), 1,024 block
+     * numbers with 4 copies each, and 64 MiB in total.
      */
     public static Checks defaults() {
       return new Checks(100 * 1024 * 1024, 1_024, 4, 64L * 1024 * 1024);
@@ -84,9 +86,9 @@ public record BlockSettings(
   }
 
   /**
-   * Checks the values.
+   * Validates the settings.
    *
-   * @throws IllegalArgumentException naming the invalid value
+   * @throws IllegalArgumentException if a value is invalid; the message identifies the value
    */
   public BlockSettings {
     Require.notNegative("gapPatience", gapPatience);
@@ -94,23 +96,24 @@ public record BlockSettings(
   }
 
   /**
-   * The minimum time to wait for blocks that were published before this node joined, if no peer has
-   * them. For other missing blocks the node waits as long as blocks are stored.
+   * Returns the minimum time to wait for blocks that were published before this node joined and
+   * that no peer has. For any other missing block, the node waits for as long as blocks are stored.
    */
   public Duration lossPatience() {
     return pull.pullInterval().multipliedBy(PULL_INTERVALS_UNTIL_LOST);
   }
 
   /**
-   * Fabric's intervals, 200 ms between early rounds, 64 MiB of stored blocks without a limit to
-   * their count, 100,000 numbers.
+   * Returns the default settings: Fabric's intervals, 200 ms between early rounds, 64 MiB of stored
+   * blocks with no limit on their count, and 100,000 tracked runs.
    */
   public static BlockSettings defaults() {
     return new Builder().build();
   }
 
   /**
-   * These settings with changed values: {@code with(values -> values.rememberedNumbers = 1_000)}.
+   * Returns a modified copy of these settings, for example {@code with(values ->
+   * values.rememberedNumbers = 1_000)}.
    */
   public BlockSettings with(Consumer<Builder> change) {
     Builder values = new Builder();
@@ -124,7 +127,8 @@ public record BlockSettings(
   }
 
   /**
-   * The default limits with other pull settings. Blocks are stored for a hundred pull intervals.
+   * Returns the default settings combined with the given pull settings. Blocks are stored for 100
+   * pull intervals.
    */
   public static BlockSettings withPull(PullSettings pull) {
     return defaults()
@@ -134,7 +138,7 @@ public record BlockSettings(
         });
   }
 
-  /** The same limits with every duration divided by {@code factor}. */
+  /** Returns a copy of these settings with every duration divided by {@code factor}. */
   public BlockSettings faster(int factor) {
     return with(faster -> {
       faster.pull = pull.faster(factor);
@@ -149,7 +153,7 @@ public record BlockSettings(
         64L * 1024 * 1024, pull.pullInterval().multipliedBy(PULL_INTERVALS_PER_TTL), 0);
   }
 
-  /** The values of new settings, here with their defaults. */
+  /** Mutable values for building new settings, initialized to the defaults. */
   public static final class Builder {
     public PullSettings pull =
         PullSettings.defaults().with(pull -> pull.earlyRoundGap = Duration.ofMillis(200));

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
-/** The size of recent blocks. It follows a larger block immediately, and smaller ones slowly. */
+/**
+ * An estimate of the size of recent blocks. It rises immediately after a larger block and decays
+ * slowly after smaller ones.
+ */
 final class BlockSizeEstimate {
 
   private static final int DECAY = 16;
@@ -12,7 +15,7 @@ final class BlockSizeEstimate {
     bytes = Math.max(blockBytes, bytes - bytes / DECAY);
   }
 
-  /** The size in bytes; 0 before the first block. */
+  /** Returns the estimated size in bytes, or 0 before the first block. */
   int bytes() {
     return bytes;
   }

@@ -16,18 +16,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The blocks that are offered to other peers. Limited in bytes and age, and in count if set.
+ * The blocks that this node offers to other peers, limited by total size, by age, and optionally by
+ * count.
  *
- * <p>A peer that tells its height is offered what it lacks, but at most as many numbers as fit into
- * one digest: the newest half of them for certain, the others from a random position. So listing
- * them takes the same time however many blocks there are. Any other peer, such as Fabric's, is
- * offered the newest eleven.
+ * <p>A peer that reports its height is offered the blocks it is missing, up to the number that fits
+ * in one digest. If there are more, half of the digest lists the newest blocks and the other half
+ * starts at a random position. The time to build a digest therefore does not depend on the number
+ * of stored blocks. Peers that do not report a height, such as Fabric peers, are offered the newest
+ * eleven blocks.
  */
 final class BlockStore {
 
   /**
-   * How many blocks a Fabric peer stores. If it gets more at a time, it keeps the excess until it
-   * ends: pitfalls §A.5.
+   * The number of blocks that a Fabric peer stores. If it receives more at one time, it keeps the
+   * excess until it exits (pitfalls §A.5).
    */
   private static final int MAX_OFFERED_TO_FABRIC = 11;
 
@@ -49,8 +51,8 @@ final class BlockStore {
   }
 
   /**
-   * Stores a block if there is room, and if it is not too far behind the highest. Copies it out of
-   * the larger buffer in which it arrived.
+   * Stores a block if there is room and it is not too far behind the highest block. The block is
+   * copied out of the larger buffer in which it arrived.
    */
   void add(long number, Envelope envelope, Now now) {
     Envelope own = envelope.compact();
@@ -73,14 +75,14 @@ final class BlockStore {
     window.remove(range.from(), range.to());
   }
 
-  /** Those of the given blocks that are stored, by their numbers. */
+  /** Returns the requested blocks that are in the store, keyed by block number. */
   Map<Long, Envelope> get(List<Long> numbers) {
     Map<Long, Envelope> found = new HashMap<>();
     numbers.forEach(number -> get(number).ifPresent(block -> found.put(number, block)));
     return found;
   }
 
-  /** The digests for a peer that tells no height. */
+  /** Returns the digests to offer to a peer that does not report its height. */
   List<Bytes> newestNames() {
     List<Item> newest = window.newest(1);
     if (newest.isEmpty()) {
@@ -91,12 +93,12 @@ final class BlockStore {
     return window.from(lowest, MAX_OFFERED_TO_FABRIC).stream().map(Item::name).toList();
   }
 
-  /** The highest numbers, the highest first. */
+  /** Returns the highest block numbers in descending order. */
   List<Long> newest(int most) {
     return window.newest(most).stream().map(Item::number).toList();
   }
 
-  /** The digests for a peer that lacks nothing below {@code height}. */
+  /** Returns the digests to offer to a peer that is missing nothing below {@code height}. */
   List<Bytes> namesFrom(long height) {
     List<Item> lowest = window.from(height, maxNames + 1);
     List<Item> offered = lowest.size() <= maxNames ? lowest : chosen(lowest.getFirst().number());
@@ -112,7 +114,7 @@ final class BlockStore {
     return chosen;
   }
 
-  /** Adds the lowest from {@code start} on, as far as there is room and they are below an end. */
+  /** Adds blocks from {@code start} up to but excluding {@code end}, until the digest is full. */
   private void addBelow(long end, long start, List<Item> chosen) {
     window.from(start, maxNames - chosen.size()).stream()
         .takeWhile(item -> BlockNumbers.isBelow(item.number(), end))
@@ -127,7 +129,7 @@ final class BlockStore {
     return window.bytes();
   }
 
-  /** How full this is. A block may be kept twice as long as usual, no more. */
+  /** Returns the store's resource usage. The age limit is twice the time to live. */
   List<ResourceUsage> fills(Now now) {
     return List.of(
         new ResourceUsage("bytes of blocks at hand", window.bytes(), bounds.maxBytes()),

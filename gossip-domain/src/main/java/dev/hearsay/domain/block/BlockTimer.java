@@ -5,31 +5,31 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.domain.pull.PullTimer;
 
-/** The timers of the blocks of a channel. */
+/** The timers used to manage a channel's blocks. */
 @InternalApi
 public sealed interface BlockTimer {
 
-  /** A timer of the pull. */
+  /** A pull timer. */
   record Pull(PullTimer timer) implements BlockTimer {}
 
-  /** The timer of blocks that travel in parts. */
+  /** The timer for blocks that are sent in parts. */
   record Parts(BlockParts.Tick tick) implements BlockTimer {}
 
-  /** Old blocks are removed from the store, and a gap that has not moved is noticed. */
+  /** Triggers the removal of expired blocks from the store, and a check for a gap that persists. */
   record Sweep() implements BlockTimer {}
 
-  /** There was no response to a request for a range of blocks in time. */
+  /** Fires when the response to a range request is overdue. */
   record StateResponseOverdue(long nonce) implements BlockTimer {}
 
-  /** A peer that did not answer can be asked for a range of blocks again. */
+  /** Fires when an unresponsive peer can be asked for a range of blocks again. */
   record TransferPauseOver() implements BlockTimer {}
 
-  /** A gap is old enough to be pulled. */
+  /** Fires when a gap is old enough for its blocks to be pulled. */
   record GapDue() implements BlockTimer {}
 
-  /** If no new block comes any more, others are told of the last ones. */
+  /** Triggers a digest of the newest blocks if no new block has arrived for a while. */
   record DigestDue() implements BlockTimer {}
 
-  /** The push of an expected block, or the answer to a question, may be overdue. */
+  /** Fires when the push of an expected block, or a lazy push response, may be overdue. */
   record QuestionDue() implements BlockTimer {}
 }

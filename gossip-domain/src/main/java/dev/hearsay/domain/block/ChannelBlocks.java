@@ -37,27 +37,27 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * The blocks that a node has of one channel: verifies them, delivers each once, and stores them for
- * other peers. What it lacks is left to the {@link BlockFetcher}.
+ * Manages a node's blocks for one channel. It verifies blocks, delivers each block once, and stores
+ * blocks for other peers. Missing blocks are handled by the {@link BlockFetcher}.
  *
  * <pre>
  *   pushed ──┐                                            ┌→ stored, offered to others
  *            ├→ BlockGate: new? room? → verified → new? ──┼→ delivered to subscribers
- *   fetched ─┘                                            └→ pushed on, if it was pushed
+ *   fetched ─┘                                            └→ forwarded, if it was pushed
  * </pre>
  *
- * <p>A large block is pushed in parts: {@link BlockParts} splits it at the node where it enters the
- * prefix tree, and reassembles it at the others.
+ * <p>Large blocks are pushed in parts. {@link BlockParts} splits a block at the node where it
+ * enters the prefix tree, and reassembles it at the other nodes.
  *
- * <p>Blocks arrive in any order, and each number is delivered once. A block that fails
- * verification, or does not belong to the chain ({@link HashChain}), marks nothing, since another
- * copy may be valid.
+ * <p>Blocks can arrive in any order, and each block number is delivered once. If a block fails
+ * verification or does not belong to the chain (see {@link HashChain}), its number is not marked as
+ * delivered, because another copy may be valid.
  *
- * <p>Not every block is delivered: what nobody has any more is given up, and so are the lowest
- * missing ones if there are more gaps than {@link BlockSettings#rememberedNumbers}. Both are
- * reported to the listener and as {@link GossipEvent.BlocksSkipped}.
+ * <p>Not every block is delivered. Blocks that no peer has anymore are skipped, as are the lowest
+ * missing blocks if there are more gaps than {@link BlockSettings#rememberedNumbers}. Both cases
+ * are reported to the listener and as {@link GossipEvent.BlocksSkipped}.
  *
- * <p>Owned by the node loop. Numbers and heights are unsigned.
+ * <p>Owned by the node loop. Block numbers and heights are unsigned.
  */
 @InternalApi
 public final class ChannelBlocks {
@@ -84,13 +84,14 @@ public final class ChannelBlocks {
   private long pushedBlocks;
 
   /**
-   * A channel without known blocks.
+   * Creates an instance with no known blocks.
    *
    * @param peers the peers from which blocks may be fetched
    * @param partPeers the peers that accept large blocks in parts
-   * @param responder answers requests for ranges of blocks
-   * @param memory limits what all channels of the node store
-   * @param listener is told what happens to blocks, maybe from within a call of this class
+   * @param responder the responder that serves range requests
+   * @param memory the storage limit shared by all of the node's channels
+   * @param listener the listener for block events, which may be called from within any method of
+   *     this class
    */
   public ChannelBlocks(
       ChannelId channel,
@@ -131,13 +132,13 @@ public final class ChannelBlocks {
             channel, settings, services, peers, delivered, pending, store, gate, new Fetched());
   }
 
-  /** Begins to pull. Requests of others are answered before as well. */
+  /** Starts pulling. Requests from other peers are answered even before this method is called. */
   public void start(Now now) {
     fetcher.start(now);
     timers.schedule(sweepInterval, new BlockTimer.Sweep());
   }
 
-  /** Stops and drops the stored blocks; ignores everything that comes later. */
+  /** Stops pulling and discards the stored blocks. All later input is ignored. */
   public void stop() {
     stopped = true;
     fetcher.stop();
@@ -162,16 +163,16 @@ public final class ChannelBlocks {
     }
   }
 
-  // ---- from the embedder
+  // ---- calls from the application
 
-  /** Sets the height of the embedder's ledger: all blocks below count as delivered. */
+  /** Sets the height of the application's ledger. All blocks below it are treated as delivered. */
   public void ledgerHeight(long height, Now now) {
     ledgerHeight(height, Bytes.EMPTY, now);
   }
 
   /**
-   * Like {@link #ledgerHeight(long, Now)}, with the hash of the last block in the ledger, which the
-   * next one must contain.
+   * Sets the ledger height like {@link #ledgerHeight(long, Now)}, and also records the hash of the
+   * ledger's last block. The next block must contain this hash.
    */
   public void ledgerHeight(long height, Bytes lastHash, Now now) {
     if (chain.contradictsLedger(height, lastHash)) {
@@ -182,13 +183,14 @@ public final class ChannelBlocks {
   }
 
   /**
-   * Stores a block of this node's embedder, which is trusted. It counts as delivered, but
-   * subscribers do not get it. One that was delivered, or is in the ledger, is offered to others
-   * again.
+   * Stores a block published by the application. The block is trusted and is marked as delivered,
+   * but is not passed to subscribers. A block that was already delivered or is in the ledger is
+   * offered to other peers again.
    *
-   * @param link the hashes of the block, if they are known
-   * @return why the block is rejected: it does not belong to the chain; empty if it was stored
-   * @throws IllegalArgumentException if it is not a data message of this channel
+   * @param link the block's hashes, if known
+   * @return the reason if the block is rejected because it does not belong to the chain, or empty
+   *     if it was stored
+   * @throws IllegalArgumentException if the message is not a data message for this channel
    */
   public Optional<String> publish(SignedMessage message, BlockLink link, Now now) {
     Content.Payload payload = dataOf(message).payload();
@@ -221,13 +223,13 @@ public final class ChannelBlocks {
     }
   }
 
-  // ---- from peers
+  // ---- messages from peers
 
   /**
    * Handles a pushed block.
    *
-   * @param message a data message of this channel with a legal tag, from a peer of an organization
-   *     of the channel
+   * @param message a data message for this channel with a legal tag, sent by a peer whose
+   *     organization belongs to the channel
    */
   public void receivePushed(ReceivedMessage message, Now now) {
     if (!stopped) {
@@ -250,7 +252,10 @@ public final class ChannelBlocks {
     }
   }
 
-  /** In the prefix tree, others rely on this node even if it has pulled the block before. */
+  /**
+   * Forwards a pushed block that this node had already pulled, because its descendants in the
+   * prefix tree still depend on it.
+   */
   private void pushedAgain(long number, SignedMessage message, PkiId from, Now now) {
     if (fetcher.hasOnlyPulled(number)
         && store.get(number).filter(message.envelope()::equals).isPresent()) {
@@ -259,7 +264,10 @@ public final class ChannelBlocks {
     }
   }
 
-  /** A block from a peer outside of the prefix tree starts here, like a published one. */
+  /**
+   * Forwards a block. If the sender is outside the prefix tree, this node becomes the block's root,
+   * as if it had published the block.
+   */
   private void pushOn(SignedMessage block, long number, PkiId from, Now now) {
     List<Reachable> tree = peers.inTree();
     if (tree.stream().noneMatch(member -> member.pkiId().equals(from))) {
@@ -268,17 +276,17 @@ public final class ChannelBlocks {
     messenger.gossip(block, from, now);
   }
 
-  /** Handles a pull message of an eligible peer of the own organization, with a legal tag. */
+  /**
+   * Handles a pull message that has a legal tag and comes from an eligible peer in the local
+   * organization.
+   */
   public void receivePull(ReceivedMessage message, Now now) {
     if (!stopped && !parts.receive(message, now)) {
       fetcher.receivePull(message, now);
     }
   }
 
-  /**
-   * Handles a request for a range of blocks, or the response to one, from a peer of an organization
-   * of the channel.
-   */
+  /** Handles a range request or response from a peer whose organization belongs to the channel. */
   public void receiveStateTransfer(ReceivedMessage message, Now now) {
     if (stopped) {
       return;
@@ -293,7 +301,10 @@ public final class ChannelBlocks {
     }
   }
 
-  /** The request up to the first block that is on its way to the peer; empty if that is all. */
+  /**
+   * Truncates the request at the first block that is already being sent to the peer. Returns empty
+   * if that leaves nothing to send.
+   */
   private Optional<RangeReader.Request> rangeOf(
       ConnectionInfo from, long nonce, Content.RemoteStateRequest range) {
     List<Long> all = RangeReader.numbersOf(range);
@@ -310,16 +321,16 @@ public final class ChannelBlocks {
   }
 
   /**
-   * A peer of the own organization pushes blocks: it may have older ones, even if its StateInfo is
-   * not known yet.
+   * Notes that a peer in the local organization is pushing blocks. The peer may therefore have
+   * older blocks, even if its StateInfo is not known yet.
    */
   public void onPushFrom(PkiId peer) {
     fetcher.onPushFrom(peer);
   }
 
   /**
-   * A peer of the own organization publishes this ledger height: missing blocks below it are pulled
-   * soon.
+   * Records a ledger height published by a peer in the local organization. Missing blocks below
+   * this height will be pulled soon.
    */
   public void heightClaimed(long height, Now now) {
     if (!stopped) {
@@ -328,8 +339,8 @@ public final class ChannelBlocks {
   }
 
   /**
-   * A peer of another organization publishes this ledger height: missing blocks below it are
-   * requested by range if they do not come otherwise.
+   * Records a ledger height published by a peer in another organization. Missing blocks below this
+   * height are requested by state transfer unless they arrive some other way.
    */
   public void heightClaimedByOtherOrg(long height) {
     fetcher.heightClaimedByOtherOrg(height);
@@ -338,9 +349,10 @@ public final class ChannelBlocks {
   // ---- verification
 
   /**
-   * Starts the verification of a block.
+   * Starts verifying a block.
    *
-   * @return why it is rejected without one; empty if it is being verified
+   * @return the reason if the block is rejected without verification, or empty if it is being
+   *     verified
    */
   private Optional<Rejection> admit(Copy copy, SignedMessage message, Now now) {
     Optional<Rejection> rejection = gate.admit(copy, now);
@@ -403,7 +415,10 @@ public final class ChannelBlocks {
 
   // ---- delivery
 
-  /** A fetched block is pushed on only if a peer has pushed it meanwhile. */
+  /**
+   * Delivers a block. A fetched block is forwarded only if a peer has also pushed it in the
+   * meantime.
+   */
   private void deliver(VerifiedBlock block, Copy copy, Duration sinceArrival, Now now) {
     long number = block.number();
     take(number, block.message().envelope(), block.link(), now);
@@ -424,7 +439,7 @@ public final class ChannelBlocks {
     fetcher.announce(now);
   }
 
-  /** Marks a new, trusted block as delivered, and offers it to others. */
+  /** Marks a new, trusted block as delivered, and offers it to other peers. */
   private void take(long number, Envelope envelope, BlockLink link, Now now) {
     if (chain.displacesNext(number, link)) {
       withdrawFrom(number + 1, now);
@@ -443,8 +458,8 @@ public final class ChannelBlocks {
   }
 
   /**
-   * Forgets a delivered block above the lowest gap that does not belong to the chain, with all that
-   * follow it without a gap, so that the right ones are accepted.
+   * Withdraws a delivered block above the lowest gap that does not belong to the chain, along with
+   * all consecutive blocks after it, so that the correct blocks can be accepted.
    */
   private void withdrawFrom(long number, Now now) {
     BlockRange fork = new BlockRange(number, delivered.firstMissingFrom(number));
@@ -465,42 +480,47 @@ public final class ChannelBlocks {
 
   // ---- queries
 
-  /** The blocks that were delivered, are in the ledger, or were given up, ascending. */
+  /**
+   * Returns the ranges of blocks that were delivered, are in the ledger, or were skipped, in
+   * ascending order.
+   */
   public List<BlockRange> past() {
     return delivered.ranges();
   }
 
-  /** Whether peers push many copies of blocks that this node has already. */
+  /** Returns whether peers are pushing many duplicates of blocks that this node already has. */
   public boolean getsManyCopies() {
     return duplicatePushes.areMany();
   }
 
-  /** The numbers of the blocks that are offered to others, ascending. */
+  /** Returns the numbers of the blocks that are offered to other peers, in ascending order. */
   public List<Long> storedNumbers() {
     return store.numbers();
   }
 
-  /** The bytes of the blocks that are offered to others. */
+  /** Returns the total size in bytes of the blocks that are offered to other peers. */
   public long bytes() {
     return store.bytes();
   }
 
-  /** The members that get a block in parts; empty if the block travels whole. */
+  /** Returns the members that receive the block in parts, or an empty set if it is sent whole. */
   public Set<PkiId> recipientsOfParts(long number) {
     return parts.recipientsOf(number);
   }
 
-  /** The number of delivered blocks that arrived by push. */
+  /** Returns the number of delivered blocks that arrived by push. */
   public long pushedBlocks() {
     return pushedBlocks;
   }
 
-  /** The bytes of the blocks that wait to be sent in parts, counted once for each member. */
+  /**
+   * Returns the size in bytes of the blocks waiting to be sent in parts, counted once per member.
+   */
   public long unsplitBytes() {
     return parts.backlogBytes();
   }
 
-  /** How full the store of blocks and the buffers for parts are. */
+  /** Returns the resource usage of the block store and the part buffers. */
   public List<ResourceUsage> fills(Now now) {
     return Stream.concat(store.fills(now).stream(), parts.fills().stream()).toList();
   }
@@ -517,7 +537,7 @@ public final class ChannelBlocks {
     return Long.toUnsignedString(number) + ": " + detail;
   }
 
-  /** Takes the blocks that arrive in parts. */
+  /** Receives the blocks that arrive in parts. */
   private final class Assembled implements BlockParts.Owner {
 
     @Override
@@ -541,7 +561,7 @@ public final class ChannelBlocks {
     }
   }
 
-  /** Takes what the fetcher brings, or finds lost. */
+  /** Receives fetched blocks, and skips the blocks that the fetcher considers lost. */
   private final class Fetched implements BlockFetcher.Receiver {
 
     @Override

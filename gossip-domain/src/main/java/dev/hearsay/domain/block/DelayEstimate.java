@@ -10,7 +10,7 @@ final class DelayEstimate {
   private long mean;
   private long deviation;
 
-  /** An estimate without samples, whose bound is {@code initial}. */
+  /** Creates an estimate with no samples and a bound of {@code initial}. */
   DelayEstimate(long initial) {
     this.deviation = initial / 4;
   }

@@ -14,24 +14,28 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Remembers which blocks were delivered, so that none is delivered twice: a height below which all
- * were, and the runs of consecutive numbers above it.
+ * Tracks which blocks were delivered, so that no block is delivered twice. The state consists of a
+ * height below which nothing is missing, and the runs of consecutive delivered numbers above it.
  *
  * <pre>
  *   0 ........ floor .......... height ............... proven
  *     ledger,        delivered         some delivered          none
- *     or given up                      (runs)
+ *     or skipped                       (runs)
  * </pre>
  *
- * <p>Runs are few, however far apart they are, unless blocks arrive with many gaps. If there are
- * too many, what is missing below the lowest is given up. Numbers are unsigned. The highest one,
- * for which there is no height above it, stays in a run.
+ * <p>The number of runs depends only on the number of gaps, not on their size, and is normally
+ * small. If there are too many runs, the missing blocks below the lowest run are skipped. Block
+ * numbers are unsigned. The highest possible number always stays in a run, because no height can be
+ * greater than it.
  */
 final class DeliveredBlocks {
 
   private final int maxRuns;
 
-  /** The last number of each run by its first. No run begins at the height, or where one ends. */
+  /**
+   * Maps the first number of each run to its last. No run starts at the height or directly after
+   * another run.
+   */
   private final TreeMap<Long, Long> runs = new TreeMap<>(BlockNumbers.ORDER);
 
   private long floor;
@@ -42,25 +46,25 @@ final class DeliveredBlocks {
     this.maxRuns = maxRuns;
   }
 
-  /** All numbers below are in the ledger, or were given up unless they were delivered. */
+  /** Returns the floor. Every block below it is in the ledger, or was delivered or skipped. */
   long floor() {
     return floor;
   }
 
-  /** All numbers below were delivered, are in the ledger, or were given up. */
+  /** Returns the height below which every block was delivered, is in the ledger, or was skipped. */
   long height() {
     return height;
   }
 
   /**
-   * All blocks below exist: one more than the highest number that was delivered or is in the
-   * ledger. The highest of all numbers stays as it is.
+   * Returns the height below which all blocks are known to exist. This is one more than the highest
+   * number that was delivered or is in the ledger, capped at the highest possible number.
    */
   long proven() {
     return proven;
   }
 
-  /** Whether a block needs no delivery: it was delivered, is in the ledger, or was given up. */
+  /** Returns whether the block was delivered, is in the ledger, or was skipped. */
   boolean isPast(long number) {
     return isBelow(number, height) || isInRun(number);
   }
@@ -70,29 +74,29 @@ final class DeliveredBlocks {
     return run != null && !isBelow(run.getValue(), number);
   }
 
-  /** Whether the number is in the ledger or was given up. */
+  /** Returns whether the block is in the ledger or was skipped. */
   boolean isOld(long number) {
     return isBelow(number, floor);
   }
 
-  /** Whether something was delivered although something below it was not. */
+  /** Returns whether any block is missing below a delivered block. */
   boolean hasGap() {
     return isBelow(height, proven);
   }
 
   /**
-   * Whether a number is missing although something above it was delivered.
+   * Returns whether the block is missing even though a higher block was delivered.
    *
-   * @param reach how many numbers count, from the lowest missing one on
+   * @param reach how many numbers to consider, starting at the lowest missing number
    */
   boolean isMissing(long number, int reach) {
     return isBelow(number - height, reach) && isBelow(number, proven) && !isInRun(number);
   }
 
   /**
-   * Adds a number that is not {@linkplain #isPast past}.
+   * Marks a block as delivered. The number must not already be {@linkplain #isPast past}.
    *
-   * @return how many missing numbers are given up for it
+   * @return the number of missing blocks that were skipped to make room for it
    */
   long add(long number) {
     Map.Entry<Long, Long> below = runs.lowerEntry(number);
@@ -108,7 +112,7 @@ final class DeliveredBlocks {
     return number == HIGHEST ? HIGHEST : number + 1;
   }
 
-  /** The ledger holds all numbers below. */
+  /** Records that the ledger contains all blocks below the given height. */
   void ledgerHolds(long ledgerHeight) {
     floor = higher(floor, ledgerHeight);
     proven = higher(proven, ledgerHeight);
@@ -118,9 +122,9 @@ final class DeliveredBlocks {
   }
 
   /**
-   * Gives up the missing numbers below {@code bound}, which is not above {@link #proven}.
+   * Skips the missing blocks below {@code bound}, which must not exceed {@link #proven}.
    *
-   * @return how many they are
+   * @return the number of skipped blocks
    */
   long giveUpBelow(long bound) {
     long skipped = bound - height;
@@ -132,7 +136,7 @@ final class DeliveredBlocks {
     return skipped;
   }
 
-  /** Blocks above the lowest gap do not count as delivered any more. */
+  /** Marks a range of blocks above the lowest gap as no longer delivered. */
   void remove(BlockRange range) {
     long last = range.to() - 1;
     Map.Entry<Long, Long> run = runs.floorEntry(last);
@@ -159,7 +163,7 @@ final class DeliveredBlocks {
     compact();
   }
 
-  /** The height passes the run that begins there. */
+  /** Advances the height past the run that starts at the height, if there is one. */
   private void compact() {
     if (height != HIGHEST && !runs.isEmpty() && runs.firstKey() == height) {
       long last = runs.pollFirstEntry().getValue();
@@ -170,17 +174,20 @@ final class DeliveredBlocks {
     }
   }
 
-  /** The lowest number above the lowest gap; only if there is a gap. */
+  /** Returns the first number above the lowest gap. Call this only if there is a gap. */
   long firstAboveGap() {
     return runs.firstKey();
   }
 
-  /** The lowest delivered number above a missing one. */
+  /** Returns the lowest delivered number above the given missing number. */
   Optional<Long> firstAbove(long missing) {
     return Optional.ofNullable(runs.higherKey(missing));
   }
 
-  /** All that is {@linkplain #isPast past}, ascending; but not the highest of all numbers. */
+  /**
+   * Returns all {@linkplain #isPast past} ranges in ascending order, excluding the highest possible
+   * number.
+   */
   List<BlockRange> ranges() {
     List<BlockRange> ranges = new ArrayList<>();
     if (height != 0) {
@@ -194,7 +201,7 @@ final class DeliveredBlocks {
     return ranges;
   }
 
-  /** The lowest number from {@code number} on that is not {@linkplain #isPast past}. */
+  /** Returns the lowest number at or above {@code number} that is not {@linkplain #isPast past}. */
   long firstMissingFrom(long number) {
     long candidate = higher(number, height);
     return isInRun(candidate) ? after(runs.floorEntry(candidate).getValue()) : candidate;

@@ -2,36 +2,37 @@
 package dev.hearsay.domain.block;
 
 /**
- * Notices that others push the same blocks as well, by the copies that peers push of blocks which
- * this node has already.
+ * Detects that other peers are pushing the same blocks, by counting pushes of blocks that this node
+ * already has.
  *
- * <p>With one publisher there are none in the {@link dev.hearsay.domain.routing.PrefixTree}. There
- * are some if several members publish each block, or if peers outside of the tree push it.
+ * <p>With a single publisher, the {@link dev.hearsay.domain.routing.PrefixTree} produces no
+ * duplicates. Duplicates occur if several members publish each block, or if peers outside the tree
+ * push it.
  */
 final class DuplicatePushDetector {
 
-  /** About how many of the last blocks count. */
+  /** The approximate number of recent blocks that the moving average covers. */
   private static final int BLOCKS = 16;
 
   /**
-   * With two or three publishers, a tree brings less than one further copy; if all members publish,
-   * Fabric's push brings three.
+   * The threshold, in duplicates per block. With two or three publishers, the tree produces less
+   * than one duplicate per block. If all members publish, Fabric's push produces three.
    */
   private static final double MANY = 1.5;
 
   private double recent;
 
-  /** A peer pushes a block that this node has already. */
+  /** Records a push of a block that this node already has. */
   void add() {
     recent++;
   }
 
-  /** A new block has come, so older copies count less. */
+  /** Records a new block, which reduces the weight of earlier duplicates. */
   void nextBlock() {
     recent -= recent / BLOCKS;
   }
 
-  /** Whether there were more than three for two blocks lately. */
+  /** Returns whether recent blocks averaged more than 1.5 duplicates each. */
   boolean areMany() {
     return recent > MANY * BLOCKS;
   }

@@ -17,7 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks that others have and this node does not, and which peers it has asked for them.
+ * Tracks the blocks that other peers have but this node does not, and the peers that were asked for
+ * each of them.
  *
  * <pre>
  *   missing → expected → asked → in verification → held
@@ -27,36 +28,39 @@ import org.jspecify.annotations.Nullable;
  *                       (invalid)
  * </pre>
  *
- * <p>A block is expected when a peer says that it has it, or when a later one was verified. If no
- * push brings it within the {@link PushTimeout}, a peer is asked for it, and the next one after
- * twice that time. After {@value #MAX_ATTEMPTS} peers it is left to the pull. A block that is in
- * transit is not asked for.
+ * <p>A block becomes expected when a peer advertises it, or when a later block is verified. If the
+ * block is not pushed within the {@link PushTimeout}, it is requested from a peer. If that peer
+ * does not answer within twice the timeout, the next peer is asked. After {@value #MAX_ATTEMPTS}
+ * peers, the block is left to pull. Blocks that are in transit are not requested.
  *
- * <p>Peers can name any number, so only {@value #MAX_AHEAD} above the own height count.
+ * <p>Peers can advertise arbitrary numbers, so only the {@value #MAX_AHEAD} numbers above the local
+ * height are tracked.
  */
 final class ExpectedBlocks {
 
   private static final int MAX_AHEAD = 1_024;
   private static final int MAX_ATTEMPTS = 4;
 
-  /** More at a time would delay the blocks that are pushed meanwhile. */
+  /**
+   * The limit on concurrent requests. More would delay the blocks being pushed at the same time.
+   */
   private static final int MAX_IN_FLIGHT = 4;
 
-  /** How often a block that is on its way is looked at again. */
+  /** The interval at which a block that is in transit is checked again. */
   private static final Duration RECHECK = Duration.ofMillis(100);
 
   private static final class Expected {
     private final long sinceNanos;
 
-    /** Peers that say that they have it, and were not asked. */
+    /** The peers that advertised the block and have not been asked for it yet. */
     private final Set<PkiId> owners = new LinkedHashSet<>();
 
     private final Set<PkiId> asked = new LinkedHashSet<>();
 
-    /** Whether it exists for certain, so that any peer may have it. */
+    /** Whether the block is known to exist, in which case any peer may have it. */
     private boolean proven;
 
-    /** When it is to be asked for, or the last question counts as unanswered. */
+    /** When to request the block or, if it was requested, when the latest request times out. */
     private long dueNanos;
 
     private @Nullable PkiId pusher;
@@ -98,19 +102,19 @@ final class ExpectedBlocks {
 
   // ---- evidence
 
-  /** A peer says that it has a block. */
+  /** Records that a peer advertised a block. */
   void offered(long number, PkiId owner, Now now) {
     expect(number, now)
         .filter(block -> block.owners.size() < MAX_ATTEMPTS && !block.asked.contains(owner))
         .ifPresent(block -> block.owners.add(owner));
   }
 
-  /** A later block was verified, so this one exists. */
+  /** Records that a block must exist, because a later block was verified. */
   void proven(long number, Now now) {
     expect(number, now).ifPresent(block -> block.proven = true);
   }
 
-  /** A block exists, and no push will bring it any more. */
+  /** Records that a block exists and is no longer expected to be pushed. */
   void overdue(long number, Now now) {
     expect(number, now)
         .filter(block -> block.asked.isEmpty())
@@ -142,7 +146,7 @@ final class ExpectedBlocks {
 
   // ---- arrival
 
-  /** A peer pushes a block, which may turn out to be invalid. */
+  /** Records that a peer pushed a block, which may still turn out to be invalid. */
   void pushed(long number, PkiId from, Now now) {
     Expected block = byNumber.get(number);
     boolean isUnheardOf = block == null && gate.wants(number) && !pending.contains(number);
@@ -154,12 +158,15 @@ final class ExpectedBlocks {
     }
   }
 
-  /** A block is held now; returns the first peer that pushed it while it was expected. */
+  /**
+   * Records that this node now has the block, and returns the first peer that pushed it while it
+   * was expected.
+   */
   Optional<PkiId> held(long number) {
     return Optional.ofNullable(byNumber.remove(number)).map(block -> block.pusher);
   }
 
-  /** What {@code from} sent is no valid block: the next peer is asked at once. */
+  /** Records that {@code from} sent an invalid copy, so that the next peer is asked immediately. */
   void rejected(long number, PkiId from, Now now) {
     Expected block = byNumber.get(number);
     if (block != null) {
@@ -169,12 +176,12 @@ final class ExpectedBlocks {
     }
   }
 
-  // ---- questions
+  // ---- requests
 
   /**
-   * The questions that are due: the numbers for each peer, lowest first.
+   * Returns the requests that are due, as a list of block numbers per peer in ascending order.
    *
-   * @param anybody chooses a peer, but none of the given ones
+   * @param anybody a function that chooses a peer outside the given set
    */
   Map<PkiId, List<Long>> ask(Function<Set<PkiId>, Optional<PkiId>> anybody, Now now) {
     Map<PkiId, List<Long>> due = new LinkedHashMap<>();
@@ -217,7 +224,7 @@ final class ExpectedBlocks {
     return owner.isPresent() || !block.proven ? owner : anybody.apply(block.asked);
   }
 
-  /** The time until {@link #ask} may have something to do; empty if nothing is expected. */
+  /** Returns the time until {@link #ask} may have work to do, or empty if no block is expected. */
   Optional<Duration> untilDue(Now now) {
     return byNumber.values().stream()
         .filter(block -> !block.isDue(now))

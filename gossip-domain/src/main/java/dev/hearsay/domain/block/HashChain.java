@@ -13,17 +13,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds blocks that do not belong to the chain of their channel: each block contains the hash of
- * the one before it.
+ * Detects blocks that do not belong to the channel's chain, in which each block contains the hash
+ * of its predecessor.
  *
- * <p>Delivered blocks that follow each other were compared already, so hashes are needed only
- * beside gaps: of the last block below a gap, and the one that the first block above it names. They
- * are kept for the lowest {@value #MAX_GAPS} gaps; beside others nothing is compared. The last
- * {@value #MAX_RECENT} blocks are remembered as well, to recognize them when they are published
- * again.
+ * <p>Consecutive delivered blocks have already been compared, so hashes are needed only at the
+ * edges of a gap: the hash of the last block below the gap, and the previous-block hash in the
+ * first block above it. These hashes are kept for the lowest {@value #MAX_GAPS} gaps. Blocks next
+ * to any other gap are not compared. The last {@value #MAX_RECENT} blocks are also remembered, so
+ * that they can be recognized if they are published again.
  *
- * <p>If two blocks contradict each other across a gap, the one that continues the ledger is right:
- * {@link #displacesNext}. So a block that arrives too early cannot keep the right ones out.
+ * <p>If two blocks conflict at the edge of a gap, the block that extends the ledger wins (see
+ * {@link #displacesNext}). A forked block that arrives early therefore cannot lock out the correct
+ * blocks.
  */
 final class HashChain {
 
@@ -32,13 +33,13 @@ final class HashChain {
 
   private final DeliveredBlocks delivered;
 
-  /** The hashes of delivered blocks whose next one is missing. */
+  /** The hashes of delivered blocks whose successor is missing. */
   private final TreeMap<Long, Bytes> hashes = new TreeMap<>(BlockNumbers.ORDER);
 
-  /** What delivered blocks name as the hash of the previous one, which is missing. */
+  /** The previous-block hashes of delivered blocks whose predecessor is missing. */
   private final TreeMap<Long, Bytes> previousHashes = new TreeMap<>(BlockNumbers.ORDER);
 
-  /** The last delivered blocks, the oldest first. */
+  /** The most recently delivered blocks, oldest first. */
   private final Map<Long, BlockLink> recent = BoundedCollections.map(MAX_RECENT);
 
   HashChain(DeliveredBlocks delivered) {
@@ -46,8 +47,9 @@ final class HashChain {
   }
 
   /**
-   * Why a block does not belong to the chain, as far as its neighbours are known; empty if it may.
-   * For a number that was delivered, the block must be the same.
+   * Returns the reason why a block does not belong to the chain, or empty if it is consistent with
+   * its known neighbors. If a block with this number was already delivered, the two must be
+   * identical.
    */
   Optional<String> problemWith(long number, BlockLink link) {
     if (!link.isKnown()) {
@@ -69,8 +71,8 @@ final class HashChain {
   }
 
   /**
-   * Whether a block continues the ledger, and the next one, which arrived before it, does not
-   * belong to the same chain.
+   * Returns whether the block extends the ledger but conflicts with the next block, which arrived
+   * earlier.
    */
   boolean displacesNext(long number, BlockLink link) {
     return number == delivered.height()
@@ -78,14 +80,14 @@ final class HashChain {
         && differs(previousHashOf(number + 1), link.hash());
   }
 
-  /** Null if it is not known. */
+  /** Returns the block's hash, or null if it is unknown. */
   private @Nullable Bytes hashOf(long number) {
     Bytes hash = hashes.get(number);
     BlockLink link = recent.get(number);
     return hash == null && link != null ? link.hash() : hash;
   }
 
-  /** Null if it is not known. */
+  /** Returns the block's previous-block hash, or null if it is unknown. */
   private @Nullable Bytes previousHashOf(long number) {
     Bytes hash = previousHashes.get(number);
     BlockLink link = recent.get(number);
@@ -96,14 +98,14 @@ final class HashChain {
     return known != null && !known.equals(other);
   }
 
-  /** A block that was delivered earlier, or is in the ledger, is at hand again. */
+  /** Remembers the hashes of a block that was delivered earlier or is in the ledger. */
   void remember(long number, BlockLink link) {
     if (link.isKnown()) {
       recent.put(number, link);
     }
   }
 
-  /** A block was delivered. */
+  /** Records a delivered block. */
   void add(long number, BlockLink link) {
     remember(number, link);
     hashes.remove(number - 1);
@@ -120,9 +122,9 @@ final class HashChain {
   }
 
   /**
-   * The last block of the ledger has this hash.
+   * Records the hash of the last block in the ledger.
    *
-   * @param height the height of the ledger, which {@link DeliveredBlocks} know already
+   * @param height the ledger height, which must already have been passed to {@link DeliveredBlocks}
    */
   void ledgerEndsWith(long height, Bytes hash) {
     if (height == delivered.height() && height != 0 && !hash.isEmpty()) {
@@ -132,8 +134,9 @@ final class HashChain {
   }
 
   /**
-   * Whether the block above a ledger was delivered already, and does not continue the ledger. Only
-   * blocks above the lowest gap count, because no others can be withdrawn.
+   * Returns whether the block that follows the ledger's last block was already delivered and does
+   * not extend the ledger. Only blocks above the lowest gap are considered, because no others can
+   * be withdrawn.
    */
   boolean contradictsLedger(long height, Bytes hash) {
     return !hash.isEmpty()
@@ -141,7 +144,7 @@ final class HashChain {
         && differs(previousHashOf(height), hash);
   }
 
-  /** Blocks are not delivered any more. */
+  /** Forgets the hashes of withdrawn blocks. */
   void remove(BlockRange range) {
     hashes.subMap(range.from(), range.to()).clear();
     previousHashes.subMap(range.from(), range.to()).clear();

@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Delays the fetching of a new block while peers push large blocks whole, as Fabric peers do.
+ * Delays fetching a new block while peers are pushing large blocks in one piece, as Fabric peers
+ * do.
  *
- * <p>The news of such a block travels in milliseconds, but the block takes seconds for each hop,
- * and a transport does not report a partly received message. So a node measures how long pushes
- * arrive after it would have fetched the block, and waits that long. It does not wait while pushed
- * blocks are small.
+ * <p>News of a large block spreads in milliseconds, but the block itself takes seconds per hop, and
+ * transports do not report partially received messages. This class therefore measures how long
+ * after a block would have been fetched its push arrives, and waits that long. There is no delay
+ * while pushed blocks are small.
  */
 final class LargePushDetector {
 
@@ -35,7 +36,10 @@ final class LargePushDetector {
     this.delivered = delivered;
   }
 
-  /** Whether a push may still bring a missing block. The first call for a block starts its wait. */
+  /**
+   * Returns whether a missing block may still arrive by push. The first call for a block starts its
+   * waiting period.
+   */
   boolean await(long number, Now now) {
     if (!isBelow(number - delivered.proven() + REACH, 2 * REACH)) {
       return false;
@@ -44,12 +48,15 @@ final class LargePushDetector {
     return !now.hasPassed(delay.timeoutFor(size.bytes()), since);
   }
 
-  /** A block was delivered, by any route. If no large ones are pushed any more, the wait fades. */
+  /**
+   * Records a delivery by any route, so that the delay decays once large blocks are no longer
+   * pushed.
+   */
   void delivered() {
     size.add(0);
   }
 
-  /** A peer has pushed a valid block. Its first push counts even if it was fetched before. */
+  /** Records the first push of a valid block, even if the block was already fetched. */
   void pushed(long number, int bytes, Now now) {
     if (bytes >= SlowLink.LARGE_BYTES && measured.add(number)) {
       Long since = awaitedSinceNanos.get(number);

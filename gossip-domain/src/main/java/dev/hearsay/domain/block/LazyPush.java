@@ -30,25 +30,27 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Finds out which blocks the {@link dev.hearsay.domain.routing.PrefixTree} has missed, and fetches
- * them: a few milliseconds after their push is overdue, where the pull takes more than a hundred.
+ * Detects and fetches blocks that the {@link dev.hearsay.domain.routing.PrefixTree} failed to
+ * deliver. It reacts a few milliseconds after a push is overdue, whereas pull takes more than 100
+ * ms.
  *
  * <ol>
- *   <li><b>Tell.</b> Whoever gets a block names its newest ones to three others, in a digest. The
- *       three stand evenly spaced in the circle of all PKI-IDs, and all nodes take the same steps;
- *       so each node is told by three others, and not some by many and some by none.
- *   <li><b>Ask.</b> Who lacks a block that was named asks for it, if no push brings it: see {@link
- *       ExpectedBlocks}.
+ *   <li><b>Advertise.</b> A node that receives a block sends a digest of its newest blocks to three
+ *       peers. These peers are evenly spaced around the ring of PKI-IDs, and all nodes use the same
+ *       offsets. As a result, every node receives three digests, rather than some nodes receiving
+ *       many and others none.
+ *   <li><b>Request.</b> A node that is missing an advertised block requests it, unless a push
+ *       arrives first. See {@link ExpectedBlocks}.
  * </ol>
  *
- * <p>The messages are those of the pull, but there is no hello before them. Their nonce is 0, and
- * only nodes of the tree get them. Plumtree calls this the lazy push.
+ * <p>Lazy push reuses the pull messages, but without the initial hello. The messages have a nonce
+ * of 0 and are sent only to nodes in the tree. The name "lazy push" comes from Plumtree.
  *
- * <p>Does nothing if this node does not take part in the tree, or nobody else does.
+ * <p>This class does nothing unless both this node and at least one peer participate in the tree.
  */
 final class LazyPush {
 
-  /** The nonce of all messages. */
+  /** The nonce used in all lazy push messages. */
   private static final long NO_HELLO = 0;
 
   private static final int FANOUT = 3;
@@ -69,13 +71,13 @@ final class LazyPush {
   private final PushTimeout pushTimeout = new PushTimeout();
   private final ExpectedBlocks expected;
 
-  /** Blocks that were pulled and not pushed so far. */
+  /** The blocks that were pulled and have not been pushed to this node yet. */
   private final Set<Long> onlyPulled = BoundedCollections.set(MAX_PULLED);
 
-  /** Whether no new block has come for a while. */
+  /** Whether no new block has arrived for a while. */
   private boolean isPause = true;
 
-  /** Whether there are blocks that nobody was told of. */
+  /** Whether there are blocks that have not been advertised yet. */
   private boolean hasUntold;
 
   private long heldNanos;
@@ -83,10 +85,10 @@ final class LazyPush {
   private long questionNanos;
 
   /**
-   * Nothing is expected yet.
+   * Creates an instance that expects no blocks yet.
    *
-   * @param pull checks the blocks of answers
-   * @param engine answers questions
+   * @param pull the mediator that checks the blocks in responses
+   * @param engine the engine that answers requests
    */
   LazyPush(
       PullTopic topic,
@@ -112,33 +114,34 @@ final class LazyPush {
     this.expected = new ExpectedBlocks(delivered, pending, gate, pushTimeout, inTransit);
   }
 
-  /** How long pushes usually take after the first evidence of their blocks. */
+  /** Returns how long a push usually takes to arrive after the first evidence of its block. */
   Duration pushTimeout() {
     return pushTimeout.get();
   }
 
-  // ---- what this node has
+  // ---- incoming blocks
 
-  /** A peer pushes a block that is not held yet. */
+  /** Called when a peer pushes a block that this node does not have yet. */
   void pushed(long number, PkiId from, Now now) {
     expected.pushed(number, from, now);
   }
 
-  /** Whether this node has pulled the block, and no peer has pushed it so far. */
+  /** Returns whether this node pulled the block and no peer has pushed it yet. */
   boolean hasOnlyPulled(long number) {
     return onlyPulled.contains(number);
   }
 
-  /** A peer pushes a block that was pulled, so it is handed on now. */
+  /** Called when a peer pushes a block that was already pulled, which is now being forwarded. */
   void pushedLate(long number) {
     onlyPulled.remove(number);
   }
 
   /**
-   * A new block is held, so those before it exist as well. Others are {@linkplain #tell told} when
-   * it is on its way.
+   * Records a new block, which proves that all earlier blocks exist. The block is {@linkplain #tell
+   * advertised} separately, once it is being forwarded.
    *
-   * @return the peer that pushed the block while it was pulled, so that it has to be handed on
+   * @return the peer, if any, that pushed the block while it was being pulled, in which case the
+   *     block must be forwarded
    */
   Optional<PkiId> held(long number, BlockRoute route, Now now) {
     if (peers.inTree().isEmpty()) {
@@ -160,24 +163,28 @@ final class LazyPush {
     return pusher;
   }
 
-  /** Whether this was the lowest missing block, and the next one is missing for long, too. */
+  /**
+   * Returns whether this was the lowest missing block and the next missing block is also long
+   * overdue.
+   */
   private boolean hasClosedOldGap(long number) {
     return delivered.hasGap()
         && BlockNumbers.isBelow(number, delivered.height())
         && delivered.proven() - delivered.height() > MAX_NAMES;
   }
 
-  /** A copy of a block is invalid. */
+  /** Called when a copy of a block turns out to be invalid. */
   void rejected(long number, PkiId from, Now now) {
     expected.rejected(number, from, now);
     ask(now);
   }
 
-  // ---- telling
+  // ---- advertising
 
   /**
-   * A new block is on its way. Others are told at once if it is the first after a pause, and again
-   * when the next pause begins. In between, each block proves that those before it exist.
+   * Advertises a new block. A digest is sent immediately for the first block after a pause, and
+   * again when the next pause begins. No digests are needed in between, because each block proves
+   * that the earlier blocks exist.
    */
   void tell(Now now) {
     if (peers.inTree().isEmpty()) {
@@ -197,7 +204,7 @@ final class LazyPush {
     timers.schedule(rest, new BlockTimer.DigestDue());
   }
 
-  /** There may have been no new block for a while. */
+  /** Checks whether a pause has begun and, if so, advertises any blocks not yet advertised. */
   void digestDue(Now now) {
     isPause = now.hasPassed(PAUSE, heldNanos);
     if (!isPause) {
@@ -224,9 +231,9 @@ final class LazyPush {
     }
   }
 
-  // ---- asking
+  // ---- requesting
 
-  /** Questions may be due. */
+  /** Sends any requests that are due. */
   void questionDue(Now now) {
     questionScheduled = false;
     ask(now);
@@ -274,9 +281,9 @@ final class LazyPush {
   // ---- messages
 
   /**
-   * Handles a message if it belongs here.
+   * Handles a message if it is a lazy push message.
    *
-   * @return false if it belongs to the pull
+   * @return false if the message belongs to a regular pull
    */
   boolean receive(Content.Pull message, ConnectionInfo from, Now now) {
     PkiId peer = from.peer().pkiId();
@@ -294,7 +301,10 @@ final class LazyPush {
     return true;
   }
 
-  /** Without an empty answer, the peer would wait as long as a large block takes. */
+  /**
+   * Answers a request. If this node has none of the blocks, it sends an empty update so that the
+   * peer does not wait for as long as a large block would take.
+   */
   private void answer(DataRequest question, ConnectionInfo from, Now now) {
     if (question.digests().stream().anyMatch(name -> pull.item(name).isPresent())) {
       engine.answer(question, from, now);

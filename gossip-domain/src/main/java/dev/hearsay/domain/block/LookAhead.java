@@ -4,43 +4,44 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.InternalApi;
 
 /**
- * How many blocks, from the lowest missing one on, are fetched at a time. A subscriber that reads
- * in order must keep the others until the lowest one comes, so they are limited in count and bytes.
+ * Limits how many blocks are fetched at a time, starting at the lowest missing block. A subscriber
+ * that reads in order must buffer the other blocks until the lowest one arrives, so both their
+ * count and their total size are limited.
  */
 @InternalApi
 public final class LookAhead {
 
-  /** The largest number of blocks. */
+  /** The maximum number of blocks. */
   public static final int MAX_BLOCKS = 100;
 
-  /** The largest size of these blocks, unless a single one is larger. */
+  /** The maximum total size of the blocks, in bytes. A single block may exceed it. */
   public static final int MAX_BYTES = 16 * 1024 * 1024;
 
   private final BlockSizeEstimate size = new BlockSizeEstimate();
 
   LookAhead() {}
 
-  /** A block of this size was delivered. */
+  /** Records the size of a delivered block. */
   void delivered(int bytes) {
     size.add(bytes);
   }
 
-  /** Whether a block was delivered, so that their size is known. */
+  /** Returns whether a block size estimate is available, which requires one delivered block. */
   boolean isSizeKnown() {
     return size.bytes() != 0;
   }
 
-  /** The likely size of a missing block; 0 if it is not known. */
+  /** Returns the estimated size of a missing block, or 0 if it is unknown. */
   int blockBytes() {
     return size.bytes();
   }
 
-  /** The number of blocks; at least one. */
+  /** Returns the number of blocks to fetch at a time, which is at least one. */
   int blocks() {
     return blocksUpTo(MAX_BLOCKS);
   }
 
-  /** How many blocks fit into {@link #MAX_BYTES}: at least one, and at most {@code limit}. */
+  /** Returns how many blocks fit in {@link #MAX_BYTES}, clamped to between 1 and {@code limit}. */
   int blocksUpTo(int limit) {
     return Math.clamp(MAX_BYTES / Math.max(size.bytes(), 1), 1, limit);
   }

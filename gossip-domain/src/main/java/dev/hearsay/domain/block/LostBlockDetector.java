@@ -18,25 +18,25 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides when missing blocks are given up, so that no subscriber waits for ever: peers keep blocks
- * for a limited time, and older ones come only from peers with a ledger.
+ * Decides when to skip missing blocks, so that subscribers do not wait forever. Peers keep blocks
+ * for a limited time, and older blocks are available only from peers that have a ledger.
  *
- * <p>Only answers of peers count, so a node that is disconnected gives up nothing.
+ * <p>The decision is based only on responses from peers, so a disconnected node never skips blocks.
  *
  * <ul>
- *   <li>Blocks below the first one that arrived here were published before this node joined. They
- *       are given up after {@link BlockSettings#lossPatience}, as far as no peer has them: each
- *       present one has listed what it has, or answered a request for a range without them, and so
- *       has everybody else who claims to have them. Unless a peer that may have them has left
- *       meanwhile and may return, or pushed a newer block and is not known to be in the channel
- *       yet.
- *   <li>All others are given up when they have been the lowest gap for as long as blocks are kept,
- *       whoever claims to have them.
+ *   <li>Blocks below the first block that this node received were published before it joined. They
+ *       are skipped after {@link BlockSettings#lossPatience} if no peer has them. To establish
+ *       this, every live peer in the local organization, and every other peer that claims to have
+ *       them, must have either listed its blocks or answered a range request without them. The node
+ *       keeps waiting if a peer that may have the blocks has left and could return, or has pushed a
+ *       newer block but is not yet known to be in the channel.
+ *   <li>Any other missing blocks are skipped once they have been the lowest gap for as long as
+ *       blocks are stored, even if peers claim to have them.
  * </ul>
  */
 final class LostBlockDetector {
 
-  /** The largest number of absent peers that are waited for. */
+  /** The maximum number of absent peers to wait for. */
   private static final int MAX_ABSENT = 1_000;
 
   private final DeliveredBlocks delivered;
@@ -48,21 +48,24 @@ final class LostBlockDetector {
   private Set<PkiId> presentPeers = new LinkedHashSet<>();
   private final Map<PkiId, Long> absentSinceNanos = new LinkedHashMap<>();
 
-  /** Whether any block was delivered, and the number of the first. */
+  /**
+   * Whether any block has been delivered. If so, {@code firstDelivered} holds the first one's
+   * number.
+   */
   private boolean begun;
 
   private long firstDelivered;
 
-  /** Whether there is a gap, at which delivered height, and since when. */
+  /** Whether a gap is being watched. The next two fields hold its height and when it appeared. */
   private boolean watching;
 
   private long stuckAt;
   private long sinceNanos;
 
   /**
-   * Nothing is missing yet.
+   * Creates a detector with no missing blocks.
    *
-   * @param ranges what peers have answered to requests for ranges
+   * @param ranges the record of how peers answered range requests
    */
   LostBlockDetector(
       DeliveredBlocks delivered, BlockPeers peers, TransferPeers ranges, BlockSettings settings) {
@@ -73,7 +76,7 @@ final class LostBlockDetector {
     this.lifetime = settings.store().ttl();
   }
 
-  /** A new block is stored, and counts as delivered. */
+  /** Called when a new block is stored and marked as delivered. */
   void stored(long number) {
     if (!begun) {
       begun = true;
@@ -81,7 +84,7 @@ final class LostBlockDetector {
     }
   }
 
-  /** A peer of the own organization pushed a block: it may have older ones. */
+  /** Notes that a peer in the local organization pushed a block, and so may have older blocks. */
   void onPushFrom(PkiId peer) {
     if (presentPeers.size() < MAX_ABSENT) {
       presentPeers.add(peer);
@@ -89,10 +92,10 @@ final class LostBlockDetector {
   }
 
   /**
-   * A peer has listed all blocks that it has.
+   * Called when a peer has sent a complete list of its blocks.
    *
-   * @param lowest the lowest of them that is not below {@link DeliveredBlocks#height}; the highest
-   *     number if there is none
+   * @param lowest the lowest listed number at or above {@link DeliveredBlocks#height}, or the
+   *     highest possible number if there is none
    */
   void onListing(PkiId peer, long lowest, Now now) {
     if (delivered.hasGap()) {
@@ -102,10 +105,9 @@ final class LostBlockDetector {
   }
 
   /**
-   * Called after each listing, and at intervals.
+   * Determines which blocks are lost. Called periodically and after each listing.
    *
-   * @return the number below which everything that is missing is lost; the delivered height if
-   *     nothing is
+   * @return the number below which all missing blocks are lost, or the delivered height if none are
    */
   long lostBelow(Now now) {
     if (!delivered.hasGap()) {

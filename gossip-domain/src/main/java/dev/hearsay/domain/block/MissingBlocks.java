@@ -14,39 +14,42 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which blocks are missing, and when it is time to fetch them. It keeps the heights that
- * peers claim and those that are overdue; {@link dev.hearsay.domain.block} shows all heights on one
- * line.
+ * Decides which blocks are missing and when to fetch them. It tracks the heights that peers claim
+ * and the heights that are overdue. See {@link dev.hearsay.domain.block} for a diagram of all
+ * heights.
  *
- * <p>A gap below a delivered block proves that a block is missing; the height that a peer publishes
- * is only a claim. Both become overdue after {@code gapPatience} only, because several pushes may
- * be under way, and count if the block is still missing then and not in verification. A claim may
- * be false, so it triggers an ordinary round of the pull. A proof triggers an urgent one, once for
- * each gap.
+ * <p>A gap below a delivered block proves that a block is missing, whereas a height published by a
+ * peer is only a claim. In both cases, pushes may still be in transit, so a block becomes overdue
+ * only if it is neither delivered nor being verified after a wait of at least {@code gapPatience}.
+ * A claim may be false, so it triggers a regular pull round. A proof triggers an urgent round, once
+ * per gap.
  */
 final class MissingBlocks {
 
-  /** Many more than a push or a pull among Fabric's peers may be late. */
+  /**
+   * The gap length at which a node is far behind. It is much more than the number of blocks by
+   * which push or pull can lag among Fabric peers.
+   */
   static final int FAR = 100;
 
-  /** How urgently missing blocks are to be pulled. */
+  /** How urgently missing blocks need to be pulled. */
   enum Need {
-    /** Nothing is missing, or it is under way. */
+    /** No block is missing, or all missing blocks are in transit. */
     NONE,
-    /** A peer claims that something is missing, or it was requested before. */
+    /** A block is missing according to a peer's claim, or was already requested before. */
     SOON,
-    /** A block is certainly missing, and was not requested yet. */
+    /** A block is known to be missing and has not been requested yet. */
     URGENT
   }
 
   /**
-   * What is missing after a wait.
+   * The state of the missing blocks at the end of a waiting period.
    *
-   * @param isFarBehind whether the lowest gap is too long for the pull
+   * @param isFarBehind whether the lowest gap is too long to close by pull
    */
   record Due(Need need, boolean isFarBehind) {}
 
-  /** The heights at the beginning of a wait. */
+  /** The heights at the start of a waiting period. */
   private record Heights(long delivered, long proven, long claimedOrProven) {}
 
   private final DeliveredBlocks delivered;
@@ -55,27 +58,32 @@ final class MissingBlocks {
   private final Supplier<Duration> gapTimeout;
   private final Scheduler<BlockTimer> timers;
 
-  /** The greatest height that a peer of the own organization has published. */
+  /** The greatest height published by a peer in the local organization. */
   private long claimed;
 
-  /** The greatest height that a peer of another organization has published. */
+  /** The greatest height published by a peer in another organization. */
   private long claimedByOtherOrg;
 
-  /** The greatest height that was claimed or proven before a wait that is over. */
+  /** The greatest claimed or proven height whose waiting period has ended. */
   private long overdue;
 
-  /** The same for proven heights alone: the gaps below have had their urgent round. */
+  /**
+   * The greatest proven height whose waiting period has ended. Gaps below it have already had their
+   * urgent round.
+   */
   private long overdueProven;
 
-  /** Null unless the timer runs. */
+  /** The heights when the timer was started, or null if it is not running. */
   private @Nullable Heights waitingSince;
 
   /**
-   * Nothing is missing yet.
+   * Creates an instance with no missing blocks.
    *
-   * @param comesInParts whether a block is arriving in parts, which counts like being verified
-   * @param gapTimeout how long a push may take
-   * @param timers bring {@link BlockTimer.GapDue} back to {@link #gapDue}
+   * @param comesInParts tests whether a block is arriving in parts, in which case it is treated
+   *     like a block that is being verified
+   * @param gapTimeout how long to wait for a push
+   * @param timers the scheduler whose {@link BlockTimer.GapDue} timers are routed to {@link
+   *     #gapDue}
    */
   MissingBlocks(
       DeliveredBlocks delivered,
@@ -92,15 +100,15 @@ final class MissingBlocks {
 
   // ---- claims
 
-  /** A peer of the own organization publishes this ledger height. */
+  /** Records a ledger height published by a peer in the local organization. */
   void heightClaimed(long height) {
     claimed = higher(claimed, height);
     check();
   }
 
   /**
-   * A peer of another organization publishes this ledger height. That starts no pull, since it
-   * offers nothing to this node, but it returns ranges.
+   * Records a ledger height published by a peer in another organization. This does not trigger a
+   * pull, because such a peer offers nothing to this node by pull, but it does serve ranges.
    */
   void heightClaimedByOtherOrg(long height) {
     claimedByOtherOrg = higher(claimedByOtherOrg, height);
@@ -113,7 +121,7 @@ final class MissingBlocks {
 
   // ---- waiting for pushes
 
-  /** Begins to wait if something is missing, unless the timer runs already. */
+  /** Starts a waiting period if a block is missing and the timer is not already running. */
   void check() {
     long height = delivered.height();
     if (waitingSince == null
@@ -124,8 +132,8 @@ final class MissingBlocks {
   }
 
   /**
-   * The wait is over: what was missing at its beginning is overdue. What has become known since
-   * gets a wait of its own.
+   * Ends the waiting period. Blocks that were missing at its start are now overdue. Blocks found to
+   * be missing since then get their own waiting period.
    */
   Due gapDue() {
     Heights before = requireNonNull(waitingSince, "no timer was set");
@@ -149,7 +157,7 @@ final class MissingBlocks {
     return isMissing(0, before.claimedOrProven()) ? Need.SOON : Need.NONE;
   }
 
-  /** Whether far more is missing than pushes can be late. */
+  /** Returns whether the lowest gap is far too long to be explained by late pushes. */
   boolean isLowestGapLong() {
     long height = delivered.height();
     return missingFrom(height)
@@ -161,24 +169,27 @@ final class MissingBlocks {
     return isBelow(height + FAR, other);
   }
 
-  // ---- what is to be fetched
+  // ---- blocks to fetch
 
-  /** Whether an overdue block is neither delivered nor in verification. */
+  /** Returns whether any overdue block is neither delivered nor being verified. */
   boolean isOverdue() {
     return isMissing(0, overdue);
   }
 
-  /** Ranges are requested below this height. Other organizations push nothing to wait for. */
+  /**
+   * Returns the height below which ranges are requested. Claims from other organizations need no
+   * waiting period, because their peers do not push blocks to this node.
+   */
   private long overdueOrClaimedByOtherOrg() {
     return higher(overdue, claimedByOtherOrg);
   }
 
-  /** Whether there is a range to request, or will be if a verification fails. */
+  /** Returns whether there is a range to request, or will be one if a verification fails. */
   boolean isAnyRangeUndelivered() {
     return isBelow(delivered.height(), overdueOrClaimedByOtherOrg());
   }
 
-  /** The lowest range to request from a number on, without what is in verification. */
+  /** Returns the lowest range to request at or above a number, excluding blocks being verified. */
   Optional<BlockRange> missingFrom(long number) {
     long bound = overdueOrClaimedByOtherOrg();
     long from = firstMissingFrom(number, bound);
@@ -189,12 +200,15 @@ final class MissingBlocks {
     return Optional.of(new BlockRange(from, lower(end, pending.firstAbove(from).orElse(end))));
   }
 
-  /** Whether a number in the range is neither delivered nor being verified. */
+  /** Returns whether any block in the range is neither delivered nor being verified. */
   private boolean isMissing(long from, long to) {
     return isBelow(firstMissingFrom(from, to), to);
   }
 
-  /** The lowest number that is neither delivered nor being verified, if it is below a bound. */
+  /**
+   * Returns the lowest number that is neither delivered nor being verified. The search stops at
+   * {@code bound}.
+   */
   private long firstMissingFrom(long from, long bound) {
     long number = delivered.firstMissingFrom(from);
     while (isBelow(number, bound) && (pending.contains(number) || comesInParts.test(number))) {

@@ -18,24 +18,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The blocks in verification.
+ * The blocks that are being verified.
  *
- * <p>Several copies of one number are verified side by side, since one may be forged; equal bytes
- * only once. Limited in numbers, in copies of one number, and in bytes.
+ * <p>Different copies with the same block number are verified concurrently, because one of them may
+ * be forged. Identical copies are verified only once. There are limits on the count of distinct
+ * block numbers, on the copies per number, and on the total size.
  *
- * <p>A peer that pushes forged blocks cannot use up the room: it may push one copy of a number at a
- * time, and no more than its share. Requested blocks have room as long as there is any.
+ * <p>A peer cannot exhaust the capacity by pushing forged blocks. It may have only one pushed copy
+ * per block number pending, and may use no more than its fair share. Requested blocks can use any
+ * capacity that remains.
  */
 final class PendingBlocks {
 
   /**
    * One copy of a block.
    *
-   * @param number the number that it states, unsigned
-   * @param weight the memory of the decoded message, which its verification holds
-   * @param from the peer that sent it
-   * @param route whether it was pushed or requested
-   * @param isAssembled whether it was pushed in parts; {@code from} is then their source
+   * @param number the unsigned block number that the copy claims to have
+   * @param weight the memory used by the decoded message, which is retained during verification
+   * @param from the peer that sent the copy
+   * @param route whether the copy was pushed or requested
+   * @param isAssembled whether the copy was pushed in parts, in which case {@code from} is the
+   *     source of the parts
    */
   record Copy(
       long number,
@@ -53,7 +56,10 @@ final class PendingBlocks {
       return isPushed() && from.equals(peer);
     }
 
-    /** Who uses the room for it: requested blocks are nobody's. */
+    /**
+     * Returns the peer whose share this copy is charged to. Requested blocks are not charged to any
+     * peer.
+     */
     PkiId owner() {
       return isPushed() ? from : PkiId.NONE;
     }
@@ -84,14 +90,14 @@ final class PendingBlocks {
     return byNumber.containsKey(number);
   }
 
-  /** The lowest number above another one. */
+  /** Returns the lowest pending block number above the given number. */
   Optional<Long> firstAbove(long number) {
     return byNumber.keySet().stream()
         .filter(other -> isBelow(number, other))
         .min(BlockNumbers.ORDER);
   }
 
-  /** Adds a copy whose verification begins now; the reason if it must not begin. */
+  /** Adds a copy that is about to be verified, or returns the reason why it must be rejected. */
   Optional<Rejection> admit(Copy copy, Now now) {
     Copies known = byNumber.getOrDefault(copy.number(), Copies.NONE);
     if (known.holds(copy.envelope())) {
@@ -121,10 +127,10 @@ final class PendingBlocks {
   }
 
   /**
-   * Removes a copy whose verification has ended.
+   * Removes a copy whose verification has finished.
    *
-   * @return the time since the first copy of this number arrived
-   * @throws IllegalStateException if it was not in verification
+   * @return the time since the first copy with this block number arrived
+   * @throws IllegalStateException if the copy was not being verified
    */
   Duration complete(Copy copy, Now now) {
     Copies known = byNumber.get(copy.number());

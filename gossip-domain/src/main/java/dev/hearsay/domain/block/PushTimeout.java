@@ -4,11 +4,12 @@ package dev.hearsay.domain.block;
 import java.time.Duration;
 
 /**
- * How long a node waits for the push of a block that it knows to exist before it asks for it.
+ * How long a node waits for a block that is known to exist to be pushed before requesting it.
  *
- * <p>It is a {@link DelayEstimate} of how long pushes come after the first evidence, and begins at
- * 50 ms. {@link LargePushDetector} extends the wait while pushed blocks are large. A push that
- * comes later than the answer to a question does not count: its sender is slow, not the network.
+ * <p>The timeout is a {@link DelayEstimate} of the time between the first evidence of a block and
+ * its push, and starts at 50 ms. {@link LargePushDetector} extends the wait while pushed blocks are
+ * large. A push that arrives after the response to a request is ignored, because it indicates a
+ * slow sender rather than a slow network.
  */
 final class PushTimeout {
 
@@ -20,8 +21,8 @@ final class PushTimeout {
   private final DelayEstimate delayNanos = new DelayEstimate(INITIAL_NANOS);
 
   /**
-   * A push came this long after the first evidence of its block; zero if it came before. Half a
-   * second or more says only that its sender was stopped in the meantime.
+   * Records the delay between the first evidence of a block and its push, or zero if the push came
+   * first. Delays of 500 ms or more are ignored, because they only show that the sender was paused.
    */
   void learn(Duration delay) {
     long nanos = delay.toNanos();
@@ -30,7 +31,7 @@ final class PushTimeout {
     }
   }
 
-  /** Between 5 and 500 ms. */
+  /** Returns the current timeout, which is between 5 and 500 ms. */
   Duration get() {
     return Duration.ofNanos(Math.clamp(delayNanos.bound(), MIN_NANOS, MAX_NANOS));
   }

@@ -27,18 +27,20 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Reads the blocks that a peer requests, from memory or from the embedder's ledger, if the peer may
- * read the channel. Stateless; called outside of the node loop.
+ * Reads the blocks that a peer requests from memory or from the application's ledger, provided that
+ * the peer is allowed to read the channel. This class is stateless and is called outside the node
+ * loop.
  */
 final class RangeReader {
 
   /**
-   * The most bytes of blocks in one response, unless the first block alone is larger: about half of
-   * what may wait for one peer. The requester gets the rest with its next request.
+   * The maximum total size of the blocks in one response, unless the first block alone is larger.
+   * This is about half of what can be queued for one peer. The requester receives the remaining
+   * blocks with its next request.
    */
   static final int MAX_BYTES = 4 * 1024 * 1024;
 
-  /** Bytes for everything in a response but its blocks. */
+  /** The number of bytes reserved for everything in a response other than its blocks. */
   private static final int OVERHEAD_BYTES = 1_024;
 
   private final ChannelAuthorizer crypto;
@@ -50,9 +52,9 @@ final class RangeReader {
    * A request for a range of blocks.
    *
    * @param from the requester
-   * @param nonce returned with the response
-   * @param numbers the blocks to return, ascending
-   * @param inMemory the blocks of the range that are in memory, by their numbers
+   * @param nonce the nonce to return in the response
+   * @param numbers the numbers of the blocks to return, in ascending order
+   * @param inMemory the blocks in the range that are in memory, keyed by block number
    */
   record Request(
       ConnectionInfo from,
@@ -61,7 +63,7 @@ final class RangeReader {
       List<Long> numbers,
       Map<Long, Envelope> inMemory) {
 
-    /** The same request for no more than its first block. */
+    /** Returns a copy of this request that covers only its first block. */
     Request forOneBlock() {
       return new Request(from, channel, nonce, numbers.stream().limit(1).toList(), inMemory);
     }
@@ -73,6 +75,8 @@ final class RangeReader {
   }
 
   /**
+   * Creates a reader.
+   *
    * @param maxMessageBytes the size of the largest message that the transport can send
    */
   RangeReader(
@@ -87,8 +91,9 @@ final class RangeReader {
   }
 
   /**
-   * The response to a request: the first blocks of the range, up to one that is absent or does not
-   * fit. Empty if the requester does not satisfy the readers policy of the channel.
+   * Returns the response to a request, or empty if the requester does not satisfy the channel's
+   * Readers policy. The response contains the leading blocks of the range, and stops at the first
+   * block that is unavailable or does not fit.
    */
   Optional<SignedMessage> read(Request request) {
     return crypto.isReader(request.channel(), request.from())
@@ -119,7 +124,7 @@ final class RangeReader {
     return next -> next.block().length() <= free;
   }
 
-  /** The numbers that are answered: as many as Fabric's peers answer at a time. */
+  /** Returns the block numbers to serve, limited to as many as a Fabric peer serves per request. */
   static List<Long> numbersOf(RemoteStateRequest range) {
     List<Long> numbers = new ArrayList<>();
     if (!isBelow(range.last(), range.first())) {

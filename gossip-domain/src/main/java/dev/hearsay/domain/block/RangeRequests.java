@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * The requests for ranges of blocks that are under way, one to each peer. No ranges overlap. Recent
- * requests that have timed out are remembered, so that their responses are still accepted.
+ * The outstanding range requests. There is at most one per peer, and their ranges never overlap.
+ * Requests that timed out recently are remembered, so that late responses are still accepted.
  */
 final class RangeRequests {
 
@@ -24,7 +24,7 @@ final class RangeRequests {
   /** A request that was sent. */
   record Request(long nonce, PkiId peer, RemoteStateRequest range) {
 
-    /** Whether a block was requested. */
+    /** Returns whether the request includes the block. */
     boolean covers(long number) {
       return !isBelow(number, range.first()) && !isBelow(range.last(), number);
     }
@@ -45,23 +45,23 @@ final class RangeRequests {
     return requests.isEmpty();
   }
 
-  /** Whether a peer has not answered yet. */
+  /** Returns whether a request to the peer is outstanding. */
   boolean isAsked(PkiId peer) {
     return requests.stream().anyMatch(request -> request.peer().equals(peer));
   }
 
-  /** The request with a nonce, if it is under way. */
+  /** Returns the outstanding request with the given nonce, if any. */
   Optional<Request> find(long nonce) {
     return requests.stream().filter(request -> request.nonce() == nonce).findFirst();
   }
 
-  /** A request has timed out. */
+  /** Marks a request as timed out. */
   void expire(Request request) {
     requests.remove(request);
     expired.put(request.nonce(), request);
   }
 
-  /** Removes the request that a response belongs to, whether or not it has timed out. */
+  /** Removes and returns the request that a response belongs to, even if it has timed out. */
   Optional<Request> answer(long nonce, PkiId from) {
     Optional<Request> found =
         find(nonce)
@@ -75,9 +75,9 @@ final class RangeRequests {
   }
 
   /**
-   * The lowest missing range that was not requested.
+   * Returns the lowest missing range that has not been requested.
    *
-   * @param missingFrom the lowest missing range from a number on
+   * @param missingFrom a function that returns the lowest missing range at or above a number
    */
   Optional<BlockRange> lowestFree(LongFunction<Optional<BlockRange>> missingFrom) {
     Optional<BlockRange> missing = missingFrom.apply(0);

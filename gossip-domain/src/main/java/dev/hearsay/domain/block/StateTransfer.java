@@ -25,26 +25,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Requests older blocks by range, from several peers at once.
+ * Requests ranges of older blocks from several peers in parallel.
  *
- * <p>Fabric's peers offer only their newest eleven blocks by pull, but serve older ones from their
- * ledgers. So when this node is {@link #farBehind}, or the lowest gap has not moved for a while,
- * its blocks are requested from peers that claim to have them: different ranges, one at a time from
- * each peer. {@link TransferPeers} chooses peers and ranges. While none can be asked, this waits;
- * it never ends before the gap is closed.
+ * <p>Fabric peers offer only their newest eleven blocks by pull, but serve older blocks from their
+ * ledgers. When this node is {@linkplain #farBehind far behind}, or the lowest gap has not moved
+ * for a while, the missing blocks are therefore requested from peers that claim to have them. Each
+ * peer is asked for a different range, one range at a time. {@link TransferPeers} chooses the peers
+ * and ranges. If no peer can be asked, the transfer waits. It does not end until the gap is closed.
  *
- * <p>The first request goes out alone, until a block of its response is delivered. Others follow as
- * long as they are not too far ahead of the lowest missing block, for which a ledger waits.
+ * <p>Only one request is sent at first. Once a block from its response is delivered, more requests
+ * follow, as long as they are not too far ahead of the lowest missing block, which a ledger is
+ * waiting for.
  *
- * <p>A request times out after three seconds, or later if its blocks are large. Its response is
- * accepted even then. The blocks are verified like all others.
+ * <p>A request times out after three seconds, or later if its blocks are large. A late response is
+ * still accepted. The blocks are verified like any others.
  */
 final class StateTransfer {
 
-  /** The largest difference between the numbers of a range that Fabric answers. */
+  /** The maximum difference between the first and last number of a range that Fabric will serve. */
   static final long MAX_SPAN = 10;
 
-  /** How many peers are asked at a time. */
+  /** The maximum number of peers that are asked concurrently. */
   static final int MAX_REQUESTS = 8;
 
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
@@ -65,16 +66,19 @@ final class StateTransfer {
   private final BlockFetcher.InTransit inTransit;
   private final RangeRequests requests = new RangeRequests();
 
-  /** The first number of the gap at the last check; -1 if there was none. */
+  /** The first number of the gap at the previous check, or -1 if there was no gap. */
   private long seen = -1;
 
-  /** Whether the gap is to be closed by requests. */
+  /** Whether state transfer is being used to close the gap. */
   private boolean active;
 
-  /** Whether a request has brought blocks, and others are under way since. */
+  /** Whether a request has returned blocks, and requests have been outstanding ever since. */
   private boolean isServed;
 
-  /** Whether all that may be requested now is under way, so that a delivered block permits more. */
+  /**
+   * Whether every permitted request has been sent, so that more become possible only when a block
+   * is delivered.
+   */
   private boolean isFull;
 
   private boolean waiting;
@@ -107,7 +111,7 @@ final class StateTransfer {
 
   // ---- requests
 
-  /** Called at intervals: begins to request a gap that has not moved since the last call. */
+  /** Starts requesting a gap if it has not moved since the previous call. Called periodically. */
   void checkGap(Now now) {
     peers.forgetAllWithout(delivered.height());
     long begin = wantedFrom(delivered.height()).map(BlockRange::from).orElse(-1L);
@@ -117,9 +121,10 @@ final class StateTransfer {
   }
 
   /**
-   * So much is missing that the pull would take too long: begins to request it at once.
+   * Starts requesting blocks immediately, because so many are missing that pull would take too
+   * long.
    *
-   * @return whether any request is under way
+   * @return whether any request is outstanding
    */
   boolean farBehind(Now now) {
     active = true;
@@ -127,19 +132,22 @@ final class StateTransfer {
     return !requests.isEmpty();
   }
 
-  /** Whether missing blocks arrive by ranges, so that nothing else needs to fetch them. */
+  /**
+   * Returns whether state transfer is delivering the missing blocks, so no other fetching is
+   * needed.
+   */
   boolean isBringing() {
     return active && isServed && !requests.isEmpty();
   }
 
-  /** A block was delivered, so others may be requested. */
+  /** Called when a block is delivered, which may allow more blocks to be requested. */
   void delivered(Now now) {
     if (isFull || requests.isEmpty()) {
       request(now);
     }
   }
 
-  /** Requests as much as possible, if the gap is to be closed by requests. */
+  /** Sends as many requests as possible if state transfer is active. */
   void request(Now now) {
     active &= missing.isAnyRangeUndelivered();
     while (active && requests.size() < MAX_REQUESTS && requestNext(now)) {
@@ -147,12 +155,15 @@ final class StateTransfer {
     }
   }
 
-  /** The lowest range to request from a number on; empty also if it would not be accepted. */
+  /**
+   * Returns the lowest range to request at or above a number, or empty if there is none or the gate
+   * would reject it.
+   */
   private Optional<BlockRange> wantedFrom(long number) {
     return missing.missingFrom(number).filter(range -> gate.wants(range.from()));
   }
 
-  /** Like {@link #wantedFrom}, without the blocks that are in transit. */
+  /** Returns the same range as {@link #wantedFrom}, but excluding blocks that are in transit. */
   private Optional<BlockRange> requestableFrom(long number, Now now) {
     Optional<BlockRange> range = wantedFrom(number);
     while (range.isPresent() && inTransit.contains(range.get().from(), now)) {
@@ -205,13 +216,13 @@ final class StateTransfer {
     timers.schedule(pause, new BlockTimer.TransferPauseOver());
   }
 
-  /** A peer can be asked again. */
+  /** Called when a paused peer can be asked again. */
   void pauseOver(Now now) {
     waiting = false;
     request(now);
   }
 
-  /** The timer of a request is due. If its blocks may still be in transit, it gets more time. */
+  /** Handles a request timeout. The timeout is extended if the blocks may still be in transit. */
   void responseOverdue(long nonce, Now now) {
     Optional<Request> unanswered = requests.find(nonce);
     if (unanswered.isEmpty()) {
@@ -231,7 +242,10 @@ final class StateTransfer {
 
   // ---- responses
 
-  /** Handles a response. It counts once, however late, and only from the peer that was asked. */
+  /**
+   * Handles a response. A response is accepted only once and only from the peer that was asked, no
+   * matter how late it arrives.
+   */
   void receive(long nonce, List<Payload> payloads, PkiId from, Now now) {
     Optional<Request> request = requests.answer(nonce, from);
     if (request.isEmpty()) {
@@ -257,7 +271,7 @@ final class StateTransfer {
     rejection.ifPresent(reason -> reports.rejected(reason, request.peer(), payload.number()));
   }
 
-  /** Notes how useful a response was, and asks for more. */
+  /** Records how useful a response was, and requests more blocks. */
   private void answered(Request request, List<Payload> payloads, Now now) {
     long first = request.range().first();
     boolean isUseful = payloads.stream().anyMatch(payload -> payload.number() == first);
@@ -272,18 +286,21 @@ final class StateTransfer {
     request(now);
   }
 
-  /** Whether a block that has just arrived is neither delivered nor in verification, but wanted. */
+  /**
+   * Returns whether a block that just arrived is still wanted, being neither delivered nor in
+   * verification.
+   */
   private boolean wasRefused(long number) {
     return wantedFrom(number).filter(range -> range.from() == number).isPresent();
   }
 
-  /** A requested block is invalid: its sender is not asked for a while. */
+  /** Pauses requests to a peer that returned an invalid block. */
   void rejected(PkiId peer, Now now) {
     peers.rejected(peer, now);
     request(now);
   }
 
-  /** The block as a data message. Private data that may come with it is dropped. */
+  /** Wraps a block in a data message, dropping any private data that came with it. */
   private SignedMessage asMessage(Payload payload) {
     GossipMessage message =
         message(0, new DataMessage(new Payload(payload.number(), payload.block(), List.of())));

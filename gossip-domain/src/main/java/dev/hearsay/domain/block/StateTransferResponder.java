@@ -27,16 +27,17 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Answers requests for ranges of blocks, for all channels of a node.
+ * Serves range requests for all of a node's channels.
  *
- * <p>Each request of a reader of the channel gets a response, without blocks if there are none: a
- * peer that hears nothing waits for three seconds. The request of anybody else is rejected without
- * a response, as in Fabric. A request whose first block is still being sent to the peer gets no
- * response either, because an empty one would say that this node lacks the block.
+ * <p>Every request from a reader of the channel receives a response, even an empty one, because the
+ * peer would otherwise wait for three seconds. As in Fabric, requests from any other peer are
+ * rejected without a response. A request is also left unanswered if its first block is still being
+ * sent to the peer, because an empty response would imply that this node does not have the block.
  *
- * <p>A {@link RangeReader} reads the blocks outside of the node loop, for a few requests at a time
- * and for one of each peer. The others wait. If too many do, the response has no blocks. While much
- * is unsent because peers read slowly, a response has a single block.
+ * <p>A {@link RangeReader} reads the blocks outside the node loop. Only a few requests are served
+ * at a time, and only one per peer. The rest are queued, and receive an empty response if the queue
+ * is full. While slow peers cause a large backlog of unsent data, each response contains only one
+ * block.
  *
  * <p>Owned by the node loop.
  */
@@ -56,20 +57,20 @@ public final class StateTransferResponder {
   private final Map<PkiId, ConnectionInfo> reading = new HashMap<>();
   private final Queue<Waiting> waiting = new ArrayDeque<>();
 
-  /** The result of one job of the offload, for {@link #complete}. */
+  /** The result of an offloaded read, to be passed to {@link #complete}. */
   public sealed interface Completed {
 
-    /** The peer that sent the request. */
+    /** Returns the peer that sent the request. */
     PkiId requester();
 
-    /** The request is answered. */
+    /** The response is ready to be sent. */
     record Answered(PkiId requester, SignedMessage response) implements Completed {}
 
-    /** The peer does not satisfy the readers policy of the channel. */
+    /** The peer does not satisfy the channel's Readers policy. */
     record NotReader(PkiId requester, ChannelId channel) implements Completed {}
   }
 
-  /** A request that waits; its blocks in memory are looked up when it is its turn. */
+  /** A queued request. Its in-memory blocks are not looked up until it is dequeued. */
   private record Waiting(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request) {
 
     PkiId peer() {
@@ -77,16 +78,19 @@ public final class StateTransferResponder {
     }
   }
 
-  /** Ranges have lanes of their own, so that the heartbeats of a peer do not wait behind them. */
+  /**
+   * The offload lane for a peer's range requests. A separate lane keeps them from delaying the
+   * peer's heartbeats.
+   */
   private record RangeFor(PkiId peer) {}
 
   /**
-   * A responder without requests.
+   * Creates a responder with no pending requests.
    *
-   * @param crypto evaluates the readers policies
-   * @param ledgers the ledger of each channel; one without blocks if the embedder has none
-   * @param unsentBytes how much waits for peers that read slowly
-   * @param offload reads the blocks; results return to {@link #complete}
+   * @param crypto the authorizer that evaluates Readers policies
+   * @param ledgers the ledger for each channel, or an empty ledger if the application has none
+   * @param unsentBytes the number of bytes queued for slow peers
+   * @param offload the offload that reads the blocks and passes the results to {@link #complete}
    * @param maxMessageBytes the size of the largest message that the transport can send
    */
   public StateTransferResponder(
@@ -104,9 +108,9 @@ public final class StateTransferResponder {
   }
 
   /**
-   * Answers a request, now or later.
+   * Answers a request immediately or queues it.
    *
-   * @param request looked up when it is its turn; empty if it needs no response
+   * @param request supplies the request when it is dequeued, or empty if no response is needed
    */
   void answer(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request, Now now) {
     PkiId peer = from.peer().pkiId();
@@ -149,7 +153,7 @@ public final class StateTransferResponder {
                 .orElseGet(() -> new Completed.NotReader(peer, request.channel())));
   }
 
-  /** Sends what was read, and starts to read for the next request. */
+  /** Sends the result of a read, and starts reading for the next request. */
   public void complete(Completed completed, Now now) {
     ConnectionInfo from = reading.remove(completed.requester());
     if (from == null) {
@@ -165,7 +169,7 @@ public final class StateTransferResponder {
     startReads();
   }
 
-  /** The number of waiting requests, and its limit. */
+  /** Returns the number of queued requests and the queue's limit. */
   public ResourceUsage fill() {
     return new ResourceUsage(
         "requests for ranges of blocks that wait", waiting.size(), MAX_WAITING);

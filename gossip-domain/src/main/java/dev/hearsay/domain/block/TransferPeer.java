@@ -12,13 +12,14 @@ import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 
 /**
- * How one peer answers requests for ranges of blocks: how many it returns at a time, where its
- * ledger begins, and whether it pauses.
+ * Tracks how one peer answers range requests: how many blocks it returns at a time, where its
+ * ledger starts, and whether requests to it are paused.
  *
- * <p>A peer is silent about ranges that are longer than its own setting, and answers late if its
- * blocks are large. So the span is halved after silence, and doubled after two good answers. If a
- * doubled span fails, the next attempt follows after many more answers, since each one costs a
- * timeout. A peer that is silent about a single block pauses, longer each time.
+ * <p>A peer ignores ranges that exceed its configured limit, and answers late if its blocks are
+ * large. The span is therefore halved after a timeout, and doubled after two good responses. If a
+ * doubled span fails, many more responses are required before the next attempt, because each
+ * failure costs a timeout. If a request for a single block times out, the peer is paused, for
+ * longer each time.
  */
 final class TransferPeer {
 
@@ -29,7 +30,7 @@ final class TransferPeer {
   private static final int MAX_DOUBLINGS = 6;
   private static final int JITTER_FRACTION = 4;
 
-  /** How long a block counts as absent from a ledger. */
+  /** How long to remember that a block is absent from the peer's ledger. */
   private static final Duration ABSENCE_MEMORY = Duration.ofMinutes(1);
 
   private final Randomness randomness;
@@ -49,49 +50,52 @@ final class TransferPeer {
   private long present = HIGHEST;
 
   /**
-   * A peer that was not asked yet.
+   * Creates the state for a peer that has not been asked yet.
    *
-   * @param span of its first range: the difference between the last and the first number
+   * @param span the difference between the last and the first number of the first range to request
    */
   TransferPeer(long span, Randomness randomness) {
     this.span = span;
     this.randomness = randomness;
   }
 
-  /** The largest difference between the last and the first number of the next range. */
+  /** Returns the maximum difference between the last and the first number of the next range. */
   long span() {
     return span;
   }
 
   /**
-   * How often it was silent since its last answer; a first attempt with a doubled span does not
-   * count.
+   * Returns the number of timeouts since the peer's last response, excluding any first attempt with
+   * a doubled span.
    */
   int silences() {
     return silences;
   }
 
-  /** Whether it has ever returned blocks. */
+  /** Returns whether the peer has ever returned blocks. */
   boolean hasAnswered() {
     return hasAnswered;
   }
 
-  /** How long it is not to be asked; zero if it can be. */
+  /** Returns the time until the peer can be asked again, or zero if it can be asked now. */
   Duration pauseLeft(Now now) {
     return now.hasPassed(pause, pausedNanos) ? Duration.ZERO : pause.minus(now.since(pausedNanos));
   }
 
-  /** Its ledger has nothing below this number, as far as is known. */
+  /** Returns the number below which the peer's ledger is known to have no blocks. */
   long absentBelow(Now now) {
     return now.hasPassed(ABSENCE_MEMORY, absentNanos) ? 0 : absentBelow;
   }
 
-  /** The lowest number that it is known to have; the highest of all if none is. */
+  /**
+   * Returns the lowest block number that the peer is known to have, or the highest possible number
+   * if none is known.
+   */
   long present() {
     return present;
   }
 
-  /** It has returned the first block of a range, and maybe more. */
+  /** Records that the peer returned at least the first block of a range. */
   void answered(RemoteStateRequest range) {
     hasAnswered = true;
     silences = 0;
@@ -109,7 +113,7 @@ final class TransferPeer {
     }
   }
 
-  /** It has answered without the first block of a range. */
+  /** Records that the peer's response did not include the first block of a range. */
   void lacks(long first, Now now) {
     silences = 0;
     pauses = 0;
@@ -118,7 +122,7 @@ final class TransferPeer {
     present = isBelow(first, present) ? present : HIGHEST;
   }
 
-  /** It has not answered in time. */
+  /** Records that the peer did not respond in time. */
   void silent(RemoteStateRequest range, Now now) {
     if (grown) {
       answersBeforeGrowth =
@@ -134,7 +138,9 @@ final class TransferPeer {
     span = (range.last() - range.first()) / 2;
   }
 
-  /** It is not to be asked for a moment: for one second first, then twice as long each time. */
+  /**
+   * Pauses requests to the peer, for one second at first and twice as long each time after that.
+   */
   void pause(Now now) {
     long millis = Math.min(1_000L << Math.min(pauses, MAX_DOUBLINGS), MAX_PAUSE_MILLIS);
     pause = Duration.ofMillis(millis - randomness.nextInt((int) millis / JITTER_FRACTION));

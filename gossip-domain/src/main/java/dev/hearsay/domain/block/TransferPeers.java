@@ -21,14 +21,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the peer for the next request for a range of blocks, and the range.
+ * Chooses the peer and the range for the next range request.
  *
- * <p>Any peer of the channel can be asked that claims to have the block and has no request: of
- * those that were silent the fewest times in a row, preferably one of the own organization, and one
- * that has answered before. A peer whose ledger begins later is left out while another has all.
+ * <p>Any peer in the channel can be asked if it claims to have the block and has no outstanding
+ * request. Peers with the fewest consecutive timeouts are preferred, then peers in the local
+ * organization, then peers that have answered before. A peer whose ledger starts at a later block
+ * is not used while another peer has all blocks.
  *
- * <p>If all answer that they lack the lowest missing block, their ledgers begin later. Then single
- * blocks are requested to find where, each halving what is in question.
+ * <p>If every peer responds that it does not have the lowest missing block, their ledgers must
+ * start at a later block. A binary search with single-block requests then finds where they start.
  */
 final class TransferPeers {
 
@@ -36,7 +37,7 @@ final class TransferPeers {
   private final Randomness randomness;
   private final Map<PkiId, TransferPeer> known = new LinkedHashMap<>();
 
-  /** Peers that were not asked yet begin with the span that was the last to be answered. */
+  /** The initial span for peers that have not been asked yet, taken from the most recent result. */
   private long lastSpan = StateTransfer.MAX_SPAN;
 
   /** A request to send. */
@@ -48,10 +49,10 @@ final class TransferPeers {
   }
 
   /**
-   * The next request for a missing range; empty if no peer can be asked at the moment.
+   * Returns the next request for a missing range, or empty if no peer can be asked right now.
    *
-   * @param most how many blocks may be requested
-   * @param inFlight the requests that are not answered yet
+   * @param most the maximum number of blocks to request
+   * @param inFlight the outstanding requests
    */
   Optional<Target> next(BlockRange missing, long most, RangeRequests inFlight, Now now) {
     List<Reachable> suitable = best(missing, missing.from() + 1, now);
@@ -65,14 +66,14 @@ final class TransferPeers {
         });
   }
 
-  /** One that has answered before, if there is any. */
+  /** Chooses a free peer at random, preferring peers that have answered before. */
   private Optional<Reachable> anyOf(List<Reachable> suitable, Predicate<Reachable> isFree) {
     return Stream.<Predicate<Reachable>>of(peer -> of(peer).hasAnswered(), peer -> true)
         .flatMap(preferred -> randomness.choose(suitable, 1, preferred.and(isFree)).stream())
         .findFirst();
   }
 
-  /** Forgets the peers that do not claim to have a block. */
+  /** Forgets the peers that do not claim to have the given block. */
   void forgetAllWithout(long number) {
     Set<PkiId> kept = new LinkedHashSet<>();
     above(number).forEach(peer -> kept.add(peer.pkiId()));
@@ -89,14 +90,16 @@ final class TransferPeers {
         });
   }
 
-  /** The peers that claim to have a block, those of the own organization first. */
+  /** Returns the peers that claim to have the block, with peers in the local organization first. */
   private List<Reachable> above(long number) {
     List<Reachable> all = new ArrayList<>(peers.ofOwnOrgAbove(number));
     all.addAll(peers.ofOtherOrgsAbove(number));
     return all;
   }
 
-  /** The peers to ask among those that may have blocks of a gap below {@code end}. */
+  /**
+   * Returns the best peers to ask among those that may have blocks of the gap below {@code end}.
+   */
   private List<Reachable> best(BlockRange gap, long end, Now now) {
     List<Reachable> own = able(peers.ofOwnOrgAbove(gap.from()), end, now);
     List<Reachable> others = able(peers.ofOtherOrgsAbove(gap.from()), end, now);
@@ -113,7 +116,9 @@ final class TransferPeers {
         .orElse(List.of());
   }
 
-  /** Those that were not found to lack anything, if there are any. */
+  /**
+   * Returns the peers that are not known to be missing any blocks, or all peers if there are none.
+   */
   private List<Reachable> withAllBlocks(List<Reachable> group, Now now) {
     List<Reachable> complete =
         group.stream().filter(peer -> of(peer).absentBelow(now) == 0).toList();
@@ -126,7 +131,7 @@ final class TransferPeers {
         .toList();
   }
 
-  /** The lowest number of a gap that a peer has returned; the end of the gap if there is none. */
+  /** Returns the lowest number in the gap that a peer has returned, or else the end of the gap. */
   long lowestPresent(BlockRange gap) {
     return lowestPresent(above(gap.from()), gap);
   }
@@ -141,8 +146,8 @@ final class TransferPeers {
   }
 
   /**
-   * Whether a peer claims to have blocks of a gap below {@code end}, and was not found to lack
-   * them.
+   * Returns whether any peer claims to have blocks of the gap below {@code end} and is not known to
+   * be missing them.
    */
   boolean mayHaveBelow(long end, BlockRange gap, Now now) {
     return above(gap.from()).stream().anyMatch(peer -> mayHaveBelow(end, peer, now));
@@ -152,22 +157,24 @@ final class TransferPeers {
     return isBelow(of(peer).absentBelow(now), endOf(peer, end));
   }
 
-  /** Where the ledger of a peer ends, if that is below {@code end}. */
+  /** Returns the peer's claimed ledger height, capped at {@code end}. */
   private long endOf(Reachable peer, long end) {
     return lower(end, peers.heightClaimedBy(peer.pkiId()));
   }
 
-  /** Whether a peer has answered that it lacks a block. */
+  /** Returns whether the peer has responded that it does not have the block. */
   boolean lacks(PkiId peer, long number, Now now) {
     return known.containsKey(peer) && isBelow(number, stored(peer).absentBelow(now));
   }
 
-  /** Whether any peer has answered that it lacks a block. */
+  /** Returns whether any peer has responded that it does not have the block. */
   boolean isAnyLacking(long number, Now now) {
     return known.keySet().stream().anyMatch(peer -> lacks(peer, number, now));
   }
 
-  /** When the first peer can be asked again that pauses; empty if none does. */
+  /**
+   * Returns the time until the first paused peer can be asked again, or empty if none is paused.
+   */
   Optional<Duration> shortestPause(Now now) {
     return known.values().stream()
         .map(peer -> peer.pauseLeft(now))
@@ -175,7 +182,7 @@ final class TransferPeers {
         .min(Duration::compareTo);
   }
 
-  /** What is known of a peer; nothing is stored before it has answered, or has not in time. */
+  /** Returns a peer's state. Nothing is stored for a peer until it has responded or timed out. */
   private TransferPeer of(Reachable peer) {
     TransferPeer asked = known.get(peer.pkiId());
     return asked == null ? unasked() : asked;
@@ -189,26 +196,29 @@ final class TransferPeers {
     return known.computeIfAbsent(peer, unknown -> unasked());
   }
 
-  // ---- answers
+  // ---- responses
 
-  /** A peer has returned the first block of a range, and maybe more. */
+  /** Records that a peer returned at least the first block of a range. */
   void answered(PkiId peer, RemoteStateRequest range) {
     lastSpan = stored(peer).span();
     stored(peer).answered(range);
   }
 
-  /** A peer has answered without the first block of a range. */
+  /** Records that a peer's response did not include the first block of a range. */
   void lacks(PkiId peer, RemoteStateRequest range, Now now) {
     stored(peer).lacks(range.first(), now);
   }
 
-  /** A peer has not answered in time. */
+  /** Records that a peer did not respond in time. */
   void silent(PkiId peer, RemoteStateRequest range, Now now) {
     stored(peer).silent(range, now);
     lastSpan = stored(peer).span();
   }
 
-  /** A peer has returned a block that was not accepted. Others of the same response follow. */
+  /**
+   * Pauses a peer that returned a rejected block. Further rejected blocks in the same response do
+   * not extend the pause.
+   */
   void rejected(PkiId peer, Now now) {
     if (stored(peer).pauseLeft(now).isZero()) {
       stored(peer).pause(now);

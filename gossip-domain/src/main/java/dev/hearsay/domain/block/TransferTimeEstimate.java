@@ -5,8 +5,8 @@ import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 
 /**
- * Learns how long large transfers take per byte, including the time in queues, and derives timeouts
- * from that. It begins with 2 s per MiB.
+ * Learns how long large transfers take per byte, including queuing time, and derives timeouts from
+ * the result. The initial estimate is 2 s per MiB.
  */
 final class TransferTimeEstimate {
 
@@ -16,14 +16,20 @@ final class TransferTimeEstimate {
 
   private final DelayEstimate nanosPerKib = new DelayEstimate(INITIAL_NANOS_PER_KIB);
 
-  /** Records a transfer. A small one is ignored, and a very slow one counts as a slow link. */
+  /**
+   * Records a transfer. Small transfers are ignored, and the sample for a very slow transfer is
+   * capped at the time that a slow link would take.
+   */
   void learn(long bytes, Duration took) {
     if (bytes >= SlowLink.LARGE_BYTES) {
       nanosPerKib.add(Math.min(took.toNanos() / (bytes / KIB), SlowLink.timeFor(KIB).toNanos()));
     }
   }
 
-  /** How long to wait for so many bytes: zero if they are few, and at most two minutes. */
+  /**
+   * Returns the timeout for a transfer of this size: zero for small transfers, and at most two
+   * minutes.
+   */
   Duration timeoutFor(long bytes) {
     return bytes < SlowLink.LARGE_BYTES
         ? Duration.ZERO

@@ -5,24 +5,25 @@ import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 
 /**
- * When a node publishes its ledger height before the publish interval ends. Fabric waits for the
- * interval, so a node that missed the last block of a burst would not notice it for up to four
- * seconds.
+ * Settings that control when a node publishes its ledger height early, before the publish interval
+ * ends. Fabric always waits for the interval, so a node that missed the last block of a burst would
+ * not notice for up to four seconds.
  *
- * @param minDelay the shortest time without a new block before that. The delay is random, so that
- *     not all nodes publish at once
- * @param maxDelay the longest such time
- * @param gap the shortest time between two early StateInfos
- * @param redundancy it waits for the interval if this many other peers have published at least the
- *     same height
+ * @param minDelay the minimum time without a new block before the height is published. The delay is
+ *     randomized so that nodes do not all publish at the same time
+ * @param maxDelay the maximum time without a new block before the height is published
+ * @param gap the minimum time between two early StateInfos
+ * @param redundancy the number of other peers that must have published at least the same height for
+ *     this node to wait for the regular interval instead
  */
 public record AnnouncementSettings(
     Duration minDelay, Duration maxDelay, Duration gap, int redundancy) {
 
   /**
-   * Checks the values and their relations.
+   * Validates the settings, individually and against each other.
    *
-   * @throws IllegalArgumentException naming the invalid value and what it must be
+   * @throws IllegalArgumentException if a value is invalid; the message identifies the value and
+   *     the requirement
    */
   public AnnouncementSettings {
     Require.positive("minDelay", minDelay);
@@ -31,13 +32,13 @@ public record AnnouncementSettings(
     Require.positive("redundancy", redundancy);
   }
 
-  /** 100 to 400 ms after the last block, at most twice a second. */
+  /** Returns the defaults: publish 100 to 400 ms after the last block, at most twice a second. */
   public static AnnouncementSettings defaults() {
     return new AnnouncementSettings(
         Duration.ofMillis(100), Duration.ofMillis(400), Duration.ofMillis(500), 2);
   }
 
-  /** The same settings with every duration divided by {@code factor}. */
+  /** Returns a copy of these settings with every duration divided by {@code factor}. */
   public AnnouncementSettings faster(int factor) {
     return new AnnouncementSettings(
         minDelay.dividedBy(factor), maxDelay.dividedBy(factor), gap.dividedBy(factor), redundancy);

@@ -14,11 +14,12 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
- * The channels of one node, by name and by MAC.
+ * A node's channels, indexed by name and by MAC.
  *
- * <p>The MACs of peers whose StateInfo is stored are indexed. For others the MACs of all channels
- * are computed once, and kept for the peers that sent something last. So callers should ask only
- * for peers whose identity is known: unknown ones can be invented without end.
+ * <p>The index contains the MACs of all peers whose StateInfo is stored. For any other peer, the
+ * MACs of all channels are computed on demand and cached for the most recent senders. Callers
+ * should therefore look up only peers whose identity is known, because an attacker can make up any
+ * number of unknown peers.
  */
 final class ChannelDirectory {
 
@@ -29,9 +30,7 @@ final class ChannelDirectory {
   private final TreeMap<ChannelId, GossipChannel> byName = new TreeMap<>();
   private final Map<PeerMac, ChannelId> byMac = new LinkedHashMap<>();
 
-  /**
-   * The MACs of all channels, in the order of their names, of the peers that sent something last.
-   */
+  /** For each recent sender, its MACs for all channels, ordered by channel name. */
   private final SequencedMap<PkiId, List<Bytes>> computed = new LinkedHashMap<>();
 
   private final BiFunction<PkiId, ChannelId, Bytes> macs;
@@ -40,27 +39,27 @@ final class ChannelDirectory {
   private long replaced;
 
   /**
-   * An empty directory.
+   * Creates an empty directory.
    *
-   * @param macs computes the MAC by which a peer names a channel
+   * @param macs a function that computes the MAC with which a peer identifies a channel
    */
   ChannelDirectory(BiFunction<PkiId, ChannelId, Bytes> macs) {
     this.macs = macs;
   }
 
-  /** Adds a channel; replaces an earlier joining of it. */
+  /** Adds a channel, replacing any earlier instance with the same name. */
   void put(GossipChannel channel) {
     GossipChannel earlier = byName.put(channel.id(), channel);
     replaced += earlier == null ? 0 : earlier.version();
     computed.clear();
   }
 
-  /** All channels, by name. */
+  /** Returns all channels, ordered by name. */
   Collection<GossipChannel> all() {
     return byName.values();
   }
 
-  /** Changes whenever a view of a channel does. */
+  /** Returns a version number that changes whenever the view of any channel changes. */
   long version() {
     long version = replaced;
     for (GossipChannel channel : byName.values()) {
@@ -69,12 +68,12 @@ final class ChannelDirectory {
     return version;
   }
 
-  /** The number of channels that are not released. */
+  /** Returns the number of channels that have not been released. */
   long unreleased() {
     return byName.values().stream().filter(channel -> !channel.isReleased()).count();
   }
 
-  /** Removes released channels if there are {@code max} channels. */
+  /** Removes the released channels if the directory holds at least {@code max} channels. */
   void makeRoom(int max) {
     if (byName.size() >= max) {
       for (GossipChannel channel : List.copyOf(byName.values())) {
@@ -91,7 +90,7 @@ final class ChannelDirectory {
     return Optional.ofNullable(byName.get(name));
   }
 
-  /** The channel that {@code peer} names by {@code mac}. */
+  /** Returns the channel that {@code peer} identifies with {@code mac}. */
   Optional<GossipChannel> find(PkiId peer, Bytes mac) {
     PeerMac key = new PeerMac(peer, mac);
     ChannelId known = byMac.get(key);
@@ -120,7 +119,7 @@ final class ChannelDirectory {
     return byName.keySet().stream().map(name -> macs.apply(peer, name)).toList();
   }
 
-  /** The listener that indexes the MACs of the StateInfos in the store of {@code channel}. */
+  /** Returns a listener that indexes the MACs of the StateInfos stored for {@code channel}. */
   StateInfoStore.MacListener macListenerFor(ChannelId channel) {
     return new StateInfoStore.MacListener() {
       @Override

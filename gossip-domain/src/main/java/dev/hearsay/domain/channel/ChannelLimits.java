@@ -5,19 +5,22 @@ import dev.hearsay.domain.limit.Require;
 import java.util.function.Consumer;
 
 /**
- * Limits of channels, in count and in bytes. All are at least 1.
+ * Count and size limits for channels. Every limit is at least 1.
  *
- * @param maxChannels channels that one node joins
- * @param maxStateInfos stored state infos of one channel, one for each peer
- * @param maxStateInfoBytes bytes of one state info with its signature
- * @param maxStoreBytes bytes of all state infos of one channel
- * @param maxSnapshotElements elements in one snapshot, received or sent
- * @param maxSnapshotBytes bytes of all elements in one snapshot that is sent
- * @param maxUnknownStateInfos state infos of channels that were not joined
- * @param maxUnknownBytes bytes of all state infos of channels that were not joined
- * @param maxLeaders authors of leadership messages in one channel
- * @param maxRequests peers of one channel that were asked for a snapshot and have not answered
- * @param maxReverifications state infos of one channel that are verified again at the same time
+ * @param maxChannels the maximum number of channels that a node can join
+ * @param maxStateInfos the maximum number of StateInfos stored per channel, one for each peer
+ * @param maxStateInfoBytes the maximum size of a StateInfo, including its signature
+ * @param maxStoreBytes the maximum total size of a channel's StateInfos
+ * @param maxSnapshotElements the maximum number of elements in an incoming or outgoing snapshot
+ * @param maxSnapshotBytes the maximum total size of the elements in an outgoing snapshot
+ * @param maxUnknownStateInfos the maximum number of StateInfos kept for channels that the node has
+ *     not joined
+ * @param maxUnknownBytes the maximum total size of the StateInfos kept for channels that the node
+ *     has not joined
+ * @param maxLeaders the maximum number of authors of leadership messages per channel
+ * @param maxRequests the maximum number of peers per channel with an outstanding snapshot request
+ * @param maxReverifications the maximum number of StateInfos per channel that are reverified
+ *     concurrently
  */
 public record ChannelLimits(
     int maxChannels,
@@ -36,9 +39,9 @@ public record ChannelLimits(
   private static final int MIB = 1 << 20;
 
   /**
-   * Checks the values.
+   * Validates the limits.
    *
-   * @throws IllegalArgumentException naming the limit that is not positive
+   * @throws IllegalArgumentException if a limit is not positive; the message identifies the limit
    */
   public ChannelLimits {
     Require.positive("maxChannels", maxChannels);
@@ -54,12 +57,15 @@ public record ChannelLimits(
     Require.positive("maxReverifications", maxReverifications);
   }
 
-  /** A thousand channels with up to twenty thousand peers each. */
+  /** Returns the default limits, which allow 1,000 channels with up to 20,000 peers each. */
   public static ChannelLimits defaults() {
     return new Builder().build();
   }
 
-  /** These limits with changed values: {@code with(values -> values.maxChannels = 10)}. */
+  /**
+   * Returns a modified copy of these limits, for example {@code with(values -> values.maxChannels =
+   * 10)}.
+   */
   public ChannelLimits with(Consumer<Builder> change) {
     Builder values = new Builder();
     values.maxChannels = maxChannels;
@@ -77,7 +83,7 @@ public record ChannelLimits(
     return values.build();
   }
 
-  /** The values of new limits, here with their defaults. */
+  /** Mutable values for building new limits, initialized to the defaults. */
   public static final class Builder {
     public int maxChannels = 1_000;
     public int maxStateInfos = 20_000;

@@ -10,33 +10,37 @@ import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedMessage;
 
 /**
- * Callbacks from channels to the node, on the node loop, after the state of the channel has
+ * Callbacks from channels to the node. They run on the node loop, after the channel's state has
  * changed.
  *
- * <p>{@code NodeEvents} implements it.
+ * <p>Implemented by {@code NodeEvents}.
  */
 @InternalApi
 public interface ChannelListener {
 
   /**
-   * A pushed StateInfo or a leadership message was verified and is new.
+   * Called when a new pushed StateInfo or leadership message has been verified.
    *
-   * @param from the peer that sent it
+   * @param from the peer that sent the message
    */
   void delivered(ChannelId channel, VerifiedMessage message, PkiId from, Now now);
 
-  /** Something happened to blocks of a channel. */
+  /** Called for each block event in a channel. */
   void onBlocks(ChannelId channel, BlockEvent event, Now now);
 
-  /** A configuration was applied: its anchor peers are to be connected to. */
+  /** Called after a configuration is applied, so that the node can connect to its anchor peers. */
   void configured(ChannelConfig config, Now now);
 
   /**
-   * This node has left a channel, and peers had time to learn of it: its organizations need not be
-   * trusted any more for this channel. Not called if it was joined again meanwhile.
+   * Called when this node has left a channel and peers have had time to notice. The channel's
+   * organizations no longer need to be trusted on its behalf. Not called if the node has rejoined
+   * the channel in the meantime.
    */
   void released(ChannelId channel, Now now);
 
-  /** A message was rejected because the identity of its author is unknown. It may be pulled. */
+  /**
+   * Called when a message is rejected because its author's identity is unknown, so that the node
+   * can pull the identity.
+   */
   void unknownAuthor(PkiId author, Now now);
 }

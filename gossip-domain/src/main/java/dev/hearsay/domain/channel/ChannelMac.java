@@ -9,8 +9,9 @@ import dev.hearsay.domain.id.Sha256;
 import java.security.MessageDigest;
 
 /**
- * The MAC by which a peer names a channel in a StateInfo: SHA-256 over its PKI-ID and the name of
- * the channel. Only those who know the name can tell which channel it is.
+ * The MAC with which a peer identifies a channel in a StateInfo. It is the SHA-256 hash of the
+ * peer's PKI-ID and the channel name, so only peers that know the name can tell which channel is
+ * meant.
  */
 @InternalApi
 public final class ChannelMac {
@@ -20,7 +21,7 @@ public final class ChannelMac {
 
   private ChannelMac() {}
 
-  /** The MAC by which {@code peer} names {@code channel}. */
+  /** Returns the MAC with which {@code peer} identifies {@code channel}. */
   public static Bytes of(PkiId peer, ChannelId channel) {
     MessageDigest digest = Sha256.digest();
     digest.update(peer.value().asByteBuffer());

@@ -14,19 +14,19 @@ import dev.hearsay.domain.trust.MessageVerificationQueue;
 import dev.hearsay.domain.trust.SigningQueue;
 
 /**
- * This node as its channels see it.
+ * The parts of the local node that its channels depend on.
  *
  * @param self the description of this node
- * @param settings the settings of each channel
- * @param services brings timers back to {@link ChannelState#timer}
+ * @param settings the settings that apply to every channel
+ * @param services the node's services, whose timers are routed to {@link ChannelState#timer}
  * @param members the members of the network
  * @param identities the known identities
- * @param verifications verifies messages
- * @param signatures signs own StateInfos
- * @param blockVerifications verifies blocks
- * @param transferResponder answers requests for ranges of blocks
- * @param listener gets the callbacks
- * @param inTree whether this node takes part in the {@link dev.hearsay.domain.routing.PrefixTree}
+ * @param verifications the queue that verifies messages
+ * @param signatures the queue that signs this node's StateInfos
+ * @param blockVerifications the queue that verifies blocks
+ * @param transferResponder the responder that serves range requests
+ * @param listener the listener for channel events
+ * @param inTree whether this node participates in the {@link dev.hearsay.domain.routing.PrefixTree}
  */
 @InternalApi
 public record ChannelNode(

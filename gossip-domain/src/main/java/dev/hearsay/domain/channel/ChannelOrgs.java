@@ -22,7 +22,7 @@ final class ChannelOrgs {
     this.identities = identities;
   }
 
-  /** Replaces the organizations by those of a configuration. */
+  /** Replaces the current organizations with the organizations in the given configuration. */
   void set(ChannelConfig config) {
     orgs.clear();
     config.applicationOrgs().stream().map(Organization::org).forEach(orgs::add);
@@ -32,12 +32,15 @@ final class ChannelOrgs {
     return orgs.contains(org);
   }
 
-  /** Whether the organization of a member is in the channel. Its StateInfo need not be known. */
+  /**
+   * Returns whether the member's organization is in the channel, even if the member's StateInfo is
+   * unknown.
+   */
   boolean isMemberOfChannel(NetworkMember member, Now now) {
     return orgOf(member, now).filter(orgs::contains).isPresent();
   }
 
-  /** The organization of a member; empty if its identity is unknown. */
+  /** Returns the member's organization, or empty if its identity is unknown. */
   Optional<OrgId> orgOf(NetworkMember member, Now now) {
     return identities.get(member.pkiId(), now).map(ValidatedIdentity::org);
   }

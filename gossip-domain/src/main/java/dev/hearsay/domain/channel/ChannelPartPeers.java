@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** The members of a channel's prefix tree whose heartbeats say that they accept parts of blocks. */
+/**
+ * The members of a channel's prefix tree whose heartbeats indicate that they accept block parts.
+ */
 final class ChannelPartPeers implements PartPeers {
 
   private final ChannelSession joining;
@@ -35,7 +37,7 @@ final class ChannelPartPeers implements PartPeers {
     return node.self().pkiId();
   }
 
-  /** Reads the latest heartbeats, because a member may have restarted with another version. */
+  /** Checks the latest heartbeats, because a member may have restarted with a different version. */
   @Override
   public List<Reachable> members() {
     return acceptsParts(self())

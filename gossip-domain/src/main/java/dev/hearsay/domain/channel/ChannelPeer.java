@@ -6,12 +6,13 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.Envelope;
 
 /**
- * A peer of a channel: alive, eligible, and according to its state info still in the channel.
+ * A peer in a channel. It is alive and eligible, and its StateInfo shows that it has not left the
+ * channel.
  *
- * @param member its endpoints; updated when a member or a state info changes, and each time the
- *     channel reports its members
- * @param properties the properties in its newest state info
- * @param stateInfo the signed state info; its signature shows which policies the peer satisfies
+ * @param member the peer's endpoints, which are refreshed when a member or a StateInfo changes and
+ *     whenever the channel reports its members
+ * @param properties the properties in the peer's newest StateInfo
+ * @param stateInfo the signed StateInfo, whose signature shows which policies the peer satisfies
  */
 public record ChannelPeer(
     NetworkMember member, Content.Properties properties, Envelope stateInfo) {}

@@ -12,10 +12,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The living peers of one channel: members whose StateInfo is known and does not say that they
- * left.
+ * The live peers in one channel, meaning the members whose StateInfo is known and does not indicate
+ * that they have left.
  *
- * <p>The lists are computed when they are needed, and kept until a member or a StateInfo changes.
+ * <p>The lists are computed lazily and cached until a member or a StateInfo changes.
  */
 final class ChannelPeers implements BlockPeers {
 
@@ -25,13 +25,13 @@ final class ChannelPeers implements BlockPeers {
   private @Nullable Participants participants;
 
   /**
-   * What depends on the StateInfos, all in the order of their PKI-IDs, so that random selections
-   * are reproducible.
+   * The lists that depend on the contents of the StateInfos. They are ordered by PKI-ID so that
+   * random selections are reproducible.
    *
    * @param ofOwnOrg the peers from which blocks are pulled
-   * @param ofOtherOrgs the peers that only return ranges of blocks, without those that cannot be
-   *     dialled
-   * @param roster the version of the members
+   * @param ofOtherOrgs the peers that only serve ranges of blocks, excluding peers that cannot be
+   *     dialed
+   * @param roster the membership version
    * @param stateInfos the version of the StateInfo store
    */
   private record Lists(
@@ -42,12 +42,12 @@ final class ChannelPeers implements BlockPeers {
       long stateInfos) {}
 
   /**
-   * What stays the same when a peer publishes another ledger height, in the same order.
+   * The lists that do not change when a peer publishes a new ledger height, also ordered by PKI-ID.
    *
    * @param ofOwnOrg the peers from which blocks are pulled
-   * @param inTree those of them that take part in the prefix tree, beginning after this node
-   * @param roster the version of the members
-   * @param participation that of the StateInfo store
+   * @param inTree the subset that participates in the prefix tree, starting after this node
+   * @param roster the membership version
+   * @param participation the participation version of the StateInfo store
    */
   private record Participants(
       List<Reachable> ofOwnOrg, List<Reachable> inTree, long roster, long participation) {}
@@ -58,8 +58,8 @@ final class ChannelPeers implements BlockPeers {
   }
 
   /**
-   * Computes the lists again when they are needed next. Heartbeats do not change the version, and
-   * old lists would keep the messages in memory in which they arrived.
+   * Invalidates the cached lists. Heartbeats do not change the membership version, so stale lists
+   * would otherwise keep old heartbeats, and the messages that carried them, in memory.
    */
   void refresh() {
     lists = null;
@@ -132,7 +132,7 @@ final class ChannelPeers implements BlockPeers {
         store.participation());
   }
 
-  /** The same circle of peers, beginning with the one after this node. */
+  /** Rotates the ring of peers so that it starts with the peer that follows this node. */
   private List<Reachable> afterSelf(List<Reachable> ordered) {
     PkiId self = node.self().pkiId();
     int before = (int) ordered.stream().filter(peer -> peer.pkiId().compareTo(self) < 0).count();
@@ -140,7 +140,7 @@ final class ChannelPeers implements BlockPeers {
     return ordered;
   }
 
-  /** All peers without this node, in the order of their PKI-IDs. */
+  /** Returns all peers except this node, ordered by PKI-ID. */
   List<ChannelPeer> peers() {
     return lists().all();
   }

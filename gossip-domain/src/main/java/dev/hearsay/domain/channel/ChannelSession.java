@@ -17,19 +17,19 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * One joining of a channel: how far it is, and what depends on that. A channel that is joined again
- * gets another one.
+ * One period of membership in a channel. It tracks the current phase and guards the operations that
+ * depend on it. Rejoining a channel creates a new session.
  */
 final class ChannelSession {
 
-  /** The phases of a channel, in their order. */
+  /** The phases of a session, in order. */
   private enum Phase {
     JOINED,
-    /** Left; peers still get the StateInfo that says so. */
+    /** The node has left, and is still publishing a StateInfo that says so. */
     LEFT,
-    /** Peers had time to learn of it. */
+    /** Peers have had time to learn that the node left. */
     RELEASED,
-    /** The channel was joined again. */
+    /** The node has rejoined the channel in a new session. */
     REPLACED
   }
 
@@ -41,9 +41,9 @@ final class ChannelSession {
   private Phase phase = Phase.JOINED;
 
   /**
-   * A channel that was just joined.
+   * Creates the session for a channel that was just joined.
    *
-   * @param number the number of this joining, by which timers of an earlier one are recognized
+   * @param number the session number, which is used to recognize timers from earlier sessions
    */
   ChannelSession(ChannelNode node, ChannelId channel, long number) {
     this.node = node;
@@ -67,19 +67,22 @@ final class ChannelSession {
 
   // ---- services
 
-  /** The services for the classes of the channel; each forks its own stream of random numbers. */
+  /**
+   * Returns the services for the channel's components. Each component forks its own stream of
+   * random numbers.
+   */
   NodeServices<ChannelTimer.Kind> services() {
     return services.withTimers(kind -> new ChannelTimer.OfChannel(channel, number, kind));
   }
 
-  /** The services for the blocks of the channel. */
+  /** Returns the services for the channel's block handling. */
   NodeServices<BlockTimer> blockServices() {
     return services
         .fork("blocks")
         .withTimers(timer -> new ChannelTimer.OfBlocks(channel, number, timer));
   }
 
-  /** Counts what is rejected in the channel. */
+  /** Returns the recorder for rejections in this channel. */
   Rejections rejections() {
     return rejections;
   }
@@ -98,22 +101,22 @@ final class ChannelSession {
     phase = Phase.REPLACED;
   }
 
-  /** Whether this node has left the channel. */
+  /** Returns whether this node has left the channel. */
   boolean hasLeft() {
     return phase != Phase.JOINED;
   }
 
-  /** Whether this node has left the channel, and peers had time to learn of it. */
+  /** Returns whether this node has left the channel and peers have had time to notice. */
   boolean isReleased() {
     return phase.compareTo(Phase.RELEASED) >= 0;
   }
 
-  // ---- what depends on the phase
+  // ---- phase-dependent operations
 
   /**
-   * Has a StateInfo verified. If the channel is released meanwhile, it is rejected.
+   * Queues a StateInfo for verification. It is rejected if the channel is released in the meantime.
    *
-   * @param from the peer that sent it
+   * @param from the peer that sent the StateInfo
    */
   void verify(
       MessageCheck check,
@@ -123,7 +126,10 @@ final class ChannelSession {
     verifyBefore(Phase.RELEASED, check, from, now, callback);
   }
 
-  /** The same for a message that is rejected as soon as the channel is left. */
+  /**
+   * Queues a message for verification. It is rejected if the node leaves the channel in the
+   * meantime.
+   */
   void verifyWhileJoined(
       MessageCheck check,
       PkiId from,
@@ -152,7 +158,10 @@ final class ChannelSession {
             });
   }
 
-  /** Has an own message signed. If the channel is joined again meanwhile, there is no callback. */
+  /**
+   * Queues an outgoing message for signing. Neither callback is invoked if the node rejoins the
+   * channel in the meantime.
+   */
   void sign(
       GossipMessage draft,
       BiConsumer<SignedMessage, Now> onSigned,

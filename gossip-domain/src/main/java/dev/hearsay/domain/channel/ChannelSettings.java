@@ -7,22 +7,22 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * The intervals and limits of channels. Names and defaults are Fabric's where it has the same
- * setting.
+ * The intervals and limits for channels. Settings that also exist in Fabric have the same names and
+ * defaults as in Fabric.
  *
- * @param publishStateInfoInterval how often this node's state info is published if it has changed
- * @param requestStateInfoInterval how often other peers are asked for their state infos
+ * @param publishStateInfoInterval how often this node's StateInfo is published if it has changed
+ * @param requestStateInfoInterval how often other peers are asked for their StateInfos
  * @param pullPeerNum how many members are asked at a time
- * @param earlyRequestGap the shortest time between two requests if something is missing
- * @param snapshotPatience how long an asked peer may take to answer
- * @param membershipTrackerInterval how often changes of the channel's members are reported
- * @param sweepInterval how often the state infos of former members are removed
+ * @param earlyRequestGap the minimum time between two requests when a StateInfo is missing
+ * @param snapshotPatience how long to wait for a peer to answer a snapshot request
+ * @param membershipTrackerInterval how often changes in the channel's membership are reported
+ * @param sweepInterval how often the StateInfos of former members are removed
  * @param leadershipMemory how long a leadership message supersedes older ones
- * @param unknownChannelMemory how long a state info of a channel that was not joined supersedes
- *     older ones
+ * @param unknownChannelMemory how long a StateInfo for a channel that the node has not joined
+ *     supersedes older ones
  * @param announcement when the ledger height is published early
- * @param blocks how the blocks of each channel are stored and pulled
- * @param limits limits in count and bytes
+ * @param blocks how each channel's blocks are stored and pulled
+ * @param limits the count and size limits
  */
 public record ChannelSettings(
     Duration publishStateInfoInterval,
@@ -39,9 +39,10 @@ public record ChannelSettings(
     ChannelLimits limits) {
 
   /**
-   * Checks the values and their relations.
+   * Validates the settings, individually and against each other.
    *
-   * @throws IllegalArgumentException naming the invalid setting and what it must be
+   * @throws IllegalArgumentException if a setting is invalid; the message identifies the setting
+   *     and the requirement
    */
   public ChannelSettings {
     Require.positive("publishStateInfoInterval", publishStateInfoInterval);
@@ -58,19 +59,25 @@ public record ChannelSettings(
   }
 
   /**
-   * How long this node still publishes that it has left a channel. Signing may take a while, and be
-   * retried.
+   * Returns how long this node keeps publishing that it has left a channel. This allows for slow
+   * signing and for retries.
    */
   public Duration farewellTime() {
     return publishStateInfoInterval.multipliedBy(2);
   }
 
-  /** Fabric's values. Fabric neither publishes nor requests early. */
+  /**
+   * Returns the default settings, which match Fabric's. Early publishing and early requests have no
+   * counterpart in Fabric.
+   */
   public static ChannelSettings defaults() {
     return new Builder().build();
   }
 
-  /** These settings with changed values: {@code with(values -> values.pullPeerNum = 5)}. */
+  /**
+   * Returns a modified copy of these settings, for example {@code with(values -> values.pullPeerNum
+   * = 5)}.
+   */
   public ChannelSettings with(Consumer<Builder> change) {
     Builder values = new Builder();
     values.publishStateInfoInterval = publishStateInfoInterval;
@@ -89,7 +96,7 @@ public record ChannelSettings(
     return values.build();
   }
 
-  /** These settings with every duration divided by {@code factor}. */
+  /** Returns a copy of these settings with every duration divided by {@code factor}. */
   public ChannelSettings faster(int factor) {
     return with(faster -> {
       faster.publishStateInfoInterval = publishStateInfoInterval.dividedBy(factor);
@@ -105,17 +112,17 @@ public record ChannelSettings(
     });
   }
 
-  /** These settings with other block settings. */
+  /** Returns a copy of these settings with the given block settings. */
   public ChannelSettings withBlocks(BlockSettings others) {
     return with(settings -> settings.blocks = others);
   }
 
-  /** These settings with other limits. */
+  /** Returns a copy of these settings with the given limits. */
   public ChannelSettings withLimits(ChannelLimits others) {
     return with(settings -> settings.limits = others);
   }
 
-  /** The values of new settings, here with their defaults. */
+  /** Mutable values for building new settings, initialized to the defaults. */
   public static final class Builder {
     public Duration publishStateInfoInterval = Duration.ofSeconds(4);
     public Duration requestStateInfoInterval = Duration.ofSeconds(4);

@@ -29,14 +29,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All channels of one node: finds the channel that a message or a command is for.
+ * Holds all of a node's channels, and dispatches each message or command to the right channel.
  *
- * <p>The name is Fabric's. The state of a single channel is in {@code GossipChannel}, and what
- * other packages may see of it in {@link ChannelView}.
+ * <p>The name comes from Fabric. The state of a single channel is in {@code GossipChannel}, and is
+ * exposed to other packages as a {@link ChannelView}.
  *
- * <p>Owned by the node loop. A channel that was left stays known, so that peers learn of it;
- * joining it again begins with a greater incarnation and a height of 1. Limited in channels; each
- * channel limits itself.
+ * <p>Owned by the node loop. A channel is retained after the node leaves it, so that peers can
+ * learn of the departure. Rejoining starts with a greater incarnation and a height of 1. This class
+ * limits the number of channels, and each channel enforces its own limits.
  */
 @InternalApi
 public final class ChannelState implements ChannelAudience.Lookup {
@@ -53,7 +53,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
   private List<ChannelView> views = List.of();
   private long viewsOf;
 
-  /** A node without channels. */
+  /** Creates an instance with no channels. */
   public ChannelState(ChannelNode node) {
     this.node = node;
     this.timers = node.services().timers();
@@ -62,12 +62,12 @@ public final class ChannelState implements ChannelAudience.Lookup {
     this.unjoined = new UnjoinedChannels(node);
   }
 
-  /** Begins to remove old StateInfos of channels that were not joined. */
+  /** Starts periodically removing old StateInfos for channels that this node has not joined. */
   public void start(Now now) {
     timers.schedule(unjoined.scanInterval(), new ChannelTimer.SweepUnjoined());
   }
 
-  /** Stops all channels; ignores everything that comes later. The views stay as they are. */
+  /** Stops all channels. All later input is ignored, and the views remain unchanged. */
   public void stop(Now now) {
     stopped = true;
     directory.all().forEach(GossipChannel::stop);
@@ -76,9 +76,10 @@ public final class ChannelState implements ChannelAudience.Lookup {
   // ---- commands
 
   /**
-   * Why a configuration would be rejected, in one line: its channel has no valid name, it has no
-   * organizations or not this node's, its sequence number is lower than the current one, or there
-   * are too many channels. Empty if it would be accepted.
+   * Returns a one-line reason why a configuration would be rejected, or empty if it would be
+   * accepted. A configuration is rejected if the channel name is invalid, if it lists no
+   * organizations or omits the local organization, if its sequence number is lower than the current
+   * one, or if there are too many channels.
    */
   public Optional<String> validate(ChannelConfig config) {
     if (stopped) {
@@ -118,10 +119,10 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /**
-   * Joins a channel, or applies a new configuration to it. One that is not valid is reported and
-   * changes nothing.
+   * Joins a channel, or applies a new configuration to it. An invalid configuration is reported and
+   * has no other effect.
    *
-   * @param config trusted, and known to the crypto already
+   * @param config a trusted configuration that has already been passed to the crypto adapter
    */
   public void configure(ChannelConfig config, Now now) {
     Optional<String> error = validate(config);
@@ -156,7 +157,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
     channel.join(now);
   }
 
-  /** Leaves a channel; without effect if it was not joined. */
+  /** Leaves a channel. Does nothing if this node has not joined it. */
   public void leave(ChannelId channel, Now now) {
     joined(channel)
         .ifPresent(left -> {
@@ -165,17 +166,17 @@ public final class ChannelState implements ChannelAudience.Lookup {
         });
   }
 
-  /** Like the other method, for a ledger whose last block has an unknown hash. */
+  /** Sets the height of the application's ledger when the hash of its last block is unknown. */
   public boolean updateLedgerHeight(ChannelId channel, long height, Now now) {
     return updateLedgerHeight(channel, height, Bytes.EMPTY, now);
   }
 
   /**
-   * Sets the height of the embedder's ledger, unsigned.
+   * Sets the unsigned height of the application's ledger.
    *
-   * @param lastHash the hash of the last block in the ledger, which the next one must contain;
-   *     empty if it is not known
-   * @return false if the channel was not joined, or was left
+   * @param lastHash the hash of the last block in the ledger, which the next block must contain, or
+   *     empty if it is unknown
+   * @return false if this node has not joined the channel or has left it
    */
   public boolean updateLedgerHeight(ChannelId channel, long height, Bytes lastHash, Now now) {
     Optional<GossipChannel> joined = joined(channel);
@@ -184,9 +185,9 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /**
-   * Replaces the chaincodes in the own StateInfo, and publishes it at once.
+   * Replaces the chaincodes in this node's StateInfo, and publishes the StateInfo immediately.
    *
-   * @return false if the channel was not joined, or was left
+   * @return false if this node has not joined the channel or has left it
    */
   public boolean updateChaincodes(ChannelId channel, List<Content.Chaincode> chaincodes, Now now) {
     Optional<GossipChannel> joined = joined(channel);
@@ -195,11 +196,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /**
-   * Stores a block of the embedder, which is trusted. The caller pushes it.
+   * Stores a trusted block published by the application. The caller is responsible for pushing it.
    *
-   * @param link the hashes of the block, if they are known
-   * @return why the block is rejected, because it does not belong to the chain; empty if it was
-   *     stored, and if the channel was not joined, or was left
+   * @param link the block's hashes, if known
+   * @return the reason if the block is rejected because it does not belong to the chain; empty if
+   *     it was stored, or if this node has not joined the channel or has left it
    */
   public Optional<String> publishBlock(
       ChannelId channel, SignedMessage block, BlockLink link, Now now) {
@@ -207,21 +208,21 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /**
-   * Limits the bytes of the blocks that all channels together store for other peers. At first there
-   * is no limit but that of each channel.
+   * Limits the total size of the blocks that all channels store for other peers. Initially, only
+   * the per-channel limits apply.
    */
   public void limitStoredBlocks(long maxBytes) {
     blockMemory.limit(maxBytes);
   }
 
-  /** Sets which blocks of a channel are accepted, depending on how fast its subscribers read. */
+  /** Sets which blocks a channel accepts, depending on how fast its subscribers read. */
   public void blockAdmission(ChannelId channel, BlockAdmission allowed, Now now) {
     joined(channel).ifPresent(found -> found.blockAdmission(allowed, now));
   }
 
   /**
-   * The blocks of a channel that were delivered, are in the ledger, or were given up, in ascending
-   * order; none if the channel was not joined, or was left.
+   * Returns the ranges of blocks that were delivered, are in the ledger, or were skipped, in
+   * ascending order. The list is empty if this node has not joined the channel or has left it.
    */
   public List<BlockRange> pastBlocks(ChannelId channel) {
     return joined(channel).map(GossipChannel::pastBlocks).orElse(List.of());
@@ -262,19 +263,19 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /**
-   * MACs are computed only for peers with a known identity: unknown ones can be invented without
-   * end.
+   * Returns whether the author's identity is known. MACs are computed only for known peers, because
+   * an attacker can make up any number of unknown ones.
    */
   private boolean isKnown(PkiId author, Now now) {
     return node.identities().get(author, now).isPresent();
   }
 
-  /** A released channel is treated like one that was never joined. */
+  /** Finds the channel for a StateInfo, treating a released channel as if it was never joined. */
   private Optional<GossipChannel> listenerTo(StateInfo info) {
     return directory.find(info.pkiId(), info.channelMac()).filter(channel -> !channel.isReleased());
   }
 
-  /** Handles a timer of the channels. */
+  /** Handles a channel timer. */
   public void timer(ChannelTimer timer, Now now) {
     if (stopped) {
       return;
@@ -291,7 +292,10 @@ public final class ChannelState implements ChannelAudience.Lookup {
     }
   }
 
-  /** If the channel was joined during the verification, its own rules apply. */
+  /**
+   * Relays a verified StateInfo for an unjoined channel. If this node joined the channel during
+   * verification, the channel handles the StateInfo instead.
+   */
   private void relay(VerifiedMessage message, PkiId from, Now now) {
     if (!(message.content() instanceof StateInfo info)) {
       throw new IllegalArgumentException("not a state info: " + message);
@@ -302,14 +306,14 @@ public final class ChannelState implements ChannelAudience.Lookup {
             () -> unjoined.take(message, from, now));
   }
 
-  /** A member was forgotten, or its identity was removed: removes its StateInfos. */
+  /** Removes a member's StateInfos after the member was forgotten or its identity was removed. */
   public void memberForgotten(PkiId peer, Now now) {
     if (!stopped) {
       directory.all().forEach(channel -> channel.forget(peer));
     }
   }
 
-  /** A member became alive or dead, or was forgotten. */
+  /** Notifies the channels that a member became alive, was declared dead, or was forgotten. */
   public void membersChanged(Now now) {
     if (!stopped) {
       directory.all().forEach(channel -> channel.membersChanged(now));
@@ -328,12 +332,15 @@ public final class ChannelState implements ChannelAudience.Lookup {
     return directory.find(info.pkiId(), info.channelMac()).map(found -> found);
   }
 
-  /** The current state of a channel; empty if it was never joined. */
+  /** Returns the current state of a channel, or empty if this node never joined it. */
   public Optional<ChannelView> view(ChannelId channel) {
     return directory.find(channel).map(GossipChannel::view);
   }
 
-  /** All channels by name; the same list until something changes. */
+  /**
+   * Returns views of all channels, ordered by name. The same list is returned until something
+   * changes.
+   */
   public List<ChannelView> views() {
     long version = joinings + directory.version();
     if (viewsOf != version) {
@@ -343,12 +350,14 @@ public final class ChannelState implements ChannelAudience.Lookup {
     return views;
   }
 
-  /** The bytes of the blocks that wait to be sent in parts, counted once for each member. */
+  /**
+   * Returns the size in bytes of the blocks waiting to be sent in parts, counted once per member.
+   */
   public long unsplitBytes() {
     return directory.all().stream().mapToLong(GossipChannel::unsplitBytes).sum();
   }
 
-  /** How full the stores of all channels are. */
+  /** Returns the resource usage of all channels' stores. */
   public List<ResourceUsage> fills(Now now) {
     List<ResourceUsage> fills = new ArrayList<>(List.of(unjoined.fill()));
     directory.all().forEach(channel -> fills.addAll(channel.fills(now)));

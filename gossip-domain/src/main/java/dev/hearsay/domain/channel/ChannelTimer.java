@@ -5,44 +5,46 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.BlockTimer;
 import dev.hearsay.domain.id.ChannelId;
 
-/** The timers of the channels. Each comes back to {@link ChannelState#timer}. */
+/** The timers used by channels. All of them are routed to {@link ChannelState#timer}. */
 @InternalApi
 public sealed interface ChannelTimer {
 
-  /** What a timer of one channel is for. */
+  /** The purpose of a per-channel timer. */
   enum Kind {
-    /** The publish interval of the own StateInfo ended. */
+    /** Ends the publish interval for this node's StateInfo. */
     PUBLISH_STATE_INFO,
-    /** The first own StateInfo is published after the heartbeat that carries the identity. */
+    /** Publishes this node's first StateInfo, after the heartbeat that carries its identity. */
     PUBLISH_FIRST_STATE_INFO,
-    /** The own ledger height may have been unchanged for long enough to be published. */
+    /** Publishes the local ledger height if it has been unchanged for long enough. */
     PUBLISH_HEIGHT,
-    /** The next regular round of requests for StateInfos. */
+    /** Starts the next regular round of StateInfo requests. */
     REQUEST_STATE_INFOS,
-    /** An extra round of requests, since new members may be there. */
+    /** Starts an extra round of StateInfo requests, because there may be new members. */
     REQUEST_STATE_INFOS_EARLY,
-    /** Report peers that came and went. */
+    /** Reports the peers that joined or left. */
     TRACK_MEMBERSHIP,
-    /** Remove the StateInfos of forgotten members. */
+    /** Removes the StateInfos of forgotten members. */
     SWEEP_STATE_INFOS,
-    /** Others had time to learn that this node has left the channel. */
+    /** Releases the channel, once peers have had time to learn that this node left it. */
     RELEASE
   }
 
   /**
-   * A timer of one channel.
+   * A timer for one channel.
    *
-   * @param joining the number of the joining that set it; a timer of an earlier one is ignored
+   * @param joining the number of the session that set the timer; timers from earlier sessions are
+   *     ignored
    */
   record OfChannel(ChannelId channel, long joining, Kind kind) implements ChannelTimer {}
 
   /**
-   * A timer of the blocks of one channel.
+   * A timer for one channel's blocks.
    *
-   * @param joining the number of the joining that set it; a timer of an earlier one is ignored
+   * @param joining the number of the session that set the timer; timers from earlier sessions are
+   *     ignored
    */
   record OfBlocks(ChannelId channel, long joining, BlockTimer timer) implements ChannelTimer {}
 
-  /** The next removal of old StateInfos of channels that were not joined. */
+  /** Triggers the removal of old StateInfos for channels that this node has not joined. */
   record SweepUnjoined() implements ChannelTimer {}
 }

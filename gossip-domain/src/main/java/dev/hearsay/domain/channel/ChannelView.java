@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a channel after a step of the node. Immutable, and the same object until something
- * changes.
+ * An immutable snapshot of a channel's state after a step of the node. The same instance is reused
+ * until something changes.
  */
 public final class ChannelView {
 
@@ -36,40 +36,45 @@ public final class ChannelView {
     this.peers = peers;
   }
 
-  /** The channel. */
+  /** Returns the channel's ID. */
   public ChannelId channel() {
     return config.channel();
   }
 
-  /** The configuration in force. */
+  /** Returns the configuration that is in effect. */
   public ChannelConfig config() {
     return config;
   }
 
-  /** Whether this node has left the channel and not joined it again. */
+  /** Returns whether this node has left the channel and not rejoined it. */
   public boolean left() {
     return left;
   }
 
-  /** The height of the embedder's ledger, unsigned, as last reported; 1 before the first report. */
+  /**
+   * Returns the unsigned ledger height that the application last reported, or 1 if it has not
+   * reported one.
+   */
   public long ledgerHeight() {
     return ledgerHeight;
   }
 
-  /** The number of blocks that this node has received by push since it joined the channel. */
+  /**
+   * Returns the number of blocks that this node has received by push since it joined the channel.
+   */
   public long pushedBlocks() {
     return pushedBlocks;
   }
 
   /**
-   * This node's newest signed state info; empty for a moment after joining. It may be older than
-   * {@link #ledgerHeight()}.
+   * Returns this node's newest signed StateInfo, which may lag behind {@link #ledgerHeight()}. The
+   * result is briefly empty after joining.
    */
   public Optional<SignedMessage> ownStateInfo() {
     return Optional.ofNullable(ownStateInfo);
   }
 
-  /** The peers of the channel, without this node; empty after it was left. */
+  /** Returns the channel's peers, excluding this node. The list is empty after this node leaves. */
   public List<ChannelPeer> peers() {
     return peers;
   }

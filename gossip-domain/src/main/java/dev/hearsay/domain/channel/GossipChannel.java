@@ -32,15 +32,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One channel from joining to leaving.
+ * A single channel, from the time this node joins it until the node leaves.
  *
- * <p>It rejects messages from organizations that are not in the channel, and passes each other
- * message to the class that handles its content: StateInfos to {@link StateInfoAdmission}, blocks
- * to {@link ChannelBlocks}, and so on.
+ * <p>The channel rejects messages from organizations that do not belong to it. It dispatches all
+ * other messages by content: StateInfos to {@link StateInfoAdmission}, blocks to {@link
+ * ChannelBlocks}, and so on.
  *
- * <p>After leaving, blocks stop at once. StateInfos are still exchanged for a while, so that peers
- * learn that this node has left; then the channel is released. A later joining is a new object with
- * a greater incarnation. Owned by {@link ChannelState}.
+ * <p>When the node leaves, block handling stops immediately. StateInfos are exchanged for a while
+ * longer so that peers learn of the departure, and then the channel is released. Rejoining creates
+ * a new instance with a greater incarnation. Owned by {@link ChannelState}.
  */
 final class GossipChannel implements ChannelAudience {
 
@@ -65,18 +65,18 @@ final class GossipChannel implements ChannelAudience {
   private ChannelConfig config;
   private long changes;
 
-  /** The height in the last event; 0 before the embedder has reported one. */
+  /** The height in the last reported event, or 0 until the application has reported a height. */
   private long reportedHeight;
 
   private @Nullable ChannelView view;
   private long viewVersion;
 
   /**
-   * A channel that does nothing before {@link #join}.
+   * Creates a channel that stays idle until {@link #join} is called.
    *
-   * @param earlier the incarnation of an earlier joining of the channel; 0 if there was none
-   * @param macListener is told by which MACs peers name this channel
-   * @param blockMemory limits the blocks that all channels store
+   * @param earlier the incarnation of the channel's previous session, or 0 if there was none
+   * @param macListener the listener for the MACs with which peers identify this channel
+   * @param blockMemory the storage limit shared by all channels
    */
   GossipChannel(
       ChannelSession joining,
@@ -122,7 +122,7 @@ final class GossipChannel implements ChannelAudience {
 
   void join(Now now) {
     orgs.set(config);
-    // The ledger has the genesis block, since a channel is joined with it.
+    // The ledger already has the genesis block, because that block is used to join the channel.
     blocks.ledgerHeight(1, now);
     blocks.start(now);
     publisher.start(now);
@@ -131,7 +131,7 @@ final class GossipChannel implements ChannelAudience {
     scheduleTracking();
   }
 
-  /** Applies a new configuration of the channel. */
+  /** Applies a new channel configuration. */
   void reconfigure(ChannelConfig changed, Now now) {
     config = changed;
     changes++;
@@ -141,7 +141,7 @@ final class GossipChannel implements ChannelAudience {
     requests.onReconfigured(now);
   }
 
-  /** Leaves the channel, and publishes that. */
+  /** Leaves the channel and publishes a StateInfo that says so. */
   void leave(Now now) {
     joining.leave();
     changes++;
@@ -151,19 +151,19 @@ final class GossipChannel implements ChannelAudience {
     timers.schedule(node.settings().farewellTime(), ChannelTimer.Kind.RELEASE);
   }
 
-  /** Peers had time to learn that this node has left: StateInfos are not exchanged any more. */
+  /** Stops exchanging StateInfos, now that peers have had time to learn that this node left. */
   private void release(Now now) {
     joining.release();
     store.removeIf(entry -> true);
     node.listener().released(id(), now);
   }
 
-  /** The node stops. */
+  /** Stops the channel because the node is shutting down. */
   void stop() {
     blocks.stop();
   }
 
-  /** The channel is joined again, with another object. */
+  /** Retires this instance because the node has rejoined the channel with a new one. */
   void replace() {
     joining.replace();
     blocks.stop();
@@ -202,7 +202,7 @@ final class GossipChannel implements ChannelAudience {
 
   // ---- messages
 
-  /** Handles a message of this channel with a legal tag. */
+  /** Handles a message for this channel that has a legal tag. */
   void receive(ReceivedMessage message, Now now) {
     ConnectionInfo from = message.from();
     if (!orgs.contains(from.peer().org())) {
@@ -227,7 +227,7 @@ final class GossipChannel implements ChannelAudience {
     }
   }
 
-  /** Handles blocks and messages about them, and those of the leader election. */
+  /** Handles blocks, messages about blocks, and leader election messages. */
   private void receiveUnlessLeft(ReceivedMessage message, Now now) {
     if (hasLeft()) {
       rejections.add(
@@ -254,12 +254,12 @@ final class GossipChannel implements ChannelAudience {
 
   /**
    * Admits a message that pulls or offers blocks, or reports its rejection and returns false. The
-   * sender must be in the local organization and may read the channel, which {@link
-   * StateInfoAdmission} verified when it accepted the sender's StateInfo.
+   * sender must be in the local organization and be allowed to read the channel. {@link
+   * StateInfoAdmission} verified the latter when it accepted the sender's StateInfo.
    *
-   * <p>Ranges of blocks are for readers of all organizations, also before their StateInfo is known:
-   * {@link dev.hearsay.domain.block.StateTransferResponder} evaluates the readers policy on their
-   * handshake.
+   * <p>In contrast, ranges of blocks are served to readers from any organization, even before their
+   * StateInfo is known. For these requests, {@link dev.hearsay.domain.block.StateTransferResponder}
+   * evaluates the Readers policy against the requester's handshake.
    */
   private boolean admitPull(ReceivedMessage message) {
     ValidatedIdentity peer = message.from().peer();
@@ -275,7 +275,7 @@ final class GossipChannel implements ChannelAudience {
     return true;
   }
 
-  /** Handles a StateInfo of this channel that {@code from} pushed. */
+  /** Handles a StateInfo for this channel that was pushed by {@code from}. */
   void receive(SignedMessage message, StateInfo info, PkiId from, Now now) {
     admission.receivePushed(message, info, from, now);
   }
@@ -293,7 +293,7 @@ final class GossipChannel implements ChannelAudience {
 
   void timer(ChannelTimer.OfChannel timer, Now now) {
     boolean isOutdated = timer.joining() != joining.number();
-    // The StateInfo that says that this node has left is published after the release, too.
+    // The StateInfo that announces this node's departure may still be published after the release.
     if (isOutdated || (isReleased() && timer.kind() != ChannelTimer.Kind.PUBLISH_STATE_INFO)) {
       return;
     }
@@ -364,7 +364,7 @@ final class GossipChannel implements ChannelAudience {
     return joining.hasLeft();
   }
 
-  /** Whether this node has left, and peers had time to learn of it. */
+  /** Returns whether this node has left the channel and peers have had time to notice. */
   boolean isReleased() {
     return joining.isReleased();
   }
@@ -406,12 +406,12 @@ final class GossipChannel implements ChannelAudience {
     return hasLeft() ? List.of() : peers.peers();
   }
 
-  /** Changes whenever the view does. */
+  /** Returns a version number that changes whenever the view changes. */
   long version() {
     return changes + store.version() + own.version() + blocks.pushedBlocks();
   }
 
-  /** The current state; the same object until something changes. */
+  /** Returns the current state. The same instance is returned until something changes. */
   ChannelView view() {
     ChannelView current = view;
     if (current == null || viewVersion != version()) {

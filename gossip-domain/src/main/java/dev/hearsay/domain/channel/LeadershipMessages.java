@@ -19,10 +19,10 @@ import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.Optional;
 
 /**
- * Leadership messages of peers of the own organization in one channel.
+ * The leadership messages that peers in the local organization have sent in one channel.
  *
- * <p>The newest one of each author is kept and passed to subscribers, never relayed. Messages
- * expire, so an outdated one is rejected for a while only.
+ * <p>The newest message from each author is stored and passed to subscribers, but never relayed.
+ * Stored messages expire, so outdated messages are rejected only for a limited time.
  */
 final class LeadershipMessages {
 

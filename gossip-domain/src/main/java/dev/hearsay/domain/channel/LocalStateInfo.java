@@ -17,20 +17,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The own StateInfo of one channel: ledger height, chaincodes, and whether this node has left.
+ * This node's StateInfo for one channel: its ledger height, its chaincodes, and whether it has
+ * left.
  *
- * <p>Each change has a number, and so has what was signed and published. So a change during the
- * signing of an older one never counts as published.
+ * <p>Changes are numbered, and this class tracks which change was last signed and which was last
+ * published. A change made while an older one is being signed is therefore never mistaken for
+ * published.
  *
- * <p>The incarnation is the wall clock at joining. If the clock was set back since an earlier
- * joining, peers know a greater one and reject this node's StateInfos; once a peer shows one, this
- * node continues above it. The sequence number is the wall clock, too, but never decreases.
+ * <p>The incarnation is the wall-clock time at which the node joined. If the clock was set back
+ * since a previous session, peers know a greater incarnation and reject this node's StateInfos. As
+ * soon as a peer reveals that incarnation, this node switches to a greater one. The sequence number
+ * is also based on the wall clock, but never decreases.
  */
 final class LocalStateInfo {
 
   /**
-   * How often the incarnation is raised without a pause. If more are needed, another node has the
-   * same identity, and both would go on for ever.
+   * How many times the incarnation may be raised without a pause. Needing more means that another
+   * node has the same identity, and the two would outbid each other forever.
    */
   private static final int MAX_RAISES = 8;
 
@@ -51,9 +54,9 @@ final class LocalStateInfo {
   private @Nullable SignedMessage signed;
 
   /**
-   * A StateInfo with height 1.
+   * Creates a StateInfo with a height of 1.
    *
-   * @param earlier the incarnation of an earlier joining; 0 if there was none
+   * @param earlier the incarnation of the previous session, or 0 if there was none
    */
   LocalStateInfo(ChannelSession joining, long earlier, Now now) {
     this.joining = joining;
@@ -66,7 +69,7 @@ final class LocalStateInfo {
     return Long.compareUnsigned(wallNanos, former) > 0 ? wallNanos : former + 1;
   }
 
-  /** The MAC by which this node names the channel. */
+  /** Returns the MAC with which this node identifies the channel. */
   Bytes mac() {
     return mac;
   }
@@ -79,20 +82,20 @@ final class LocalStateInfo {
     return properties.ledgerHeight();
   }
 
-  /** Sets the height, unsigned and at least 1; returns whether it changed. */
+  /** Sets the unsigned height, which is raised to 1 if it is 0, and returns whether it changed. */
   boolean ledgerHeight(long height, Now now) {
     return update(
         new Properties(height == 0 ? 1 : height, properties.leftChannel(), properties.chaincodes()),
         now);
   }
 
-  /** Sets the chaincodes; returns whether they changed. */
+  /** Sets the chaincodes, and returns whether they changed. */
   boolean chaincodes(List<Chaincode> chaincodes, Now now) {
     return update(
         new Properties(properties.ledgerHeight(), properties.leftChannel(), chaincodes), now);
   }
 
-  /** Says from now on that this node has left. */
+  /** Marks this node as having left the channel. */
   void leave(Now now) {
     update(new Properties(properties.ledgerHeight(), true, properties.chaincodes()), now);
   }
@@ -107,12 +110,18 @@ final class LocalStateInfo {
     return true;
   }
 
-  /** Whether peers that know a StateInfo with this timestamp reject those of this node. */
+  /**
+   * Returns whether peers that hold a StateInfo with this timestamp would reject this node's
+   * StateInfos.
+   */
   boolean isOutdatedBy(PeerTime other) {
     return other.isAfter(time);
   }
 
-  /** Continues above the incarnation of an earlier joining; false if that would be too often. */
+  /**
+   * Raises the incarnation above a previous session's, and returns whether it did. Frequent raises
+   * are refused.
+   */
   boolean raiseIncarnation(PeerTime earlier, Now now) {
     long next = earlier.incarnation() + 1;
     boolean isTooOften = raises >= MAX_RAISES && !now.hasPassed(PAUSE_BETWEEN_RAISES, raisedNanos);
@@ -126,7 +135,7 @@ final class LocalStateInfo {
     return true;
   }
 
-  /** Changes with everything that others can see. */
+  /** Returns a version number that changes whenever externally visible state changes. */
   long version() {
     return change + signedChange;
   }
@@ -134,10 +143,10 @@ final class LocalStateInfo {
   // ---- signing
 
   /**
-   * Has the current state signed, unless it is signed or something is being signed.
+   * Queues the current state for signing, unless it is already signed or signing is in progress.
    *
-   * @param onSigned called when {@link #latest} has it
-   * @param onFailed gets one line for a log if the key could not be used
+   * @param onSigned called once the signed state is available from {@link #latest}
+   * @param onFailed called with a one-line log message if the key could not be used
    */
   void sign(Consumer<Now> onSigned, Consumer<String> onFailed) {
     if (signing || signedChange == change) {
@@ -161,39 +170,39 @@ final class LocalStateInfo {
         });
   }
 
-  /** What was signed last, even if it has changed since. */
+  /** Returns the most recently signed StateInfo, even if the state has changed since. */
   Optional<SignedMessage> latest() {
     return Optional.ofNullable(signed);
   }
 
   // ---- publishing
 
-  /** The number of the latest change. */
+  /** Returns the number of the latest change. */
   long change() {
     return change;
   }
 
-  /** The number of the change up to which {@link #latest()} is current. */
+  /** Returns the number of the last change that {@link #latest()} includes. */
   long signedChange() {
     return signedChange;
   }
 
-  /** Whether the current state was not published. */
+  /** Returns whether the current state has not been published yet. */
   boolean isDirty() {
     return publishedChange != change;
   }
 
-  /** Whether {@link #latest()} was not published. */
+  /** Returns whether {@link #latest()} has not been published yet. */
   boolean isLatestUnpublished() {
     return signed != null && publishedChange != signedChange;
   }
 
-  /** Notes that {@link #latest()} was published. */
+  /** Marks {@link #latest()} as published. */
   void published() {
     publishedChange = signedChange;
   }
 
-  /** Whether anything was ever published. */
+  /** Returns whether any StateInfo has been published. */
   boolean wasPublished() {
     return publishedChange != 0;
   }

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reports the number of peers of a channel, and which came and went since the last report.
+ * Reports the number of peers in a channel, and which peers joined or left since the last report.
  *
- * <p>A peer that got a new PKI-ID at the same endpoint neither came nor went.
+ * <p>A peer that reappears at the same endpoint with a new PKI-ID is not reported as joining or
+ * leaving.
  */
 final class MembershipTracker {
 
@@ -27,9 +28,9 @@ final class MembershipTracker {
   }
 
   /**
-   * Reports.
+   * Reports the peer count and any changes.
    *
-   * @param peers in the order of their PKI-IDs
+   * @param peers the current peers, ordered by PKI-ID
    */
   void report(List<ChannelPeer> peers) {
     metrics.on(new GossipEvent.ChannelPeers(channel, peers.size()));

@@ -25,11 +25,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Handles StateInfos of one channel, from their arrival to the {@link StateInfoStore}.
+ * Checks a channel's incoming StateInfos and adds them to the {@link StateInfoStore}.
  *
- * <p>Cheap checks come first: what is known, outdated or of an unknown author is rejected before
- * its signature is verified. The author must also satisfy the channel's policy for readers.
- * Elements of a snapshot are checked one by one, so a bad one does not affect the others.
+ * <p>Cheap checks come first. A StateInfo that is already known, is outdated, or has an unknown
+ * author is rejected before its signature is verified. The author must also satisfy the channel's
+ * Readers policy. The elements of a snapshot are checked individually, so a bad element does not
+ * affect the others.
  */
 final class StateInfoAdmission {
 
@@ -67,7 +68,7 @@ final class StateInfoAdmission {
 
   // ---- arrival
 
-  /** Handles the elements of a snapshot that was requested. */
+  /** Handles the elements of a snapshot that this node requested. */
   void receiveSnapshot(List<Envelope> elements, PkiId from, Now now) {
     int taken = Math.min(elements.size(), node.limits().maxSnapshotElements());
     if (taken < elements.size()) {
@@ -113,13 +114,15 @@ final class StateInfoAdmission {
 
   // ---- admission
 
-  /** Handles a StateInfo that {@code from} pushed, with the MAC of this channel. */
+  /** Handles a StateInfo that was pushed by {@code from} and carries this channel's MAC. */
   void receivePushed(SignedMessage message, StateInfo info, PkiId from, Now now) {
     admit(message, info, from, true, now);
   }
 
   /**
-   * @param pushed whether it is relayed if it is new
+   * Runs the cheap checks on a StateInfo and, if they pass, queues it for verification.
+   *
+   * @param pushed whether the StateInfo was pushed, in which case it is relayed if it is new
    */
   private void admit(SignedMessage message, StateInfo info, PkiId from, boolean pushed, Now now) {
     if (node.isSelf(info.pkiId())) {
@@ -150,7 +153,7 @@ final class StateInfoAdmission {
    * organization that has used up its share of the store. Called again after verification, because
    * identities, organizations and the store may have changed.
    *
-   * @param author empty if its identity is not known
+   * @param author the author's identity, or empty if it is unknown
    * @return whether the StateInfo was rejected
    */
   private boolean rejectIfNotAdmissible(
@@ -168,8 +171,9 @@ final class StateInfoAdmission {
   }
 
   /**
-   * A newer StateInfo of this node than its own one is from an earlier joining, unless another node
-   * with its identity is alive: then that one states what peers should know.
+   * Handles a StateInfo that carries this node's PKI-ID. If it is newer than the local StateInfo,
+   * it comes from a previous session. The exception is when another live node has the same
+   * identity, in which case that node's StateInfo takes precedence.
    */
   private void admitOwn(
       SignedMessage message, StateInfo info, PkiId from, boolean pushed, Now now) {
@@ -201,7 +205,7 @@ final class StateInfoAdmission {
             from, "state info", (verified, later) -> apply(verified, from, pushed, later)));
   }
 
-  // ---- application
+  // ---- applying the result
 
   private void apply(VerifiedMessage message, PkiId from, boolean pushed, Now now) {
     if (!(message.content() instanceof StateInfo info)) {
@@ -244,8 +248,8 @@ final class StateInfoAdmission {
   }
 
   /**
-   * Whether a peer of the own organization says that it has blocks. Every peer publishes a height
-   * of 1 when it has just joined.
+   * Returns whether a peer in the local organization claims to have blocks. A height of 1 is not a
+   * claim, because every peer publishes it right after joining.
    */
   private boolean claimsBlocks(StateInfoEntry entry) {
     return node.isOwn(entry.org())

@@ -12,21 +12,21 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 
 /**
- * A verified StateInfo in the store. Its parts are copied out of the larger buffer in which they
+ * A verified StateInfo in the store. Its contents are copied out of the larger buffer in which they
  * arrived.
  *
  * @param message the original bytes and the decoded message
- * @param org the organization of the author
+ * @param org the author's organization
  */
 record StateInfoEntry(SignedMessage message, StateInfo info, OrgId org) {
 
   /**
-   * The nonce in the StateInfos of nodes that take part in the prefix tree. A StateInfo needs none,
-   * so all others send 0, and Fabric's peers do not look at it.
+   * The nonce that marks the StateInfo of a node that participates in the prefix tree. A StateInfo
+   * has no other use for a nonce, so all other nodes send 0, and Fabric peers ignore the value.
    */
   static final long IN_TREE = 1;
 
-  @SuppressWarnings("ReferenceEquality") // what is compact already is the same object
+  @SuppressWarnings("ReferenceEquality") // A compact value is returned as is.
   static StateInfoEntry of(SignedMessage message, StateInfo info, OrgId org) {
     StateInfo compact = compact(info);
     GossipMessage said = message.message();
@@ -64,12 +64,17 @@ record StateInfoEntry(SignedMessage message, StateInfo info, OrgId org) {
         : new Chaincode(chaincode.name(), chaincode.version(), metadata);
   }
 
-  /** Whether the author takes part in the {@link dev.hearsay.domain.routing.PrefixTree}. */
+  /**
+   * Returns whether the author participates in the {@link dev.hearsay.domain.routing.PrefixTree}.
+   */
   boolean isInTree() {
     return message.message().nonce() == IN_TREE;
   }
 
-  /** Whether both say the same about how the author takes part in the channel. */
+  /**
+   * Returns whether both entries show the same participation, that is, the same prefix tree flag
+   * and the same "left channel" flag.
+   */
   boolean participatesLike(StateInfoEntry other) {
     return isInTree() == other.isInTree()
         && properties().leftChannel() == other.properties().leftChannel();

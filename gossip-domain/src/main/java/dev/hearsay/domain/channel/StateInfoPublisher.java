@@ -17,15 +17,16 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Publishes the own StateInfo of one channel when it has changed.
+ * Publishes this node's StateInfo for one channel whenever it has changed.
  *
- * <p>New chaincodes are published at once. A new ledger height is published when the publish
- * interval ends, or earlier once the height has not changed for a short random time: a node that
- * missed the last block of a burst learns of it only by the heights of others. If enough peers of
- * the own organization, from which alone blocks are pulled, have stated the same height meanwhile,
- * this node waits for the interval.
+ * <p>New chaincodes are published immediately. A new ledger height is published at the end of the
+ * publish interval, or earlier if the height has been stable for a short random time. Early
+ * publishing matters because a node that missed the last block of a burst can find out only from
+ * the heights of its peers. However, this node waits for the interval if enough peers have
+ * published the same height in the meantime. Only peers in the local organization are counted,
+ * because blocks are pulled only from them.
  *
- * <p>While no member is alive, or the key cannot be used, nothing counts as published.
+ * <p>A change stays unpublished as long as no member is alive or the signing key is unusable.
  */
 final class StateInfoPublisher {
 
@@ -38,12 +39,12 @@ final class StateInfoPublisher {
   private final LocalStateInfo own;
   private final StateInfoStore store;
 
-  /** The change that is to be published as soon as it is signed; 0 for none. */
+  /** The change to publish as soon as it is signed, or 0 if there is none. */
   private long requestedChange;
 
   private boolean introductionScheduled;
 
-  /** Whether a new height is to be published before the interval ends. */
+  /** Whether a new height should be published before the interval ends. */
   private boolean heightPending;
 
   private boolean heightTimerSet;
@@ -66,14 +67,14 @@ final class StateInfoPublisher {
 
   // ---- publishing
 
-  /** Begins: signs at once, and publishes if a member is alive. */
+  /** Signs the StateInfo immediately, and publishes it if any member is alive. */
   void start(Now now) {
     sign();
     publish(now);
     schedulePublishing();
   }
 
-  /** The publish interval ended. */
+  /** Called at the end of each publish interval. */
   void intervalDue(Now now) {
     schedulePublishing();
     if (own.latest().isEmpty()) {
@@ -87,7 +88,7 @@ final class StateInfoPublisher {
         node.settings().publishStateInfoInterval(), ChannelTimer.Kind.PUBLISH_STATE_INFO);
   }
 
-  /** Publishes what has changed, if a member is alive. */
+  /** Publishes any changes, provided that a member is alive. */
   void publish(Now now) {
     if (!own.isDirty() || isAlone()) {
       return;
@@ -114,7 +115,7 @@ final class StateInfoPublisher {
     }
     sendLatest(now);
     if (requestedChange != 0) {
-      sign(); // It changed again while it was signed.
+      sign(); // The state changed again while it was being signed.
     }
   }
 
@@ -147,8 +148,9 @@ final class StateInfoPublisher {
   // ---- the first member
 
   /**
-   * Publishes soon after the first member was found. Peers reject a StateInfo of an unknown author,
-   * and Fabric logs a warning; so the heartbeat, which carries the identity, goes first.
+   * Schedules the first publication shortly after the first member is discovered. The delay lets
+   * the heartbeat, which carries this node's identity, arrive first. Peers reject a StateInfo from
+   * an unknown author, and Fabric also logs a warning.
    */
   void onMembersChanged() {
     if (!own.wasPublished() && !introductionScheduled && !isAlone()) {
@@ -166,7 +168,7 @@ final class StateInfoPublisher {
 
   // ---- a new ledger height
 
-  /** The own ledger height has changed. */
+  /** Called when the local ledger height changes. */
   void onOwnHeight(Now now) {
     peersAtHeight.clear();
     heightPending = true;
@@ -180,7 +182,7 @@ final class StateInfoPublisher {
     return min + Long.remainderUnsigned(randomness.nextLong(), range + 1);
   }
 
-  /** A peer of the own organization has published this height. */
+  /** Records a height published by a peer in the local organization. */
   void heightClaimed(PkiId peer, long height) {
     if (heightPending
         && !BlockNumbers.isBelow(height, own.ledgerHeight())
@@ -189,7 +191,7 @@ final class StateInfoPublisher {
     }
   }
 
-  /** The height may not have changed for long enough to be published now. */
+  /** Publishes the height if it has been stable for long enough. */
   void heightDue(Now now) {
     heightTimerSet = false;
     if (!heightPending) {

@@ -15,12 +15,12 @@ import dev.hearsay.domain.time.OpenRequests;
 import java.time.Duration;
 
 /**
- * Asks a few random members of the channel's organizations, at intervals, for the StateInfos that
+ * Periodically asks a few random members of the channel's organizations for the StateInfos that
  * they know.
  *
- * <p>A snapshot contains no nonce. So it counts if its sender was asked not long ago, once for each
- * request. An extra round comes early when more members are alive than at the last one, so that a
- * new node need not wait for the interval.
+ * <p>A snapshot contains no nonce, so it is accepted if its sender was asked recently, at most once
+ * per request. An extra round starts early if more members are alive than in the previous round, so
+ * that a new node does not have to wait for the interval.
  */
 final class StateInfoRequests {
 
@@ -38,13 +38,15 @@ final class StateInfoRequests {
   private long askedNanos;
   private int candidatesAsked;
 
-  /** The number of living members of the channel's organizations, as of {@link #membersVersion}. */
+  /** The number of live members in the channel's organizations, as of {@link #membersVersion}. */
   private int candidates;
 
   private long membersVersion = -1;
 
   /**
-   * @param mac the MAC by which this node names the channel
+   * Creates an instance with no outstanding requests.
+   *
+   * @param mac the MAC with which this node identifies the channel
    */
   StateInfoRequests(
       ChannelSession joining, ChannelOrgs orgs, Bytes mac, StateInfoResponder responder) {
@@ -77,7 +79,7 @@ final class StateInfoRequests {
         node.settings().requestStateInfoInterval(), ChannelTimer.Kind.REQUEST_STATE_INFOS);
   }
 
-  /** New members may be alive: schedules an extra round. */
+  /** Schedules an extra round, because new members may be alive. */
   void requestSoon(Now now) {
     if (!earlyRoundScheduled) {
       earlyRoundScheduled = true;
@@ -88,7 +90,7 @@ final class StateInfoRequests {
     }
   }
 
-  /** Other organizations may be in the channel now. */
+  /** Called after a configuration change, which may have changed the channel's organizations. */
   void onReconfigured(Now now) {
     membersVersion = -1;
     requestSoon(now);
@@ -128,14 +130,16 @@ final class StateInfoRequests {
 
   private void send(NetworkMember member, Now now) {
     asked.add(member.pkiId(), now);
-    // Fabric sends 0 as the nonce of these requests, and ignores what it receives.
+    // Fabric sends a nonce of 0 in these requests, and ignores the nonce that it receives.
     long fingerprint = orgs.orgOf(member, now).map(responder::fingerprintFor).orElse(0L);
     messenger.send(member.address(), GossipMessage.of(fingerprint, request), now);
   }
 
   // ---- snapshots
 
-  /** Whether a snapshot of {@code from} was requested. It counts once for each request. */
+  /**
+   * Returns whether a snapshot was requested from {@code from}. Each request admits one snapshot.
+   */
   boolean accept(PkiId from, Now now) {
     return asked.accept(from, now);
   }

@@ -25,14 +25,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests for the StateInfos of one channel.
+ * Answers requests for one channel's StateInfos.
  *
- * <p>All other organizations may know the same StateInfos, so there are two snapshots. Each is
- * encoded once and kept until a StateInfo or a member changes. If the store is too large for one
- * snapshot, the newest part is sent.
+ * <p>All other organizations are allowed to see the same StateInfos, so only two snapshots are
+ * needed: one for the local organization and one for the rest. Each snapshot is encoded once and
+ * cached until a StateInfo or a member changes. If the store is too large for one snapshot, the
+ * newest entries are sent.
  *
- * <p>A request may carry a fingerprint of what its sender knows. If it is equal to the one here,
- * the snapshot is empty. Answers to each peer are rate-limited.
+ * <p>A request may carry a fingerprint of the StateInfos that its sender knows. If it matches the
+ * local fingerprint, an empty snapshot is sent. Responses are rate-limited per peer.
  */
 final class StateInfoResponder {
 
@@ -65,7 +66,7 @@ final class StateInfoResponder {
     this.emptySnapshot = encode(List.of());
   }
 
-  /** What peers of some organization may know; computed when it is needed. */
+  /** The StateInfos that an organization's peers are allowed to see, computed lazily. */
   private final class Snapshot {
     private @Nullable SignedMessage message;
     private @Nullable Long fingerprint;
@@ -102,9 +103,9 @@ final class StateInfoResponder {
   }
 
   /**
-   * Answers a request on the connection on which it came.
+   * Answers a request on the connection on which it arrived.
    *
-   * @param knownStateInfos the fingerprint in the request; 0 if there was none
+   * @param knownStateInfos the fingerprint in the request, or 0 if there was none
    */
   void answer(ConnectionInfo requester, long knownStateInfos, Now now) {
     PkiId peer = requester.peer().pkiId();
@@ -121,8 +122,8 @@ final class StateInfoResponder {
   }
 
   /**
-   * The fingerprint of the StateInfos that this node and a peer of {@code org} may both know. It
-   * goes with own requests. Never 0.
+   * Returns the fingerprint of the StateInfos that this node may share with a peer in {@code org}.
+   * The fingerprint is included in outgoing requests and is never 0.
    */
   long fingerprintFor(OrgId org) {
     return snapshotFor(org).fingerprint(org);
@@ -164,8 +165,8 @@ final class StateInfoResponder {
   }
 
   /**
-   * The first eight bytes of SHA-256 over author and timestamp of each StateInfo, in the order of
-   * the authors: as many as fit into the nonce of a request.
+   * Computes a SHA-256 hash over the author and timestamp of each StateInfo, ordered by author.
+   * Only the first eight bytes are returned, because the result must fit in a request's nonce.
    */
   static long fingerprintOf(List<StateInfoEntry> entries) {
     MessageDigest digest = Sha256.digest();

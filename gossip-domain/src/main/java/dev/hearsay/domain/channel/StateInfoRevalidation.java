@@ -15,11 +15,12 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
- * Verifies the stored StateInfos again after a new configuration of the channel.
+ * Reverifies the stored StateInfos after the channel's configuration changes.
  *
- * <p>Those of organizations that are not in the channel any more are removed at once, elsewhere.
- * The others are verified a few at a time, and stay until that fails, so the channel keeps working
- * meanwhile. One that was replaced meanwhile was verified by the new configuration already.
+ * <p>The caller immediately removes the StateInfos of organizations that are no longer in the
+ * channel. The rest are verified a few at a time and stay in the store unless they fail, so the
+ * channel keeps working. A StateInfo that is replaced in the meantime needs no further check,
+ * because its replacement was verified against the new configuration.
  */
 final class StateInfoRevalidation {
 
@@ -38,7 +39,7 @@ final class StateInfoRevalidation {
     this.store = store;
   }
 
-  /** Begins again with all stored StateInfos. */
+  /** Restarts reverification with all stored StateInfos. */
   void begin(Now now) {
     round++;
     running = 0;
@@ -47,7 +48,7 @@ final class StateInfoRevalidation {
     proceed(now);
   }
 
-  /** Continues, also with those that were rejected before because too much was in verification. */
+  /** Continues reverification, and retries StateInfos that were rejected because of overload. */
   void proceed(Now now) {
     while (running < node.limits().maxReverifications() && !pending.isEmpty()) {
       PkiId author = pending.removeFirst();
@@ -75,14 +76,14 @@ final class StateInfoRevalidation {
         });
   }
 
-  /** Handles a result that follows the configuration in force. */
+  /** Handles a result that is based on the configuration currently in effect. */
   private void verified(StateInfoEntry entry, VerificationResult<VerifiedMessage> result, Now now) {
     running--;
     switch (result) {
       case VerificationResult.Passed<?> passed -> proceed(now);
       case VerificationResult.Failed(Rejection reason, String detail) -> {
         if (reason == Rejection.OVERLOADED) {
-          // The next one would be rejected as well: proceed() tries again later.
+          // The next StateInfo would be rejected too, so let proceed() retry later.
           pending.add(entry.author());
         } else {
           drop(entry, reason, detail);

@@ -22,16 +22,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest StateInfo of each peer of one channel.
+ * Stores the newest StateInfo of each peer in one channel.
  *
- * <p>Entries do not expire: they are removed with their authors. A newer one replaces an older one
- * in one step, so the peer is always eligible. Limited in count and bytes; if an organization has
- * many peers, it leaves as much free as it uses. The own StateInfo is stored apart, and always has
- * room.
+ * <p>Entries do not expire, but are removed along with their authors. A newer entry replaces an
+ * older one atomically, so the peer remains eligible throughout. The store is limited in count and
+ * size, and every organization except the local one must leave as much space free as it uses. This
+ * node's StateInfo is stored separately and is exempt from the limits.
  */
 final class StateInfoStore {
 
-  /** Is told by which MACs the authors in the store name the channel. */
+  /** A listener for the MACs with which the stored authors identify the channel. */
   interface MacListener {
     void added(PkiId author, Bytes mac);
 
@@ -75,7 +75,7 @@ final class StateInfoStore {
     }
   }
 
-  /** Whether {@code info} is newer than what is stored of its author. */
+  /** Returns whether {@code info} is newer than the stored StateInfo of its author. */
   boolean isNew(StateInfo info) {
     return others
         .get(info.pkiId())
@@ -83,14 +83,14 @@ final class StateInfoStore {
         .orElse(true);
   }
 
-  /** Whether there is room for a StateInfo of {@code author}. */
+  /** Returns whether there is room for a StateInfo from {@code author}. */
   boolean hasRoomFor(PkiId author) {
     return others.size() < maxEntries || contains(author);
   }
 
   /**
-   * Whether there is room for a StateInfo with {@code weight} bytes of {@code author}, who is of
-   * {@code org}.
+   * Returns whether {@code org} has room in its share for a StateInfo of {@code weight} bytes from
+   * {@code author}.
    */
   boolean hasRoomFor(PkiId author, OrgId org, int weight) {
     Optional<StateInfoEntry> former = others.get(author);
@@ -99,7 +99,7 @@ final class StateInfoStore {
         || shares.permits(org, former.isPresent() ? 0 : 1, weight - formerWeight);
   }
 
-  /** Whether exactly these bytes are stored. */
+  /** Returns whether a StateInfo with exactly these bytes is stored. */
   boolean containsBytes(Envelope.Key bytes) {
     return byBytes.containsKey(bytes);
   }
@@ -108,7 +108,7 @@ final class StateInfoStore {
     return others.get(author).isPresent();
   }
 
-  /** The StateInfo of another peer. */
+  /** Returns another peer's StateInfo. */
   Optional<StateInfoEntry> get(PkiId author) {
     return others.get(author);
   }
@@ -117,7 +117,7 @@ final class StateInfoStore {
     return new ResourceUsage("state infos", others.size(), maxEntries);
   }
 
-  /** Adds the StateInfo of another peer. */
+  /** Adds another peer's StateInfo. */
   AddResult add(StateInfoEntry entry, Now now) {
     Optional<StateInfoEntry> former = others.get(entry.author());
     AddResult outcome = others.add(entry, now);
@@ -131,7 +131,7 @@ final class StateInfoStore {
     return outcome;
   }
 
-  /** Replaces the own StateInfo. */
+  /** Replaces this node's StateInfo. */
   void putOwn(StateInfoEntry entry) {
     if (own != null) {
       byBytes.remove(own.envelope().key());
@@ -141,7 +141,7 @@ final class StateInfoStore {
     version++;
   }
 
-  /** Removes the StateInfo of another peer; returns whether there was one. */
+  /** Removes another peer's StateInfo, and returns whether it was present. */
   boolean remove(PkiId author) {
     Optional<StateInfoEntry> removed = others.remove(author);
     removed.ifPresent(entry -> {
@@ -158,19 +158,21 @@ final class StateInfoStore {
     shares.remove(entry.org(), entry.message().weight());
   }
 
-  /** Removes the StateInfos of other peers that match; returns whether there were any. */
+  /**
+   * Removes other peers' StateInfos that match the filter, and returns whether any were removed.
+   */
   boolean removeIf(Predicate<StateInfoEntry> filter) {
     List<StateInfoEntry> removed = others.live().stream().filter(filter).toList();
     removed.forEach(entry -> remove(entry.author()));
     return !removed.isEmpty();
   }
 
-  /** The StateInfos of other peers, oldest first. */
+  /** Returns the other peers' StateInfos, oldest first. */
   List<StateInfoEntry> ofOthers() {
     return others.live();
   }
 
-  /** All StateInfos: the own one, then the others, newest first. */
+  /** Returns this node's StateInfo followed by all others, newest first. */
   List<StateInfoEntry> newestFirst() {
     List<StateInfoEntry> all = new ArrayList<>(others.size() + 1);
     if (own != null) {
@@ -180,12 +182,15 @@ final class StateInfoStore {
     return all;
   }
 
-  /** Changes with every change of the content. */
+  /** Returns a version number that changes whenever the contents change. */
   long version() {
     return version;
   }
 
-  /** Changes whenever a peer takes part in another way, or not any more; not with each height. */
+  /**
+   * Returns a version number that changes when a peer starts, stops or changes its participation,
+   * but not when only its height changes.
+   */
   long participation() {
     return participation;
   }

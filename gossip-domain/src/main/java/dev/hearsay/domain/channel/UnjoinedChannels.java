@@ -24,12 +24,13 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Relays StateInfos of channels that this node has not joined within its organization, so that they
- * reach the members of these channels.
+ * Handles StateInfos for channels that this node has not joined. They are relayed within the local
+ * organization so that they reach the members of those channels.
  *
- * <p>They are accepted from peers of the own organization only. Their signature is verified, but
- * not whether the author may read the channel, since its configuration is unknown here. Limited in
- * count and bytes, and fair among authors; old ones are removed.
+ * <p>These StateInfos are accepted only from peers in the local organization. The signature is
+ * verified, but the author's right to read the channel is not, because this node does not know the
+ * channel's configuration. The store is limited in count and size, and is shared fairly among
+ * authors. Old entries expire.
  */
 final class UnjoinedChannels {
 
@@ -57,7 +58,7 @@ final class UnjoinedChannels {
         new MessageStore<>(bounds, MessageRules.signed(UnjoinedChannels::keyOf), this::gone);
   }
 
-  /** A StateInfo was replaced, or has expired. */
+  /** Called when a StateInfo is replaced or expires. */
   private void gone(SignedMessage message) {
     shares.remove(keyOf(message).author(), message.weight());
   }
@@ -79,9 +80,9 @@ final class UnjoinedChannels {
   }
 
   /**
-   * Handles a StateInfo whose MAC names no joined channel.
+   * Handles a StateInfo whose MAC does not match any joined channel.
    *
-   * @param callback gets the message once it is verified
+   * @param callback called with the message once it is verified
    */
   void receive(
       ReceivedMessage message, StateInfo info, Now now, BiConsumer<VerifiedMessage, Now> callback) {
@@ -111,7 +112,10 @@ final class UnjoinedChannels {
     }
   }
 
-  /** Whether a StateInfo leaves enough room for other authors. Checked again after verification. */
+  /**
+   * Returns whether a StateInfo leaves enough room for other authors. This is checked again after
+   * verification.
+   */
   private boolean isWithinShare(SignedMessage message) {
     Key key = keyOf(message);
     Optional<SignedMessage> former = newest.get(key);
@@ -124,7 +128,7 @@ final class UnjoinedChannels {
     rejections.add(Rejection.CHANNEL_FULL, from, "too many of " + keyOf(message).author());
   }
 
-  /** Stores and relays a verified StateInfo, unless a newer one came meanwhile. */
+  /** Stores and relays a verified StateInfo, unless a newer one has arrived in the meantime. */
   void take(VerifiedMessage message, PkiId from, Now now) {
     StateInfo info = stateInfo(message.signed());
     StateInfoEntry entry = StateInfoEntry.of(message.signed(), info, message.author().org());
@@ -144,7 +148,7 @@ final class UnjoinedChannels {
     }
   }
 
-  /** How often {@link #expire} has to be called. */
+  /** Returns the interval at which {@link #expire} must be called. */
   Duration scanInterval() {
     return bounds.scanInterval();
   }

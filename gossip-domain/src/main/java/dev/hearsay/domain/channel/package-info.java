@@ -1,30 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Channels: which peers take part, how far their ledgers are, and which messages they may exchange.
+ * Tracks which peers participate in each channel, their ledger heights, and which messages they may
+ * exchange.
  *
- * <p>Peers publish their ledger height by a signed <em>StateInfo</em>. It names the channel only by
- * a hash, the {@link dev.hearsay.domain.channel.ChannelMac}, so that others cannot tell which it
- * is.
+ * <p>Peers publish their ledger height in a signed <em>StateInfo</em>. It identifies the channel
+ * only by a hash, the {@link dev.hearsay.domain.channel.ChannelMac}, so that outsiders cannot tell
+ * which channel is meant.
  *
- * <p>{@link dev.hearsay.domain.channel.ChannelState} finds the channel that a message is for, by
- * name or by MAC. {@code GossipChannel} passes it to the class that handles its content:
+ * <p>{@link dev.hearsay.domain.channel.ChannelState} finds a message's channel by name or by MAC.
+ * {@code GossipChannel} then dispatches the message by content:
  *
  * <ul>
- *   <li>{@code StateInfoAdmission} checks the StateInfos of other peers, {@code StateInfoStore}
- *       keeps them; {@code StateInfoRequests} asks for them, {@code StateInfoResponder} answers
- *       such requests.
- *   <li>{@code StateInfoPublisher} publishes {@code LocalStateInfo}.
- *   <li>{@link dev.hearsay.domain.block.ChannelBlocks} handles the blocks.
- *   <li>{@code LeadershipMessages} keeps the messages of the leader election.
+ *   <li>{@code StateInfoAdmission} checks other peers' StateInfos, and {@code StateInfoStore}
+ *       stores them. {@code StateInfoRequests} requests them, and {@code StateInfoResponder}
+ *       answers such requests.
+ *   <li>{@code StateInfoPublisher} publishes the {@code LocalStateInfo}.
+ *   <li>{@link dev.hearsay.domain.block.ChannelBlocks} handles blocks.
+ *   <li>{@code LeadershipMessages} stores leader election messages.
  * </ul>
  *
- * <p>These classes get the {@link dev.hearsay.domain.channel.ChannelNode} with what channels use of
- * their node, or the {@code ChannelSession} that they belong to, and keep in fields what they need
- * of it.
+ * <p>Each of these classes is constructed with either the {@link
+ * dev.hearsay.domain.channel.ChannelNode}, which bundles the parts of the node that channels use,
+ * or its {@code ChannelSession}. It copies the dependencies that it needs into fields.
  *
  * <p>Other packages read a {@link dev.hearsay.domain.channel.ChannelView}. {@link
- * dev.hearsay.domain.routing.ChannelAudience} tells to which peers this node may push a message.
+ * dev.hearsay.domain.routing.ChannelAudience} determines the peers to which this node may push a
+ * message.
  */
 @NullMarked
 package dev.hearsay.domain.channel;

@@ -22,32 +22,38 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one orderer sending the blocks of a channel, from the height of the ledger on. Another one
- * replaces it when it fails, sends a wrong block, or sends nothing although others have more.
+ * Streams a channel's blocks from one orderer at a time, starting at the ledger height. The stream
+ * switches to another orderer if the current one fails, sends an invalid block, or sends nothing
+ * while other orderers or peers have more blocks.
  *
- * <p>There is no position but the height of the ledger, which also grows by blocks of other peers.
+ * <p>The stream's only position is the ledger height, which also advances when blocks arrive from
+ * other peers.
  *
- * <p>Used by one thread.
+ * <p>Confined to one thread.
  */
 @InternalApi
 public final class BlockStream {
 
-  /** How often the stream checks at least whether its orderer lags behind. */
+  /** The maximum interval between checks for a lagging orderer. */
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-  /** When a dynamic leader gives up if others do get blocks. */
+  /**
+   * How long a dynamic leader keeps trying before it gives up, if other peers are receiving blocks.
+   */
   private static final Duration GIVE_UP_IF_BEHIND = Duration.ofSeconds(30);
 
-  /** An orderer that sends nothing for so long has no further blocks. */
+  /** An orderer that sends nothing for this long is assumed to have no more blocks. */
   private static final Duration IDLE_TIME = Duration.ofMillis(100);
 
-  /** A connection that ends sooner has failed, even if no block is missing. */
+  /**
+   * A connection that closes sooner than this is treated as a failure, even if no block is missing.
+   */
   private static final Duration MIN_CONNECTION_LIFETIME = Duration.ofSeconds(2);
 
   private static final int MAX_DOUBLINGS = 5;
   private static final int SILENCES_PER_TIMEOUT = 3;
 
-  /** The consensus type of channels in which some orderers may cheat. */
+  /** The consensus type of channels in which some orderers may be malicious. */
   private static final String BYZANTINE_FAULT_TOLERANT = "BFT";
 
   private final ChannelId channel;
@@ -65,40 +71,43 @@ public final class BlockStream {
   private long blocks;
   private Instant lastBlock;
 
-  /** When an orderer was last known to serve this node. */
+  /** The last time that an orderer was known to be serving this node. */
   private long servedNanos;
 
-  /** Why the last orderer that failed did; empty since one was reached. */
+  /** The reason for the last orderer failure, or empty if an orderer has been reached since. */
   private String problem = "";
 
   /**
-   * Whether orderers are asked for the last stored block, too. They send it at once, unless there
-   * is only a proxy that cannot reach them.
+   * Whether to also request the last stored block, as proof that the orderer is reachable. An
+   * orderer sends that block immediately, whereas a proxy that cannot reach the orderer does not.
    */
   private boolean isProofNeeded;
 
-  /** How many orderers in a row were left because others had more blocks, and none sent any. */
+  /** The number of consecutive orderers that were abandoned for lagging, with no block received. */
   private int vainChanges;
 
-  /** An orderer that sends blocks. */
+  /** The orderer that is currently sending blocks. */
   private static final class Source {
     private final Orderer orderer;
     private final long delivery;
     private final long openedNanos;
     private final DeliveryWindow window = new DeliveryWindow();
 
-    /** The number of the next block that it sends. */
+    /** The number of the next block that this orderer will send. */
     private long next;
 
-    /** When it last sent a block, or was permitted to; null before the first block. */
+    /**
+     * The last time that the orderer sent a block or was allowed to send more, or null before the
+     * first block.
+     */
     private @Nullable Long busyNanos;
 
     private boolean hasOldBlocks = true;
 
-    /** When the last block came, or the delivery began. */
+    /** The time when the last block arrived or, if none has, when the delivery started. */
     private long receivedNanos;
 
-    /** When it was last seen to have as many blocks as others. */
+    /** The last time that the orderer was seen to be up to date. */
     private long upToDateNanos;
 
     Source(Orderer orderer, long delivery, long next, Now now) {
@@ -110,12 +119,17 @@ public final class BlockStream {
       this.upToDateNanos = now.elapsedNanos();
     }
 
-    /** Blocks that have waited here are older than the last permission to send more. */
+    /**
+     * Advances the last activity time. It never moves backward, because a queued block may have
+     * arrived before the orderer was last allowed to send more.
+     */
     void markBusy(Now now) {
       busyNanos = busyNanos == null ? now.elapsedNanos() : Math.max(busyNanos, now.elapsedNanos());
     }
 
-    /** Counts a block, and finds out whether it was created just now. */
+    /**
+     * Records a block, and determines whether it was newly created rather than part of a backlog.
+     */
     void received(Bytes block, Now arrival, Now now) {
       next++;
       window.received(block.length());
@@ -127,9 +141,9 @@ public final class BlockStream {
   }
 
   /**
-   * Starts to fetch blocks.
+   * Creates a stream and starts fetching blocks.
    *
-   * @param isStatic whether the node goes on however long no orderer can be reached
+   * @param isStatic whether the node keeps trying indefinitely when no orderer can be reached
    */
   public BlockStream(
       ChannelId channel,
@@ -150,7 +164,7 @@ public final class BlockStream {
     proceed(now);
   }
 
-  /** Stops for good. The owner hears no more of this stream. */
+  /** Stops the stream permanently. The owner receives no further callbacks. */
   public void stop() {
     stopped = true;
     leave();
@@ -164,14 +178,14 @@ public final class BlockStream {
     }
   }
 
-  /** A timer has expired. */
+  /** Handles a timer. */
   public void wake(DeliveryTimer timer, Now now) {
     if (timer.number() == lastTimer) {
       proceed(now);
     }
   }
 
-  /** Does what is due, and sets the next timer. */
+  /** Performs any work that is due, and sets the next timer. */
   private void proceed(Now now) {
     if (stopped) {
       return;
@@ -195,7 +209,10 @@ public final class BlockStream {
     }
   }
 
-  /** An orderer that is no longer in the configuration is left. */
+  /**
+   * Refreshes the orderer list, and disconnects from an orderer that is no longer in the
+   * configuration.
+   */
   private void readOrderers() {
     OrderingService newest = owner.orderers();
     if (!newest.equals(orderers)) {
@@ -227,7 +244,10 @@ public final class BlockStream {
     ports.client().request(delivery, opened.window.take());
   }
 
-  /** Leaves the orderer if it has sent nothing for too long although others have more blocks. */
+  /**
+   * Abandons the orderer if it has been silent for too long even though more blocks are known to
+   * exist.
+   */
   private void check(Source current, Now now) {
     boolean isReached =
         now.hasPassed(settings.connectTimeout().plus(CHECK_INTERVAL), current.openedNanos);
@@ -257,12 +277,18 @@ public final class BlockStream {
     return higher(proved, higher(owner.height(), owner.statedHeight()));
   }
 
-  /** When to ask other orderers whether there are blocks that this one does not send. */
+  /**
+   * Returns how long an orderer may be silent before the other orderers are asked whether it is
+   * withholding blocks.
+   */
   private Duration silence() {
     return settings.lagTimeout().dividedBy(SILENCES_PER_TIMEOUT);
   }
 
-  /** Longer after all orderers were tried: then the others may be wrong. */
+  /**
+   * Returns the lag timeout. It grows once all orderers have been tried, because the heights that
+   * peers claim may then be wrong.
+   */
   private Duration lagTimeout() {
     int doublings = Math.clamp(vainChanges - orderers.orderers().size(), 0, MAX_DOUBLINGS);
     return settings.lagTimeout().multipliedBy(1L << doublings);
@@ -275,7 +301,10 @@ public final class BlockStream {
     owner.ended(failed.orderer, cause, detail, isNew);
   }
 
-  /** A delivery has ended, as an {@link dev.hearsay.domain.port.OrdererListener} reports it. */
+  /**
+   * Handles the end of a delivery, as reported to an {@link
+   * dev.hearsay.domain.port.OrdererListener}.
+   */
   public void ended(long delivery, DeliveryEnd cause, String detail, Now now) {
     headers.ended(delivery);
     Source ended = source;
@@ -296,8 +325,8 @@ public final class BlockStream {
   }
 
   /**
-   * Whether an orderer has sent all that there is, and the connection was open for a while. Proxies
-   * end connections on which nothing is sent, often before the first keepalive.
+   * Returns whether the orderer sent all available blocks and the connection stayed open for a
+   * while. Proxies close idle connections, often before the first keepalive.
    */
   private boolean hasServed(Source ended, Now now) {
     return now.hasPassed(MIN_CONNECTION_LIFETIME, ended.openedNanos)
@@ -305,9 +334,10 @@ public final class BlockStream {
   }
 
   /**
-   * A block has arrived.
+   * Handles a block from an orderer.
    *
-   * @param arrival when it arrived; it may have waited since
+   * @param arrival the time when the block arrived, which may be earlier than {@code now} if it was
+   *     queued
    */
   public void received(long delivery, Bytes block, Now arrival, Now now) {
     Source from = source;
@@ -322,7 +352,7 @@ public final class BlockStream {
     servedNanos = now.elapsedNanos();
     vainChanges = 0;
     if (isBelow(number, owner.height())) {
-      return; // another peer was faster
+      return; // Another peer delivered this block first.
     }
     Optional<String> rejection = owner.add(number, block, from.hasOldBlocks);
     if (rejection.isPresent()) {
@@ -338,7 +368,7 @@ public final class BlockStream {
     }
   }
 
-  /** The block may have had a configuration without this orderer. */
+  /** Switches orderers if the last block contained a configuration that removed the current one. */
   private void leaveIfRemoved(Now now) {
     readOrderers();
     if (source == null) {
@@ -346,7 +376,7 @@ public final class BlockStream {
     }
   }
 
-  /** The blocks that arrived are stored, so the orderer may send more. */
+  /** Lets the orderer send more blocks, now that the blocks received so far are stored. */
   public void stored(Now now) {
     if (source != null) {
       int more = source.window.take();
@@ -359,7 +389,7 @@ public final class BlockStream {
     }
   }
 
-  /** What operators want to know. */
+  /** Returns a snapshot of the stream's status for operators. */
   public DeliveryView view() {
     Endpoint sender = source == null ? Endpoint.NONE : source.orderer.endpoint();
     String reason = orderers.orderers().isEmpty() ? "the channel names no orderer" : problem;

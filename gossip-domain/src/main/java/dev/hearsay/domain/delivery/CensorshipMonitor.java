@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds out whether a silent orderer withholds blocks: asks all others for the header of the next
- * one. A single honest orderer that can be reached suffices, since the orderers sign headers
- * together.
+ * Detects whether a silent orderer is withholding blocks, by asking all other orderers for the
+ * header of the next block. One reachable, honest orderer is enough, because the orderers sign
+ * headers jointly.
  */
 final class CensorshipMonitor {
 
@@ -23,7 +23,7 @@ final class CensorshipMonitor {
   private final DeliveryOwner owner;
   private final DeliveryPorts ports;
 
-  /** Those that were asked and have not answered, by the numbers of their deliveries. */
+  /** The orderers that were asked and have not answered, keyed by delivery number. */
   private final Map<Long, Orderer> asked = new LinkedHashMap<>();
 
   private long number;
@@ -38,10 +38,10 @@ final class CensorshipMonitor {
   }
 
   /**
-   * Asks all orderers but the silent one for a header.
+   * Asks all orderers except the silent one for a header.
    *
-   * @param next the number of the block that the silent one has not sent
-   * @param interval after which those are asked again that have failed
+   * @param next the number of the block that the silent orderer has not sent
+   * @param interval how long to wait before retrying orderers that failed
    */
   void watch(long next, Orderer silent, List<Orderer> orderers, Duration interval, Now now) {
     if (isProved || (isWatching && !now.hasPassed(interval, askedNanos))) {
@@ -62,12 +62,12 @@ final class CensorshipMonitor {
     }
   }
 
-  /** Whether the next block exists. */
+  /** Returns whether the next block has been proven to exist. */
   boolean isProved() {
     return isProved;
   }
 
-  /** A header arrived, unless the delivery is another one. */
+  /** Handles a header, or ignores it if the delivery does not belong to this monitor. */
   void received(long delivery, Bytes header) {
     if (asked.remove(delivery) != null) {
       ports.client().cancel(delivery);
@@ -78,12 +78,12 @@ final class CensorshipMonitor {
     }
   }
 
-  /** A delivery ended, maybe one of these. */
+  /** Handles the end of a delivery, which may or may not belong to this monitor. */
   void ended(long delivery) {
     asked.remove(delivery);
   }
 
-  /** The silent orderer has sent a block, or was left. */
+  /** Stops watching, because the silent orderer sent a block or was abandoned. */
   void stop() {
     asked.keySet().forEach(ports.client()::cancel);
     asked.clear();

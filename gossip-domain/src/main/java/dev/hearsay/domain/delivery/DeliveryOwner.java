@@ -9,47 +9,54 @@ import dev.hearsay.domain.port.DeliveryEnd;
 import java.util.Optional;
 
 /**
- * The ledger for which a {@link BlockStream} fetches blocks. Other peers may send it blocks, too.
+ * The ledger for which a {@link BlockStream} fetches blocks. It may also receive blocks from other
+ * peers.
  *
- * <p>{@code ChannelDelivery} implements it.
+ * <p>Implemented by {@code ChannelDelivery}.
  */
 @InternalApi
 public interface DeliveryOwner {
 
-  /** The number of the next block that the ledger needs, unsigned. */
+  /** Returns the unsigned number of the next block that the ledger needs. */
   long height();
 
-  /** The orderers in the newest configuration of the channel. */
+  /** Returns the orderers in the channel's newest configuration. */
   OrderingService orderers();
 
-  /** The greatest height that a peer of the channel publishes, unsigned; 0 if none does. */
+  /**
+   * Returns the greatest unsigned height published by any peer in the channel, or 0 if there is
+   * none.
+   */
   long statedHeight();
 
   /**
-   * Verifies the next block, and appends it to the ledger. A configuration in it is in force
-   * afterwards.
+   * Verifies the next block and appends it to the ledger. If the block contains a configuration,
+   * that configuration is in effect when this method returns.
    *
-   * @param number the height of the ledger, unless it has just got this block from another peer
-   * @param isOld whether the orderer probably had further blocks when it sent this one. False once
-   *     the ledger has caught up with it
-   * @return one line for a log: why the block was rejected; empty if it was not
+   * @param number the block number, which equals the ledger height unless the ledger has just
+   *     received this block from another peer
+   * @param isOld whether the orderer probably had more blocks when it sent this one; false once the
+   *     ledger has caught up with the orderer
+   * @return a one-line reason for the log if the block was rejected, or empty otherwise
    */
   Optional<String> add(long number, Bytes block, boolean isOld);
 
   /**
-   * Whether the orderers have signed this header, and it continues the ledger. So there is a block
-   * of this number.
+   * Returns whether the header is signed by the orderers and extends the ledger, which proves that
+   * a block with this number exists.
    */
   boolean isHeaderOfNext(long number, Bytes header);
 
   /**
-   * An orderer sends no more blocks. The stream tries another one, or the same again.
+   * Called when an orderer stops sending blocks. The stream then tries another orderer or retries
+   * the same one.
    *
-   * @param detail one line for a log
-   * @param isNew whether this orderer did not fail for the same cause before, since its last block
+   * @param detail a one-line description for the log
+   * @param isNew whether the cause differs from this orderer's previous failure, if any, since its
+   *     last block
    */
   void ended(Orderer orderer, DeliveryEnd cause, String detail, boolean isNew);
 
-  /** The stream has stopped, since no orderer could be reached for too long. */
+  /** Called when the stream has stopped because no orderer was reachable for too long. */
   void gaveUp();
 }

@@ -8,10 +8,10 @@ import dev.hearsay.domain.port.Scheduler;
 import java.util.function.LongSupplier;
 
 /**
- * What a {@link BlockStream} works with.
+ * The dependencies of a {@link BlockStream}.
  *
- * @param client was started, and its events are passed to the stream
- * @param deliveryNumbers returns a number that the client does not know yet
+ * @param client a started client whose events are passed to the stream
+ * @param deliveryNumbers a supplier of delivery numbers that the client has not seen before
  */
 @InternalApi
 public record DeliveryPorts(

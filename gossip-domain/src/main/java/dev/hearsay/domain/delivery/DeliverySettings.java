@@ -5,18 +5,19 @@ import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 
 /**
- * How patient a node is with orderers. Fabric's names are those of {@code peer.deliveryclient}.
+ * Timeouts and retry delays for fetching blocks from orderers. The equivalent Fabric settings are
+ * under {@code peer.deliveryclient}.
  *
- * @param firstPause how long an orderer is left alone after a failure; twice as long after each
- *     further one. Fabric's {@code minimalReconnectInterval}
- * @param longestPause the limit of these pauses. Fabric's {@code reConnectBackoffThreshold}, but 30
- *     seconds at most, so that blocks are back soon after a long outage
- * @param connectTimeout how long the transport tries to reach an orderer. Fabric's {@code
- *     connTimeout}
- * @param giveUpAfter how long a dynamic leader goes on without an orderer. Fabric's {@code
- *     reconnectTotalTimeThreshold}
- * @param lagTimeout how long an orderer may send nothing while others have more blocks. Fabric's
- *     {@code blockCensorshipTimeoutKey}
+ * @param firstPause the delay before an orderer is retried after a failure, which doubles with each
+ *     further failure (Fabric's {@code minimalReconnectInterval})
+ * @param longestPause the maximum retry delay (Fabric's {@code reConnectBackoffThreshold}). It is
+ *     capped at 30 seconds so that delivery resumes quickly after a long outage
+ * @param connectTimeout how long the transport tries to reach an orderer (Fabric's {@code
+ *     connTimeout})
+ * @param giveUpAfter how long a dynamic leader keeps trying while no orderer is reachable (Fabric's
+ *     {@code reconnectTotalTimeThreshold})
+ * @param lagTimeout how long an orderer may send nothing while other orderers or peers have more
+ *     blocks (Fabric's {@code blockCensorshipTimeoutKey})
  */
 public record DeliverySettings(
     Duration firstPause,
@@ -28,7 +29,7 @@ public record DeliverySettings(
   private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
   /**
-   * Limits the longest pause.
+   * Validates the settings and caps {@code longestPause}.
    *
    * @throws IllegalArgumentException if a duration is not positive
    */
@@ -41,7 +42,7 @@ public record DeliverySettings(
     longestPause = longestPause.compareTo(MAX_PAUSE) < 0 ? longestPause : MAX_PAUSE;
   }
 
-  /** Fabric's defaults, but for the longest pause. */
+  /** Returns the default settings, which match Fabric's except for {@code longestPause}. */
   public static DeliverySettings defaults() {
     return new DeliverySettings(
         Duration.ofMillis(100),

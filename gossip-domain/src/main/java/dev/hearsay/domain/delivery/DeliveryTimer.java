@@ -4,9 +4,9 @@ package dev.hearsay.domain.delivery;
 import dev.hearsay.domain.InternalApi;
 
 /**
- * Wakes a {@link BlockStream}.
+ * A timer that wakes a {@link BlockStream}.
  *
- * @param number grows with each timer; only the last one has an effect
+ * @param number the timer's sequence number; only the latest timer has any effect
  */
 @InternalApi
 public record DeliveryTimer(long number) {}

@@ -10,14 +10,16 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * How the blocks of a channel come from its orderers. Immutable.
+ * An immutable snapshot of the status of block delivery from a channel's orderers.
  *
- * @param orderer who is asked for blocks at the moment; {@link Endpoint#NONE} if nobody is
- * @param lastBlock when the last block came from an orderer; when the delivery was started, if none
- *     did
- * @param blocks how many came and were not there already
- * @param ends how often orderers stopped to send, by cause; those without any are left out
- * @param problem one line that says why no orderer sends blocks; empty if one does
+ * @param orderer the orderer that is currently asked for blocks, or {@link Endpoint#NONE} if there
+ *     is none
+ * @param lastBlock when the last block arrived from an orderer or, if none has, when delivery
+ *     started
+ * @param blocks the number of blocks received that the ledger did not already have
+ * @param ends how many times orderers stopped sending, by cause; causes that never occurred are
+ *     omitted
+ * @param problem a one-line reason why no orderer is sending blocks, or empty if an orderer is
  */
 public record DeliveryView(
     ChannelId channel,
@@ -27,21 +29,23 @@ public record DeliveryView(
     Map<DeliveryEnd, Long> ends,
     String problem) {
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of {@code ends}. */
   public DeliveryView {
     Map<DeliveryEnd, Long> copy = new EnumMap<>(DeliveryEnd.class);
     copy.putAll(ends);
     ends = Collections.unmodifiableMap(copy);
   }
 
-  /** Whether an orderer sends the blocks of the channel, or will when there are any. */
+  /**
+   * Returns whether an orderer is sending the channel's blocks, or will as soon as there are any.
+   */
   public boolean isConnected() {
     return !orderer.equals(Endpoint.NONE) && problem.isEmpty();
   }
 
   /**
-   * How often an orderer was left because it sent nothing while others had more blocks: it lags, is
-   * cut off, or withholds them.
+   * Returns how many times an orderer was abandoned because it sent nothing while more blocks were
+   * known to exist. Such an orderer is lagging, partitioned, or withholding blocks.
    */
   public long suspicions() {
     return ends.getOrDefault(DeliveryEnd.LAGGING, 0L);

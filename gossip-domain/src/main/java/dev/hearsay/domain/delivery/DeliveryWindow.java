@@ -2,29 +2,29 @@
 package dev.hearsay.domain.delivery;
 
 /**
- * How many blocks an orderer may send ahead of those that are stored: as many as fit into a fixed
- * number of bytes, judged by the size of the last ones.
+ * Limits how many blocks an orderer may send ahead of the blocks already stored. The limit is the
+ * number of blocks that fit in a fixed byte budget, estimated from the size of recent blocks.
  */
 final class DeliveryWindow {
 
   private static final int MAX_BLOCKS = 256;
   private static final int MAX_BYTES = 8 << 20;
 
-  /** The share of a large block's size that each smaller one after it takes away. */
+  /** After a large block, each smaller block reduces the size estimate by {@code 1/DECAY}. */
   private static final int DECAY = 4;
 
   private int permitted;
 
-  /** What is expected of the next block; large before the first one. */
+  /** The expected size of the next block. It is deliberately large before the first block. */
   private int expectedBytes = MAX_BYTES / 4;
 
-  /** A block arrived. */
+  /** Records the arrival of a block. */
   void received(int bytes) {
     permitted--;
     expectedBytes = Math.max(bytes, expectedBytes - expectedBytes / DECAY);
   }
 
-  /** How many more blocks can be permitted now; they count as permitted afterwards. */
+  /** Grants as many additional blocks as the window allows, and returns how many were granted. */
   int take() {
     int limit = Math.clamp(MAX_BYTES / Math.max(expectedBytes, 1), 1, MAX_BLOCKS);
     int more = Math.max(limit - permitted, 0);

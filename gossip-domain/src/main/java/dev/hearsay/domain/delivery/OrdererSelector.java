@@ -14,16 +14,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the orderer to ask next: one that failed the fewest times since it last served. Each that
- * failed is left alone for a while, which depends on the cause: what another orderer can make good
- * does not delay the node, and what none can does not burden them.
+ * Chooses which orderer to ask next, preferring those with the fewest failures since they last
+ * served this node. After a failure, an orderer is not retried for a period that depends on the
+ * cause. As a result, failures that another orderer can compensate for do not delay the node, and
+ * failures that affect all orderers do not put extra load on them.
  */
 final class OrdererSelector {
 
-  /** The first pause after an answer that will hardly change soon. */
+  /** The initial retry delay after a response that is unlikely to change soon. */
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(30);
 
-  /** The first pause for an orderer that has fewer blocks than others. */
+  /** The initial retry delay for an orderer that is lagging behind. */
   private static final Duration PAUSE_IF_BEHIND = Duration.ofSeconds(1);
 
   private static final int MAX_DOUBLINGS = 20;
@@ -32,7 +33,7 @@ final class OrdererSelector {
   private final Randomness randomness;
   private Map<Orderer, Failures> known = new LinkedHashMap<>();
 
-  /** How an orderer failed since it last served. */
+  /** An orderer's failures since it last served this node. */
   private static final class Failures {
     private int count;
     private @Nullable DeliveryEnd last;
@@ -49,14 +50,16 @@ final class OrdererSelector {
     this.randomness = randomness;
   }
 
-  /** Replaces the orderers. What is known of those that stay is kept. */
+  /** Replaces the list of orderers, keeping the failure history of those that remain. */
   void replace(List<Orderer> orderers) {
     Map<Orderer, Failures> next = new LinkedHashMap<>();
     orderers.forEach(orderer -> next.put(orderer, known.getOrDefault(orderer, new Failures())));
     known = next;
   }
 
-  /** The orderer to ask now; empty if all are to be left alone, or there is none. */
+  /**
+   * Returns the orderer to ask now, or empty if there are no orderers or all of them are paused.
+   */
   Optional<Orderer> next(Now now) {
     List<Orderer> ready =
         known.keySet().stream()
@@ -67,14 +70,14 @@ final class OrdererSelector {
         .findFirst();
   }
 
-  /** How long no orderer can be asked; empty if there is none. */
+  /** Returns the time until an orderer can be asked, or empty if there are no orderers. */
   Optional<Duration> shortestPause(Now now) {
     return known.values().stream()
         .map(failures -> failures.pauseLeft(now))
         .min(Duration::compareTo);
   }
 
-  /** An orderer has sent a valid block, or has no further one: its failures are forgotten. */
+  /** Clears an orderer's failures after it has sent a valid block or has no more blocks to send. */
   void served(Orderer orderer) {
     Failures failures = known.get(orderer);
     if (failures != null && failures.count > 0) {
@@ -83,14 +86,14 @@ final class OrdererSelector {
   }
 
   /**
-   * An orderer has failed.
+   * Records an orderer failure.
    *
-   * @return whether the cause is another one than that of its last failure
+   * @return whether the cause differs from the cause of the orderer's previous failure
    */
   boolean failed(Orderer orderer, DeliveryEnd cause, Now now) {
     Failures failures = known.get(orderer);
     if (failures == null) {
-      return true; // it is no longer in the configuration
+      return true; // The orderer is no longer in the configuration.
     }
     boolean isNew = failures.last != cause;
     failures.pause = pause(firstPause(cause), failures.count);
@@ -113,7 +116,10 @@ final class OrdererSelector {
     };
   }
 
-  /** Between half and all of the pause, so that the nodes of a network do not come together. */
+  /**
+   * Returns a random delay between half and all of the backoff, so that nodes do not all retry at
+   * the same time.
+   */
   private Duration pause(Duration first, int doublings) {
     long longest = settings.longestPause().toMillis();
     long whole = Math.min(first.toMillis() << Math.min(doublings, MAX_DOUBLINGS), longest);

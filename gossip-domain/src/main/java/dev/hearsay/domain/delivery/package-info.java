@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Fetches the blocks of a channel from its orderers.
+ * Fetches a channel's blocks from its orderers.
  *
- * <p>{@link dev.hearsay.domain.delivery.BlockStream} is the entry point: it keeps one orderer
- * sending, and hands the blocks to its {@link dev.hearsay.domain.delivery.DeliveryOwner}, which
- * verifies and stores them. {@code OrdererSelector} remembers how the orderers answered.
+ * <p>{@link dev.hearsay.domain.delivery.BlockStream} is the entry point. It streams blocks from one
+ * orderer at a time and passes them to its {@link dev.hearsay.domain.delivery.DeliveryOwner}, which
+ * verifies and stores them. {@code OrdererSelector} tracks how each orderer has responded.
  */
 @NullMarked
 package dev.hearsay.domain.delivery;

@@ -3,16 +3,16 @@ package dev.hearsay.domain.msgstore;
 
 /** The result of adding a message to a store. */
 public enum AddResult {
-  /** It was added. */
+  /** The message was added. */
   ADDED,
-  /** It replaced an older one. */
+  /** The message replaced an older message. */
   REPLACED,
-  /** A stored or expired message rules it out. */
+  /** The message was rejected because a stored or expired message takes precedence. */
   REFUSED,
-  /** There is no room. */
+  /** The store has no room for the message. */
   FULL;
 
-  /** Whether the message is stored now. */
+  /** Returns whether the message is now stored. */
   public boolean isStored() {
     return this == ADDED || this == REPLACED;
   }

@@ -14,15 +14,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest blocks of a channel: those whose numbers are at most a fixed distance below the
- * highest.
+ * A sliding window over a channel's newest blocks. It holds the blocks whose numbers are within a
+ * fixed distance of the highest number.
  *
- * <p>Known numbers and those too far below are rejected. A higher number removes the blocks that
- * fall out of the window. If there are too many bytes, the lowest numbers are removed. The window
- * does not remember what it removed. Numbers are unsigned.
+ * <p>Duplicates and blocks that are too far behind are rejected. Adding a higher number evicts the
+ * blocks that fall out of the window. If the size limit is exceeded, the lowest-numbered blocks are
+ * evicted. The window does not remember evicted blocks. Block numbers are unsigned.
  *
- * <p>Finding a block takes constant time; adding and removing one takes the logarithm of their
- * number. Owned by one channel.
+ * <p>Lookups take constant time, and insertions and removals take logarithmic time. Owned by one
+ * channel.
  *
  * @param <M> the type of the blocks
  */
@@ -36,10 +36,11 @@ public final class BlockWindow<M> {
   private long bytes;
 
   /**
-   * An empty window.
+   * Creates an empty window.
    *
-   * @param settings the distance that blocks may have from the highest is {@code maxEntries}, as
-   *     Fabric's maxBlockCountToStore: the window holds one block more than that
+   * @param settings the limits, in which {@code maxEntries} is the maximum distance from the
+   *     highest block. As with Fabric's {@code maxBlockCountToStore}, the window holds one more
+   *     block than this value
    */
   public BlockWindow(MessageStoreSettings settings) {
     this.settings = settings;
@@ -48,10 +49,10 @@ public final class BlockWindow<M> {
   /**
    * Adds a block.
    *
-   * @param number its number, unsigned
-   * @param weight its size in bytes
-   * @return {@code REFUSED} if {@link #wouldAccept} is false; {@code FULL} if it is larger than the
-   *     window, or would fit only in place of higher ones
+   * @param number the unsigned block number
+   * @param weight the block's size in bytes
+   * @return {@code REFUSED} if {@link #wouldAccept} is false, or {@code FULL} if the block is
+   *     larger than the window or would fit only by evicting higher blocks
    */
   public AddResult add(long number, M block, int weight, Now now) {
     if (!wouldAccept(number)) {
@@ -69,42 +70,42 @@ public final class BlockWindow<M> {
   }
 
   /**
-   * Whether a block with {@code number} is neither stored nor too far below the highest. There may
-   * be no room for it all the same.
+   * Returns whether the block with this number is neither stored already nor too far behind the
+   * highest block. This does not guarantee that there is room for it.
    */
   public boolean wouldAccept(long number) {
     return !contains(number) && (numbers.isEmpty() || !isTooFarBehind(number, numbers.last()));
   }
 
-  /** Whether the block with {@code number} is stored. */
+  /** Returns whether the block with this number is stored. */
   public boolean contains(long number) {
     return slots.containsKey(number);
   }
 
-  /** The block with {@code number}. */
+  /** Returns the block with this number, if it is stored. */
   public Optional<M> get(long number) {
     return Optional.ofNullable(slots.get(number)).map(Slot::block);
   }
 
-  /** The numbers of the blocks, ascending. */
+  /** Returns the numbers of the stored blocks in ascending order. */
   public List<Long> numbers() {
     return List.copyOf(numbers);
   }
 
   /**
-   * The lowest of the blocks whose numbers are not below {@code number}, in the order of their
-   * numbers. Takes time that grows with what is asked for, not with what is held.
+   * Returns the lowest blocks at or above {@code number}, in ascending order. The running time
+   * depends on the number of blocks requested, not on the number stored.
    *
-   * @param most how many at the most
+   * @param most the maximum number of blocks to return
    */
   public List<M> from(long number, int most) {
     return first(numbers.tailSet(number).iterator(), most);
   }
 
   /**
-   * The blocks with the highest numbers, the highest first.
+   * Returns the highest-numbered blocks in descending order.
    *
-   * @param most how many at the most
+   * @param most the maximum number of blocks to return
    */
   public List<M> newest(int most) {
     return first(numbers.descendingIterator(), most);
@@ -118,27 +119,27 @@ public final class BlockWindow<M> {
     return blocks;
   }
 
-  /** The number of blocks. */
+  /** Returns the number of stored blocks. */
   public int size() {
     return slots.size();
   }
 
-  /** The bytes of the blocks. */
+  /** Returns the total size of the stored blocks in bytes. */
   public long bytes() {
     return bytes;
   }
 
   /**
-   * Removes blocks.
+   * Removes a range of blocks.
    *
-   * @param from the lowest number
-   * @param to one more than the highest
+   * @param from the first number, inclusive
+   * @param to the end of the range, exclusive
    */
   public void remove(long from, long to) {
     List.copyOf(numbers.subSet(from, to)).forEach(this::remove);
   }
 
-  /** Removes the block with the lowest number, if there is any. */
+  /** Removes the lowest-numbered block, if there is one. */
   public void removeLowest() {
     if (!numbers.isEmpty()) {
       remove(numbers.first());
@@ -191,7 +192,7 @@ public final class BlockWindow<M> {
     }
   }
 
-  /** The age of the oldest block; zero if there is none. */
+  /** Returns the age of the oldest block, or zero if the window is empty. */
   public Duration age(Now now) {
     Map.Entry<Long, Slot<M>> oldest = slots.firstEntry();
     return oldest == null ? Duration.ZERO : now.since(oldest.getValue().addedNanos());

@@ -5,9 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Shares limited room fairly: an owner that has entries may add more only if it leaves as much free
- * as it uses. An owner without entries may always add one, so there can be one entry of each owner
- * beyond the limit; whoever stores the entries limits that.
+ * Divides limited capacity fairly among owners. An owner that already has entries may add more only
+ * if it leaves as much capacity free as it uses. An owner with no entries may always add one, so
+ * the limit can be exceeded by one entry per owner. The component that stores the entries must
+ * enforce a hard limit.
  *
  * @param <K> the type of the owners
  */
@@ -29,15 +30,15 @@ public final class FairShares<K> {
   private final long maxBytes;
   private final Share all = new Share();
 
-  /** Permits so many entries and bytes in total. */
+  /** Creates an instance with the given limits on the total number and size of entries. */
   public FairShares(int maxEntries, long maxBytes) {
     this(maxEntries, maxEntries, maxBytes);
   }
 
   /**
-   * Permits so many entries and bytes in total.
+   * Creates an instance with the given total limits and an additional per-owner limit.
    *
-   * @param maxEntriesOfOne how many entries one owner may have, even if more is free
+   * @param maxEntriesOfOne the maximum number of entries per owner, even if more capacity is free
    */
   public FairShares(int maxEntries, int maxEntriesOfOne, long maxBytes) {
     this.maxEntries = maxEntries;
@@ -46,10 +47,10 @@ public final class FairShares<K> {
   }
 
   /**
-   * Whether {@code owner} may add so much.
+   * Returns whether {@code owner} may add or replace an entry.
    *
-   * @param more 1, or 0 if an entry is replaced
-   * @param weight its size in bytes, less the size of what is replaced
+   * @param more 1 for a new entry, or 0 for a replacement
+   * @param weight the entry's size in bytes, minus the size of any entry that it replaces
    */
   public boolean permits(K owner, int more, long weight) {
     Share share = shares.get(owner);
@@ -62,12 +63,12 @@ public final class FairShares<K> {
             && bytes <= maxBytes - all.bytes);
   }
 
-  /** Notes an added entry. */
+  /** Records that an entry was added. */
   public void add(K owner, int weight) {
     account(owner, 1, weight);
   }
 
-  /** Notes a removed entry. */
+  /** Records that an entry was removed. */
   public void remove(K owner, int weight) {
     account(owner, -1, -weight);
   }
@@ -81,7 +82,7 @@ public final class FairShares<K> {
     }
   }
 
-  /** The bytes of all entries. */
+  /** Returns the total size of all entries in bytes. */
   public long bytes() {
     return all.bytes;
   }

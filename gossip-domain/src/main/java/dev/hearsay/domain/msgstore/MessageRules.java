@@ -6,31 +6,31 @@ import dev.hearsay.domain.message.SignedMessage;
 import java.util.function.Function;
 
 /**
- * What a store has to know about its messages.
+ * Defines how a store identifies, compares and weighs its messages.
  *
  * @param <K> the type of the keys
  * @param <M> the type of the messages
  */
 public interface MessageRules<K, M> {
 
-  /** The key of a message. A store has one message for each key. */
+  /** Returns the message's key. A store holds one message per key. */
   K keyOf(M message);
 
   /**
-   * Whether {@code fresh} replaces {@code stored}, which has an equal key; otherwise it is
-   * rejected.
+   * Returns whether {@code fresh} replaces {@code stored}, which has the same key. If not, {@code
+   * fresh} is rejected.
    */
   boolean supersedes(M fresh, M stored);
 
-  /** The size of the message in bytes, never negative. */
+  /** Returns the size of the message in bytes, which is never negative. */
   int weigh(M message);
 
   /**
-   * The rules of signed messages: Fabric's comparator decides, and the envelope is the weight
-   * (dissemination §5.1).
+   * Returns the rules for signed messages. Fabric's comparator decides which message wins, and the
+   * weight is the size of the envelope (dissemination §5.1).
    *
-   * @param keyOf usually the author; where a store holds several channels, the author and the
-   *     channel
+   * @param keyOf a function that returns a message's key, which is usually the author, or the
+   *     author and the channel if the store holds several channels
    */
   static <K> MessageRules<K, SignedMessage> signed(Function<SignedMessage, K> keyOf) {
     MessageComparator comparator = new MessageComparator(0);

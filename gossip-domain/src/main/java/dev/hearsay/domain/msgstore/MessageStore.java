@@ -12,14 +12,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest message for each key.
+ * Stores the newest message for each key.
  *
- * <p>A message older than the time to live expires: it is not listed, but older ones are still
- * rejected, until it is removed after twice that time. The owner of the store calls {@link #expire}
- * in each {@link MessageStoreSettings#scanInterval()}.
+ * <p>A message expires when it is older than the time to live. An expired message is no longer
+ * listed, but still causes older messages to be rejected. It is removed after twice the time to
+ * live. The store's owner must call {@link #expire} once per {@link
+ * MessageStoreSettings#scanInterval()}.
  *
- * <p>Limited in count and bytes. If the store is full, expired messages are removed, the oldest
- * first, but never living ones.
+ * <p>The store is limited in count and size. When it is full, expired messages are evicted, oldest
+ * first. Live messages are never evicted.
  *
  * @param <K> the type of the keys
  * @param <M> the type of the messages
@@ -36,16 +37,16 @@ public final class MessageStore<K, M> {
   private long bytes;
   private long expiredBytes;
 
-  /** An empty store. */
+  /** Creates an empty store. */
   public MessageStore(MessageStoreSettings settings, MessageRules<K, M> rules) {
     this(settings, rules, gone -> {});
   }
 
   /**
-   * An empty store.
+   * Creates an empty store with a removal callback.
    *
-   * @param onGone gets each message that was replaced by a newer one or has expired; the store may
-   *     be called from within
+   * @param onGone called with each message that expires or is replaced by a newer one; it may call
+   *     back into the store
    */
   public MessageStore(MessageStoreSettings settings, MessageRules<K, M> rules, Consumer<M> onGone) {
     this.settings = settings;
@@ -53,7 +54,7 @@ public final class MessageStore<K, M> {
     this.onGone = onGone;
   }
 
-  /** Adds a message, unless a stored one rules it out or there is no room. */
+  /** Adds a message, unless a stored message takes precedence or there is no room. */
   public AddResult add(M message, Now now) {
     if (!wouldAccept(message)) {
       return AddResult.REFUSED;
@@ -73,35 +74,38 @@ public final class MessageStore<K, M> {
   }
 
   /**
-   * Whether no stored or expired message rules out {@code message}. There may be no room for it all
-   * the same.
+   * Returns whether no live or expired message takes precedence over {@code message}. This does not
+   * guarantee that there is room for it.
    */
   public boolean wouldAccept(M message) {
     @Nullable Entry<M> stored = find(rules.keyOf(message));
     return stored == null || rules.supersedes(message, stored.message());
   }
 
-  /** The living message with {@code key}. */
+  /** Returns the live message with the given key, if any. */
   public Optional<M> get(K key) {
     return Optional.ofNullable(live.get(key)).map(Entry::message);
   }
 
-  /** The living messages, in the order in which they were added. */
+  /** Returns the live messages in insertion order. */
   public List<M> live() {
     return live.values().stream().map(Entry::message).toList();
   }
 
-  /** The number of living messages. */
+  /** Returns the number of live messages. */
   public int size() {
     return live.size();
   }
 
-  /** The size of all messages in bytes, expired ones included. */
+  /** Returns the total size in bytes of all messages, including expired ones. */
   public long bytes() {
     return bytes;
   }
 
-  /** Removes and returns the message with {@code key}, living or expired. Nobody is told. */
+  /**
+   * Removes and returns the live or expired message with the given key, without invoking the
+   * removal callback.
+   */
   public Optional<M> remove(K key) {
     Optional<M> removed = Optional.ofNullable(find(key)).map(Entry::message);
     forget(key);
@@ -125,7 +129,7 @@ public final class MessageStore<K, M> {
     onGone.accept(entry.message());
   }
 
-  /** The keys of what is older than {@code age}; entries are in the order of their age. */
+  /** Returns the keys of the entries older than {@code age}. The entries must be ordered by age. */
   private List<K> outlived(SequencedMap<K, Entry<M>> entries, Duration age, Now now) {
     return entries.entrySet().stream()
         .takeWhile(entry -> now.since(entry.getValue().addedNanos()).compareTo(age) > 0)
@@ -151,7 +155,10 @@ public final class MessageStore<K, M> {
     }
   }
 
-  /** Whether a message fits beside the living ones, replacing the one with {@code key}. */
+  /**
+   * Returns whether a message fits alongside the live messages if it replaces the one with {@code
+   * key}.
+   */
   private boolean couldFit(K key, Entry<M> fresh) {
     Entry<M> stored = live.get(key);
     int entries = live.size() + (stored == null ? 1 : 0);

@@ -8,24 +8,24 @@ import java.time.Duration;
  * The limits of a message store.
  *
  * @param maxEntries the maximum number of messages, including expired ones
- * @param maxBytes the maximum size of all messages, including expired ones
- * @param ttl a message expires after this time, and is removed after twice this time; {@link
- *     #FOREVER} for never
+ * @param maxBytes the maximum total size of the messages, including expired ones
+ * @param ttl the time after which a message expires, or {@link #FOREVER} to disable expiration; a
+ *     message is removed after twice this time
  */
 public record MessageStoreSettings(int maxEntries, long maxBytes, Duration ttl) {
 
-  /** Messages do not expire. */
+  /** The time to live for messages that never expire. */
   public static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
 
   private static final int SCANS_PER_TTL = 100;
 
-  /** About 146 years, so that twice the time still fits into a {@code long} of nanoseconds. */
+  /** About 146 years, so that twice the duration in nanoseconds still fits in a {@code long}. */
   private static final Duration MAX_TTL = Duration.ofNanos(Long.MAX_VALUE / 2);
 
   /**
-   * Checks the values.
+   * Validates the limits.
    *
-   * @throws IllegalArgumentException naming the invalid value
+   * @throws IllegalArgumentException if a value is invalid; the message identifies the value
    */
   public MessageStoreSettings {
     Require.positive("maxEntries", maxEntries);
@@ -38,17 +38,17 @@ public record MessageStoreSettings(int maxEntries, long maxBytes, Duration ttl) 
         "be FOREVER, or at most " + MAX_TTL);
   }
 
-  /** Limits without expiry. */
+  /** Returns settings for a store whose messages never expire. */
   public static MessageStoreSettings withoutExpiry(int maxEntries, long maxBytes) {
     return new MessageStoreSettings(maxEntries, maxBytes, FOREVER);
   }
 
-  /** Whether messages expire. */
+  /** Returns whether messages expire. */
   public boolean expires() {
     return !ttl.equals(FOREVER);
   }
 
-  /** How often {@code expire} should be called: a hundred times per time to live. */
+  /** Returns how often {@code expire} should be called, which is 100 times per time to live. */
   public Duration scanInterval() {
     return ttl.dividedBy(SCANS_PER_TTL);
   }

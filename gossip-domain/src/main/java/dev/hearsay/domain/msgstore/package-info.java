@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Stores of messages: bounded, expiring, indexed by what identifies a message (dissemination §5).
+ * Bounded, expiring message stores, indexed by message identity (dissemination §5).
  *
- * <p>{@link dev.hearsay.domain.msgstore.MessageStore} keeps the newest message for each key; {@link
- * dev.hearsay.domain.msgstore.BlockWindow} keeps the newest blocks of a channel; {@link
- * dev.hearsay.domain.msgstore.FairShares} divides limited room among those who use it.
+ * <p>{@link dev.hearsay.domain.msgstore.MessageStore} keeps the newest message for each key. {@link
+ * dev.hearsay.domain.msgstore.BlockWindow} keeps a channel's newest blocks. {@link
+ * dev.hearsay.domain.msgstore.FairShares} divides limited capacity among its users.
  */
 @InternalApi
 @NullMarked

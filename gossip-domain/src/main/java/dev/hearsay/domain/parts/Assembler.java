@@ -26,19 +26,20 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
- * The member's side: holds a {@link PartialBlock} for each announced block that this node needs.
+ * The receiving side of the protocol. It holds a {@link PartialBlock} for each announced block that
+ * this node needs.
  *
  * <pre>
  *   announced ─┬→ open ─┬─ all parts arrived ───────────┬→ finished (acknowledged)
- *              │        ├─ the block came another way ──┤
+ *              │        ├─ block arrived another way ───┤
  *              │        ├─ evicted to free memory ──────┘
  *              │        └─ expired → forgotten
  *              └→ not needed (acknowledged)
  * </pre>
  *
- * <p>A node relays only blocks that it also assembles. If such a block does not turn out valid,
- * that counts against the source's {@link Reputation}. If the parts exceed the memory limit, the
- * source that uses the most loses its newest block, so one source cannot crowd out another.
+ * <p>A node relays only blocks that it also assembles. If such a block does not turn out to be
+ * valid, the source's {@link Reputation} suffers. If the parts exceed the memory limit, the newest
+ * block of the source that uses the most memory is evicted, so one source cannot crowd out another.
  */
 final class Assembler {
 
@@ -56,10 +57,16 @@ final class Assembler {
   private final FairShares<PkiId> quotas =
       new FairShares<>(MAX_OPEN, MAX_OPEN_PER_SOURCE, MAX_ANNOUNCEMENT_BYTES);
 
-  /** Kept to forward parts that are dealt again, and to recognize late parts. */
+  /**
+   * Finished blocks, kept in order to forward parts that are dealt again and to recognize late
+   * parts.
+   */
   private final Map<Manifest, PartialBlock> finished = BoundedCollections.map(MAX_FINISHED);
 
-  /** Recently completed blocks. Another source keeps yielding while they are being verified. */
+  /**
+   * Recently completed blocks. If this node is also their source, it keeps yielding while they are
+   * being verified.
+   */
   private final Map<Long, PartialBlock> completed = BoundedCollections.map(MAX_FINISHED);
 
   private final Set<Manifest> unneeded = BoundedCollections.set(MAX_FINISHED);
@@ -78,7 +85,7 @@ final class Assembler {
     this.maxBytes = maxBytes;
   }
 
-  /** Whether the signature of a manifest was verified before. */
+  /** Returns whether the manifest's signature has already been verified. */
   boolean knows(Manifest manifest) {
     return find(manifest).isPresent() || unneeded.contains(manifest);
   }
@@ -96,7 +103,10 @@ final class Assembler {
 
   // ---- authenticated messages
 
-  /** Opens a partial block for a new manifest, or acknowledges a block that this node has. */
+  /**
+   * Opens a partial block for a new manifest, or acknowledges the block if this node already has
+   * it.
+   */
   void begin(Announcement announcement, Reachable source, Now now) {
     Manifest manifest = announcement.manifest();
     PartialBlock partial = new PartialBlock(services, announcement, source, now);
@@ -196,7 +206,7 @@ final class Assembler {
     return next != null && next.getValue().hasStarted();
   }
 
-  /** A source that has yielded to another source is not to blame. */
+  /** Abandons an expired block. The source is not blamed if it yielded to another source. */
   private void abandon(PartialBlock partial, Now now) {
     Manifest manifest = partial.manifest();
     close(partial);
@@ -244,7 +254,7 @@ final class Assembler {
     return open.isEmpty();
   }
 
-  /** Whether the parts of a block are expected from a reliable source. */
+  /** Returns whether the block's parts are expected from a reliable source. */
   boolean expects(long number) {
     return open.values().stream()
         .map(all -> all.get(number))
@@ -255,7 +265,7 @@ final class Assembler {
     return partial.isPromised() && reputation.isReliable(partial.manifest().source());
   }
 
-  /** The open or just completed copies of a block, from reliable sources. */
+  /** Returns the open and recently completed copies of a block that come from reliable sources. */
   Stream<PartialBlock> reliableCopiesOf(long number, Now now) {
     return Stream.concat(open.values().stream(), Stream.of(completed))
         .filter(all -> all.containsKey(number))

@@ -25,10 +25,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Sends and receives the large blocks of one channel in parts.
+ * Sends and receives a channel's large blocks in parts.
  *
- * <p>It does not verify blocks, and does not promise that a block arrives: its {@link Owner}
- * verifies what was assembled, and fetches what was abandoned. Owned by the node loop. Block
+ * <p>This class does not verify blocks, and does not guarantee that a block arrives. Its {@link
+ * Owner} verifies assembled blocks and fetches abandoned ones. Owned by the node loop. Block
  * numbers are unsigned.
  */
 public final class BlockParts {
@@ -38,22 +38,25 @@ public final class BlockParts {
 
   private static final int REMEMBERED = 1_024;
 
-  /** The only timer of this class. */
+  /** The only timer that this class uses. */
   public record Tick() {}
 
-  /** The blocks of the channel. */
+  /** The component that manages the channel's blocks. */
   public interface Owner {
 
-    /** Whether this node has a block, or has given it up. */
+    /** Returns whether this node already has the block or has skipped it. */
     boolean isPast(long number);
 
     /**
-     * All parts have arrived. If the owner verifies the block, it reports {@link #valid} or {@link
-     * #invalid}.
+     * Called when all parts of a block have arrived. If the owner verifies the block, it reports
+     * the result by calling {@link #valid} or {@link #invalid}.
      */
     void assembled(SignedMessage block, PkiId source, Now now);
 
-    /** A block that was {@linkplain #isInTransit in transit} will not arrive in parts. */
+    /**
+     * Called when a block that was {@linkplain #isInTransit in transit} will not arrive in parts
+     * after all.
+     */
     void abandoned(Now now);
   }
 
@@ -67,16 +70,17 @@ public final class BlockParts {
   /** The blocks that this node has offered or assembled. */
   private final Set<Long> split = BoundedCollections.set(REMEMBERED);
 
-  /** The valid blocks that other sources have spread. */
+  /** The valid blocks that other sources have distributed. */
   private final Set<Long> assembled = BoundedCollections.set(REMEMBERED);
 
   private boolean isTicking;
 
   /**
-   * No block is in progress.
+   * Creates an instance with no blocks in progress.
    *
-   * @param maxBlockBytes the size of the largest block
-   * @param maxBufferedBytes the limit for incomplete blocks, unless the largest block needs more
+   * @param maxBlockBytes the maximum size of a block
+   * @param maxBufferedBytes the memory limit for incomplete blocks, which is raised to {@code
+   *     maxBlockBytes} if it is lower
    */
   public BlockParts(
       ChannelId channel,
@@ -103,7 +107,9 @@ public final class BlockParts {
     return dealer.isQueued(number);
   }
 
-  /** Whether a message belongs to this protocol, although its content is that of a pull. */
+  /**
+   * Returns whether a message belongs to this protocol, even though it looks like a pull message.
+   */
   public static boolean isPartMessage(GossipMessage message) {
     return PartCodec.isPartMessage(message);
   }
@@ -111,11 +117,13 @@ public final class BlockParts {
   // ---- as a source
 
   /**
-   * Splits a valid block that starts at this node, if it is large and at least half of the prefix
-   * tree accepts parts. Otherwise the tree has to carry the whole block anyway.
+   * Splits a valid block that enters the prefix tree at this node, provided that the block is large
+   * and at least half of the tree accepts parts. With fewer such members, the tree has to carry the
+   * whole block anyway.
    *
-   * @param from the peer outside of the tree that pushed it; {@link PkiId#NONE} if it was published
-   * @param treeSize how many other members the prefix tree has
+   * @param from the peer outside the tree that pushed the block, or {@link PkiId#NONE} if this node
+   *     published it
+   * @param treeSize the number of other members in the prefix tree
    */
   public void offer(SignedMessage block, long number, PkiId from, int treeSize, Now now) {
     if (block.envelope().payload().length() < SlowLink.LARGE_BYTES || assembled.contains(number)) {
@@ -140,9 +148,9 @@ public final class BlockParts {
   // ---- inputs
 
   /**
-   * Handles a pull message of an eligible member if it belongs to this protocol.
+   * Handles a pull message from an eligible member if it belongs to this protocol.
    *
-   * @return false if it is a real pull message
+   * @return false if it is a regular pull message
    */
   public boolean receive(ReceivedMessage received, Now now) {
     if (!isPartMessage(received.signed().message())) {
@@ -167,7 +175,7 @@ public final class BlockParts {
     advance(now);
   }
 
-  /** An assembled block has passed verification. */
+  /** Records that an assembled block passed verification. */
   public void valid(long number, PkiId source) {
     split.add(number);
     assembled.add(number);
@@ -175,12 +183,12 @@ public final class BlockParts {
     dealer.spreadByOther(number);
   }
 
-  /** An assembled block has failed verification. */
+  /** Records that an assembled block failed verification. */
   public void invalid(PkiId source, Now now) {
     reputation.sentInvalidBlock(source, now);
   }
 
-  /** The timer is due. */
+  /** Handles the timer by checking deadlines and send queues. */
   public void tick(Now now) {
     isTicking = false;
     assembler.check(now);
@@ -195,7 +203,7 @@ public final class BlockParts {
     }
   }
 
-  /** Drops all blocks in progress. The owner passes no input afterward. */
+  /** Drops all blocks in progress. The owner must not pass any further input. */
   public void stop() {
     dealer.stop();
     assembler.stop();
@@ -203,17 +211,17 @@ public final class BlockParts {
 
   // ---- queries
 
-  /** Whether a block is arriving in parts, so that fetching it would be wasteful. */
+  /** Returns whether a block is arriving in parts, in which case fetching it would be wasteful. */
   public boolean isInTransit(long number) {
     return assembler.expects(number);
   }
 
-  /** Whether this node is about to send, or is sending, the parts of a block to a peer. */
+  /** Returns whether this node is sending, or is about to send, the block's parts to the peer. */
   public boolean isSending(PkiId peer, long number) {
     return dealer.isDealing(number) && recipientsOf(number).contains(peer);
   }
 
-  /** The members that get a block in parts; empty if the block travels whole. */
+  /** Returns the members that receive the block in parts, or an empty set if it is sent whole. */
   public Set<PkiId> recipientsOf(long number) {
     return split.contains(number)
         ? services.peers().members().stream()
@@ -222,12 +230,12 @@ public final class BlockParts {
         : Collections.emptySet();
   }
 
-  /** The bytes of the blocks that wait to be dealt, counted once for each member. */
+  /** Returns the size in bytes of the blocks waiting to be dealt, counted once per member. */
   public long backlogBytes() {
     return dealer.backlogBytes();
   }
 
-  /** How full the queue and the buffer are. */
+  /** Returns the resource usage of the outgoing queue and the assembly buffer. */
   public List<ResourceUsage> fills() {
     return List.of(dealer.fill(), assembler.fill());
   }

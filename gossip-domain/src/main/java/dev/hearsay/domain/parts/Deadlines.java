@@ -6,26 +6,30 @@ import dev.hearsay.domain.time.SlowLink;
 import java.time.Duration;
 
 /**
- * Decides when the missing parts of one block are late, and when to give up on the block.
+ * Decides when the missing parts of a block are late, and when to give up on the block.
  *
- * <p>No bandwidth is configured or measured. The relays are compared with each other instead. The
- * baseline is the time from the first part until half of the shares are complete. After that, the
- * other shares are late if
+ * <p>Bandwidth is neither configured nor measured. Instead, the relays are compared with each
+ * other. The baseline is the time from the first part until half of the shares are complete. After
+ * that, the remaining shares are late if:
  *
  * <ul>
- *   <li>no part arrives for 40% of the baseline, which detects a dead or lying relay; or
- *   <li>they are not complete after 70% of it, which detects a slow relay. In a stream, links drift
- *       further apart and a needless repair costs throughput, so they get twice as long.
+ *   <li>no part arrives for 40% of the baseline, which indicates a dead or malicious relay; or
+ *   <li>they are still incomplete after 70% of the baseline, which indicates a slow relay. This
+ *       allowance is doubled during a stream of blocks, because links drift further apart and
+ *       unnecessary repairs cost throughput.
  * </ul>
  *
- * <p>Without a baseline, parts are late after {@link Layout#longestGap}.
+ * <p>Until there is a baseline, parts are late after {@link Layout#longestGap}.
  */
 final class Deadlines {
 
-  /** Delays in scheduling and on the network make a shorter baseline meaningless. */
+  /** The minimum baseline. Scheduling and network delays would make a shorter one meaningless. */
   private static final long MIN_BASELINE_NANOS = Duration.ofMillis(250).toNanos();
 
-  /** Small blocks overlap when nodes are short of CPU time, and repairs would make that worse. */
+  /**
+   * The minimum baseline during a stream. Small blocks overlap when nodes are short of CPU time,
+   * and repairs would make that worse.
+   */
   private static final long MIN_STREAM_BASELINE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final int SILENT_PERCENT = 40;
@@ -37,7 +41,7 @@ final class Deadlines {
   private final Duration longestGap;
   private long firstPartNanos;
 
-  /** 0 until half of the shares are complete. */
+  /** The baseline, or 0 until half of the shares are complete. */
   private long baselineNanos;
 
   private long slowSinceNanos;
@@ -72,9 +76,9 @@ final class Deadlines {
   }
 
   /**
-   * This block may be queued behind an earlier block of its source, so it is not late yet. The
-   * exception is an earlier block in repair: a failed relay delays all blocks in flight, and their
-   * repairs should not wait for each other.
+   * Extends the deadlines, because this block may be queued behind an earlier block from the same
+   * source. The exception is when the earlier block is being repaired. A failed relay delays all
+   * blocks in flight, and their repairs should not wait for each other.
    */
   void partOfEarlierBlockArrived(Deadlines earlier, int bytes, Now now) {
     postponeGivingUp(bytes, now);
@@ -85,13 +89,14 @@ final class Deadlines {
   }
 
   /**
-   * A part earns only the time that it takes on a slow link, so a trickle of parts is not enough.
+   * Postpones expiry by only the time that the part would take on a slow link, so that a trickle of
+   * parts cannot keep a block open.
    */
   private void postponeGivingUp(int bytes, Now now) {
     giveUpNanos = Math.min(giveUpNanos + SlowLink.timeFor(bytes).toNanos(), latestGiveUpNanos(now));
   }
 
-  /** The missing parts were requested. The next request waits longer. */
+  /** Records that the missing parts were requested, and backs off before the next request. */
   void requested(Now now) {
     silentSinceNanos = now.elapsedNanos();
     if (baselineNanos > 0) {
@@ -102,9 +107,9 @@ final class Deadlines {
   // ---- queries
 
   /**
-   * Whether it is time to request the missing parts.
+   * Returns whether it is time to request the missing parts.
    *
-   * @param isInStream whether the parts of a later block are arriving too
+   * @param isInStream whether parts of a later block are also arriving
    */
   boolean isLate(boolean isInStream, Now now) {
     long baseline = isInStream ? Math.max(baselineNanos, MIN_STREAM_BASELINE_NANOS) : baselineNanos;

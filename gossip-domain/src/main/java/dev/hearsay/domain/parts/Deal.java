@@ -22,21 +22,28 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * One block that this node is dealing: sends each relay its share, and repairs missing parts.
+ * One block that this node is dealing. It sends each relay its share and repairs missing parts.
  *
- * <p>If a relay fails, every member is missing its share, and answering each of them would cost the
- * source almost another copy of the block. So a missing part is dealt again, to another relay. A
- * member gets it directly only if that has not helped, or if most members already have the block.
+ * <p>If a relay fails, every member is missing that relay's share, and answering each member would
+ * cost the source almost another full copy of the block. A missing part is therefore dealt again,
+ * to a different relay. It is sent directly to a member only if that did not help, or if most
+ * members already have the block.
  */
 final class Deal {
 
-  /** Requests that arrive closer together have waited in a queue, and are ignored. */
+  /**
+   * The minimum gap between a member's requests. Requests that arrive closer together were held up
+   * in a queue, and are ignored.
+   */
   private static final Duration MIN_REQUEST_GAP = Duration.ofMillis(50);
 
-  /** One member cannot get a relay blamed. */
+  /**
+   * The number of members that must request a part before its relay is blamed, so that a single
+   * member cannot frame a relay.
+   */
   private static final int WITNESSES = 2;
 
-  /** A block whose manifest is signed. */
+  /** A block whose manifest has been signed. */
   record Prepared(Announcement announcement, Bytes whole, MerkleTree tree) {}
 
   private record Outgoing(int index, boolean isDealt) {}
@@ -44,14 +51,14 @@ final class Deal {
   private static final class Recipient {
     private final Reachable member;
 
-    /** The parts that wait for room in the member's send queue. */
+    /** The parts waiting for room in the member's send queue. */
     private final Deque<Outgoing> outbox = new ArrayDeque<>();
 
     private final BitSet requested = new BitSet();
     private long requestedNanos;
     private int sentDirectly;
 
-    /** How many parts of its share did not reach the others. */
+    /** The number of parts in this member's share that did not reach the other members. */
     private int notRelayed;
 
     Recipient(Reachable member, Now now) {
@@ -67,15 +74,15 @@ final class Deal {
   private final List<Recipient> relays;
   private final Set<PkiId> acknowledged = new HashSet<>();
 
-  /** How many members have requested each part. */
+  /** For each part, the number of members that have requested it. */
   private final int[] requesters;
 
   private int nextSubstitute;
 
   /**
-   * Assigns the parts. Nothing is sent before {@link #send}.
+   * Assigns the parts to relays. Nothing is sent until {@link #send} is called.
    *
-   * @param relays some of the members, at least one
+   * @param relays a non-empty subset of the members
    */
   Deal(
       PartServices services,
@@ -94,7 +101,10 @@ final class Deal {
     }
   }
 
-  /** If there are fewer relays than shares, all relays divide the remaining shares. */
+  /**
+   * Returns the relay for a part. If there are more shares than relays, the extra shares are spread
+   * across all relays.
+   */
   private Recipient relayOf(int index) {
     int share = layout.shareOf(index);
     int round = index / layout.shares();
@@ -105,7 +115,7 @@ final class Deal {
     return block.announcement().manifest();
   }
 
-  /** Sends as many parts as the send queues have room for; returns whether it sent any. */
+  /** Sends as many parts as the send queues have room for, and returns whether any were sent. */
   boolean send(Now now) {
     boolean hasSent = false;
     for (Recipient to : recipients.values()) {
@@ -126,7 +136,10 @@ final class Deal {
 
   // ---- acknowledgments
 
-  /** A member needs no more parts; returns whether that is news. */
+  /**
+   * Records that a member needs no more parts, and returns whether this is its first
+   * acknowledgment.
+   */
   boolean acknowledge(PkiId member) {
     return recipients.containsKey(member) && acknowledged.add(member);
   }
@@ -142,7 +155,7 @@ final class Deal {
   // ---- repair
 
   /**
-   * Schedules the parts that a member is missing, unless the source itself is behind with that
+   * Schedules the parts that a member is missing, unless this node still has unsent parts for that
    * member.
    *
    * @param onFailedRelay called once for each relay that failed to forward most of its share
@@ -172,7 +185,10 @@ final class Deal {
     }
   }
 
-  /** A member gets at most one extra copy of the block. */
+  /**
+   * Queues a part for direct delivery. A member receives at most one extra copy of the block this
+   * way.
+   */
   private void sendDirectly(int index, Recipient to) {
     if (to.sentDirectly < layout.parts()) {
       to.sentDirectly++;
@@ -192,7 +208,10 @@ final class Deal {
     }
   }
 
-  /** The relays that are not responsible for a missing part; all relays if few of them are left. */
+  /**
+   * Returns the relays that are not responsible for any missing part, or all relays if too few
+   * remain.
+   */
   private List<Recipient> substitutesFor(BitSet missing) {
     List<Recipient> others = new ArrayList<>(relays);
     for (int index = missing.nextSetBit(0); index >= 0; index = missing.nextSetBit(index + 1)) {

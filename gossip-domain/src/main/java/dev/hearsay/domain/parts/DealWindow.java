@@ -14,11 +14,11 @@ import java.util.List;
  * The blocks that this node has started to deal, and the flow control for starting more.
  *
  * <p>A block is in flight until half of the members have acknowledged it, so a minority of slow or
- * dead members does not hold up the others. After that, it is kept for a while for repairs.
+ * dead members does not hold up the others. After that, it is kept for a while to serve repairs.
  */
 final class DealWindow {
 
-  /** The window has two blocks, or up to this many bytes if that is more. */
+  /** The size of the window in bytes. Two blocks may be in flight even if they exceed it. */
   private static final int WINDOW_BYTES = 2 << 20;
 
   private static final int MAX_IN_FLIGHT = 32;
@@ -31,7 +31,7 @@ final class DealWindow {
     private final long turn;
     private boolean isInFlight = true;
 
-    /** When it was last in flight, or last sent a part. */
+    /** The last time that the block was in flight or one of its parts was sent. */
     private long activeNanos;
 
     Started(Deal deal, long turn) {
@@ -46,13 +46,13 @@ final class DealWindow {
   private final RelaySelector relayChoice = new RelaySelector();
   private final List<Started> started = new ArrayList<>();
 
-  /** When any part was last sent, or any block acknowledged. */
+  /** The last time that any part was sent or any block was acknowledged. */
   private long progressNanos;
 
   /**
-   * An empty window.
+   * Creates an empty window.
    *
-   * @param maxBytes how many bytes of parts a member buffers
+   * @param maxBytes the number of bytes of parts that a member can buffer
    */
   DealWindow(PartServices services, long maxBytes) {
     this.services = services;
@@ -72,7 +72,7 @@ final class DealWindow {
     return blocks.stream().mapToLong(each -> each.layout.size()).sum();
   }
 
-  /** Starts to deal a block to at least one member. */
+  /** Starts dealing a block to one or more members. */
   void start(Deal.Prepared block, List<Reachable> members, Now now) {
     Deal deal = new Deal(services, block, members, relayChoice.next(members), now);
     started.add(new Started(deal, relayChoice.turn()));
@@ -100,7 +100,7 @@ final class DealWindow {
     services.rejections().add(Rejection.PARTS_NOT_RELAYED, relay, block.deal.manifest().block());
   }
 
-  /** Sends what the queues have room for, oldest block first, and retires blocks. */
+  /** Sends as much as the queues have room for, oldest block first, and retires finished blocks. */
   void advance(Now now) {
     for (Started each : started) {
       boolean hasSent = each.deal.send(now);
@@ -118,7 +118,10 @@ final class DealWindow {
     dropExcess();
   }
 
-  /** If most members never answer, the window moves on for the sake of the others. */
+  /**
+   * Returns whether progress has stalled. If most members never answer, the window advances anyway
+   * for the sake of the others.
+   */
   private boolean isStuck(Layout layout, Now now) {
     return now.hasPassed(
         layout.longestGap().plus(SlowLink.timeFor(layout.size() / 4)), progressNanos);

@@ -21,27 +21,29 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source's side: queues blocks, announces them, and starts them when the {@link DealWindow} has
- * room. Above the capacity of the network, blocks wait here, where they slow the publisher down.
+ * The sending side of the protocol. It queues blocks, announces them, and starts dealing them when
+ * the {@link DealWindow} has room. If blocks are published faster than the network can carry them,
+ * they wait here, which slows down the publisher.
  *
- * <p>Several sources may have the same block. A block yields to a source that announced it first or
- * is already sending it. If two sources announce it at the same time, the lower PKI-ID deals.
+ * <p>Several sources may have the same block. This node yields to a source that announced the block
+ * first or is already sending it. If two sources announce it at the same time, the source with the
+ * lower PKI-ID deals it.
  */
 final class Dealer {
 
   private static final int MAX_QUEUED = 256;
 
-  /** How long the announcement of another source may take to arrive. */
+  /** How long to wait for a competing announcement from another source. */
   private static final Duration CONTEST = Duration.ofMillis(150);
 
-  /** A backlog beyond any limit that a publisher may have. */
+  /** A backlog size that exceeds any limit a publisher might have. */
   private static final long CONGESTED = 1L << 48;
 
   /**
    * A block to deal.
    *
-   * @param from the peer that pushed it; {@link PkiId#NONE} if it was published here
-   * @param members how many members are expected to need it; at least one
+   * @param from the peer that pushed the block, or {@link PkiId#NONE} if this node published it
+   * @param members the number of members that are expected to need the block, at least one
    */
   record Block(SignedMessage message, long number, PkiId from, int members) {
 
@@ -53,10 +55,12 @@ final class Dealer {
   private static final class Queued {
     private final Block block;
 
-    /** Members that have answered the announcement with the news that they have the block. */
+    /**
+     * The members that responded to the announcement by saying that they already have the block.
+     */
     private final Set<PkiId> acknowledged = new HashSet<>();
 
-    /** Null until the block is announced. */
+    /** The signed block, or null until the block is announced. */
     private Deal.@Nullable Prepared prepared;
 
     private long announcedNanos;
@@ -75,16 +79,16 @@ final class Dealer {
   private boolean isSigning;
 
   /**
-   * Whether to wait for competing announcements. That is so for the first block, when nothing is
-   * known, and after hearing from a lower PKI-ID. A sole source does not wait.
+   * Whether to wait for competing announcements. This is true for the first block, when nothing is
+   * known yet, and after an announcement from a lower PKI-ID. A sole source does not wait.
    */
   private boolean isContested = true;
 
   /**
-   * A dealer without blocks.
+   * Creates a dealer with no blocks.
    *
-   * @param maxBytes how many bytes of parts a member buffers
-   * @param pushWhole takes a block whose manifest cannot be signed
+   * @param maxBytes the number of bytes of parts that a member can buffer
+   * @param pushWhole the fallback for a block whose manifest cannot be signed
    */
   Dealer(
       PartServices services, Assembler assembler, long maxBytes, BiConsumer<Block, Now> pushWhole) {
@@ -112,7 +116,7 @@ final class Dealer {
     }
   }
 
-  /** Another source has announced a block. */
+  /** Records that another source has announced a block. */
   void announcedBy(PkiId source) {
     isContested |= precedesSelf(source);
   }
@@ -121,7 +125,7 @@ final class Dealer {
     return source.compareTo(services.peers().self()) < 0;
   }
 
-  /** Another source has spread a valid block, so this node does not need to. */
+  /** Dequeues a block because another source has already distributed a valid copy. */
   void spreadByOther(long number) {
     queue.remove(number);
   }
@@ -141,7 +145,7 @@ final class Dealer {
 
   // ---- progress
 
-  /** Does everything that is possible now. */
+  /** Sends, starts and signs as many blocks as currently possible. */
   void advance(Now now) {
     if (isIdle()) {
       return;
@@ -153,7 +157,7 @@ final class Dealer {
       }
       start(next, next.prepared, now);
     }
-    // One signature at a time, so that heartbeats do not wait behind many.
+    // Request one signature at a time, so that heartbeats do not queue up behind many manifests.
     if (!isSigning) {
       queue.values().stream()
           .filter(queued -> queued.prepared == null && !yields(queued, now))
@@ -207,7 +211,10 @@ final class Dealer {
         && !yields(queued, now);
   }
 
-  /** Whether another source takes precedence. A much larger block cannot be the same block. */
+  /**
+   * Returns whether another source takes precedence. Much larger blocks are ignored, because they
+   * cannot be the same block.
+   */
   private boolean yields(Queued queued, Now now) {
     return assembler
         .reliableCopiesOf(queued.block.number(), now)
@@ -240,7 +247,7 @@ final class Dealer {
     return queue.containsKey(number);
   }
 
-  /** Whether a block is queued or in flight. */
+  /** Returns whether a block is queued or in flight. */
   boolean isDealing(long number) {
     return isQueued(number) || window.isInFlight(number);
   }
@@ -249,7 +256,10 @@ final class Dealer {
     return queue.values().stream().mapToLong(queued -> queued.block.whole().length()).sum();
   }
 
-  /** The bytes of the queued blocks, once for each member; huge when the queue is half full. */
+  /**
+   * Returns the size of the queued blocks, counted once per member, or a huge value if the queue is
+   * at least half full.
+   */
   long backlogBytes() {
     return 2 * queue.size() >= MAX_QUEUED || 2 * queuedBytes() >= maxQueuedBytes
         ? CONGESTED

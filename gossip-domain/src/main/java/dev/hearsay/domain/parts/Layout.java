@@ -8,26 +8,30 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * How a block is split: into parts of almost equal length, which are dealt into shares like cards.
+ * Describes how a block is split into parts of almost equal length, which are dealt into shares
+ * like playing cards.
  *
- * @param size the bytes of the message that contains the block
- * @param shares how many relays forward parts
- * @param rounds how many parts each share has; one round deals one part to each share
+ * @param size the size in bytes of the message that contains the block
+ * @param shares the number of relays that forward parts
+ * @param rounds the number of parts in each share; each round deals one part to every share
  */
 record Layout(int size, int shares, int rounds) {
 
   static final int MIN_PART_BYTES = 4 * 1024;
   static final int MAX_PART_BYTES = 64 * 1024;
 
-  /** A relay starts after one round, so a block takes 1 + 1/rounds times as long as one copy. */
+  /**
+   * The preferred number of rounds. A relay starts forwarding after one round, so distributing a
+   * block takes 1 + 1/rounds times as long as sending one copy.
+   */
   private static final int PREFERRED_ROUNDS = 4;
 
   private static final Duration JITTER = Duration.ofMillis(500);
   private static final Duration MAX_GAP = Duration.ofSeconds(5);
 
   /**
-   * The layout for the given number of members. If the parts would be too small, only some members
-   * relay.
+   * Returns the layout for the given number of members. If the parts would be too small, only some
+   * of the members act as relays.
    */
   static Layout of(int size, int members) {
     int shares = Math.clamp(size / MIN_PART_BYTES, 1, members);
@@ -37,7 +41,9 @@ record Layout(int size, int shares, int rounds) {
     return new Layout(size, shares, Math.max(needed, preferred));
   }
 
-  /** Whether the parts have a permitted length. The other methods require that. */
+  /**
+   * Returns whether the part length is within the limits. The other methods require a valid layout.
+   */
   boolean isValid() {
     long parts = (long) shares * rounds;
     return shares > 0
@@ -70,7 +76,10 @@ record Layout(int size, int shares, int rounds) {
     return whole.slice(offsetOf(index), lengthOf(index));
   }
 
-  /** The longest normal gap between two parts: the time for one round on a slow link, up to 5 s. */
+  /**
+   * Returns the longest normal gap between two parts, which is the time for one round on a slow
+   * link, capped at 5 s.
+   */
   Duration longestGap() {
     Duration gap = JITTER.plus(SlowLink.timeFor(size / rounds));
     return gap.compareTo(MAX_GAP) < 0 ? gap : MAX_GAP;

@@ -5,18 +5,18 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 
 /**
- * What a source states and signs about a block that it splits.
+ * A source's signed description of a block that it splits.
  *
- * <p>The orderers' signature covers only the whole block, so it cannot authenticate a part. A part
- * that does not match the manifest is the fault of its sender. If all parts match and the block is
- * invalid, that is the fault of the source.
+ * <p>The orderers' signature covers only the whole block, so it cannot authenticate a part. If a
+ * part does not match the manifest, its sender is at fault. If all parts match but the block is
+ * invalid, the source is at fault.
  *
- * @param number the block number, unsigned
+ * @param number the unsigned block number
  * @param root the root of the {@link MerkleTree} of the parts
  */
 record Manifest(long number, PkiId source, Bytes root, Layout layout) {
 
-  /** Whether these bytes are the part at {@code index}. */
+  /** Returns whether the given bytes are the part at {@code index}. */
   boolean covers(int index, Bytes part, Bytes proof) {
     return index >= 0
         && index < layout.parts()
@@ -24,7 +24,7 @@ record Manifest(long number, PkiId source, Bytes root, Layout layout) {
         && MerkleTree.proves(root, layout.parts(), index, part, proof);
   }
 
-  /** The block, for a log. */
+  /** Returns a description of the block for log messages. */
   String block() {
     return "block " + Long.toUnsignedString(number);
   }

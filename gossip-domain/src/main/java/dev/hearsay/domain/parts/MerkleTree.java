@@ -29,7 +29,7 @@ final class MerkleTree {
   private static final byte LEAF = 0;
   private static final byte INNER = 1;
 
-  /** The leaves first, and the root last. */
+  /** The levels of the tree, from the leaves to the root. */
   private final List<List<Bytes>> levels = new ArrayList<>();
 
   MerkleTree(List<Bytes> parts) {
@@ -52,7 +52,7 @@ final class MerkleTree {
     return levels.getLast().getFirst();
   }
 
-  /** The siblings on the path from a part to the root, concatenated. */
+  /** Returns the concatenated sibling hashes on the path from a part to the root. */
   Bytes proofOf(int index) {
     List<Bytes> siblings = new ArrayList<>();
     for (int height = 0; height < levels.size(); height++) {
@@ -64,7 +64,10 @@ final class MerkleTree {
     return Bytes.concat(siblings);
   }
 
-  /** Whether {@code part} is the one at {@code index} of the {@code count} parts under a root. */
+  /**
+   * Returns whether the proof shows that {@code part} is at {@code index} among the {@code count}
+   * parts under the root.
+   */
   static boolean proves(Bytes root, int count, int index, Bytes part, Bytes proof) {
     Bytes hash = hash(LEAF, part);
     int used = 0;

@@ -20,18 +20,18 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Lets only authentic announcements and parts reach the {@link Assembler}.
+ * Ensures that only authentic announcements and parts reach the {@link Assembler}.
  *
  * <p>A part must match its manifest, and the manifest must be signed by a member. The signature is
- * verified once for each block, outside of the node loop. The few parts that arrive in the meantime
- * wait for the result, within a limit for each sender.
+ * verified once per block, outside the node loop. The few parts that arrive in the meantime wait
+ * for the result, up to a per-sender limit.
  */
 final class PartAuthenticator {
 
   private static final int MAX_WAITING = 4_096;
   private static final int MAX_WAITING_BYTES = 16 << 20;
 
-  /** An announcement or a part. */
+  /** An announcement or part that is waiting for its manifest to be verified. */
   private record Waiting(PartMessage message, PkiId from, int weight) {}
 
   private final PartServices services;
@@ -41,9 +41,9 @@ final class PartAuthenticator {
   private final FairShares<PkiId> quotas = new FairShares<>(MAX_WAITING, MAX_WAITING_BYTES);
 
   /**
-   * An authenticator without pending checks.
+   * Creates an authenticator with no pending checks.
    *
-   * @param onVerified called after the assembler has seen a new manifest
+   * @param onVerified called after a new manifest has been passed to the assembler
    */
   PartAuthenticator(
       PartServices services, Assembler assembler, BiConsumer<Manifest, Now> onVerified) {

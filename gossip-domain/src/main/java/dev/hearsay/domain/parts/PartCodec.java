@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Carries a {@link PartMessage} in a pull message, so that every codec and transport can send it.
- * The outer nonce, which is 0 in a real pull, tells the kinds apart.
+ * Wraps a {@link PartMessage} in a pull message, so that every codec and transport can send it. The
+ * outer nonce, which is 0 in a regular pull message, identifies the kind of message.
  */
 final class PartCodec {
 
@@ -34,7 +34,7 @@ final class PartCodec {
 
   private static final int LAYOUT_BYTES = 3 * Integer.BYTES;
 
-  /** More than the fields of a manifest need, with the longest channel name. */
+  /** An upper bound on the size of a manifest's fields, even with the longest channel name. */
   private static final int MAX_MANIFEST_BYTES = 512;
 
   private final ChannelId channel;
@@ -56,7 +56,7 @@ final class PartCodec {
 
   // ---- encoding
 
-  /** The message that the source signs. */
+  /** Returns the message for the source to sign. */
   GossipMessage draft(Manifest manifest) {
     Layout layout = manifest.layout();
     ByteBuffer numbers = ByteBuffer.allocate(LAYOUT_BYTES);
@@ -90,7 +90,7 @@ final class PartCodec {
 
   // ---- decoding
 
-  /** Empty if the message is malformed, or announces a block that is too large. */
+  /** Decodes a message. Returns empty if it is malformed or announces a block that is too large. */
   Optional<? extends PartMessage> decode(SignedMessage signed) {
     long kind = signed.message().nonce();
     return switch (signed.content()) {
@@ -147,7 +147,7 @@ final class PartCodec {
         : Optional.empty();
   }
 
-  /** Decodes a reassembled message; empty unless it is the block that was announced. */
+  /** Decodes a reassembled message. Returns empty if it is not the block that was announced. */
   Optional<SignedMessage> block(Manifest manifest, Bytes whole) {
     return codec.decode(Envelope.unsigned(whole)) instanceof Decoded.Value<SignedMessage>(var block)
             && block.content() instanceof Content.DataMessage data

@@ -5,25 +5,29 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.SignedMessage;
 import java.util.BitSet;
 
-/** The three messages of the protocol. {@link PartCodec} has their wire format. */
+/** The three messages of the protocol. {@link PartCodec} defines their wire format. */
 sealed interface PartMessage {
 
-  /** A manifest with the source's signature. On its own, it says that the parts will follow. */
+  /**
+   * A manifest with the source's signature. When sent on its own, it signals that the parts will
+   * follow.
+   */
   record Announcement(Manifest manifest, SignedMessage signed) implements PartMessage {}
 
   /**
-   * One part. It repeats the announcement, because it may overtake the announcement.
+   * One part of a block. It includes a copy of the announcement, because it may arrive before the
+   * announcement does.
    *
-   * @param proof shows that the part belongs to the manifest
+   * @param proof the proof that the part belongs to the manifest
    * @param isDealt whether the receiver is the relay for this part
    */
   record Part(Announcement announcement, int index, Bytes bytes, Bytes proof, boolean isDealt)
       implements PartMessage {}
 
   /**
-   * Tells the source which parts a member still needs.
+   * A member's report to the source of the parts that it still needs.
    *
-   * @param missing their indexes; empty to acknowledge the block
+   * @param missing the indexes of the missing parts, or an empty set to acknowledge the block
    */
   record Status(long number, Bytes root, BitSet missing) implements PartMessage {}
 }

@@ -11,16 +11,19 @@ import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** The members of a channel that exchange parts, and their keys. The channel implements it. */
+/**
+ * Provides access to the channel members that exchange parts, and to their keys. Implemented by the
+ * channel.
+ */
 public interface PartPeers {
 
   /**
-   * The outer nonce in the heartbeats of a node that accepts parts. Fabric peers and older nodes
-   * send 0, ignore the value, and relay the message unchanged.
+   * The outer nonce in the heartbeats of a node that accepts parts. Fabric peers and older Hearsay
+   * nodes send 0, ignore the value, and relay the message unchanged.
    */
   long HEARTBEAT_NONCE = 1;
 
-  /** For a node that sends and accepts only whole blocks. */
+  /** An implementation for a node that sends and accepts only whole blocks. */
   PartPeers NONE =
       new PartPeers() {
         @Override
@@ -57,25 +60,27 @@ public interface PartPeers {
         }
       };
 
-  /** This node. */
+  /** Returns this node's PKI-ID. */
   PkiId self();
 
   /**
-   * The live members of this node's organization that accept parts, in a reproducible order. Empty
-   * if this node does not accept parts.
+   * Returns the live members of the local organization that accept parts, in a deterministic order.
+   * The list is empty if this node does not accept parts.
    */
   List<Reachable> members();
 
-  /** The ledger height that a member claims, unsigned. */
+  /** Returns the unsigned ledger height that a member claims. */
   long heightClaimedBy(PkiId member);
 
-  /** Signs a message of this node. {@code onFailed} gets one line for a log. */
+  /**
+   * Signs an outgoing message. If signing fails, {@code onFailed} receives a one-line log message.
+   */
   void sign(
       GossipMessage draft,
       BiConsumer<SignedMessage, Now> onSigned,
       BiConsumer<String, Now> onFailed);
 
-  /** Verifies that {@code author} signed a message that {@code from} sent. */
+  /** Verifies that {@code author} signed a message received from {@code from}. */
   void verify(
       SignedMessage message,
       PkiId author,

@@ -13,7 +13,7 @@ import dev.hearsay.domain.time.Now;
 import java.util.BitSet;
 import java.util.List;
 
-/** What the classes of this package use to reach the other members. */
+/** The services that the classes in this package use to communicate with other members. */
 record PartServices(
     ChannelId channel,
     PartPeers peers,
@@ -25,7 +25,7 @@ record PartServices(
     return new Rejections(metrics);
   }
 
-  /** The members whose ledgers do not have a block yet, as far as this node knows. */
+  /** Returns the members whose ledgers do not contain the block yet, as far as this node knows. */
   List<Reachable> membersWithout(long number) {
     return peers.members().stream()
         .filter(member -> !BlockNumbers.isBelow(number, peers.heightClaimedBy(member.pkiId())))
@@ -43,7 +43,7 @@ record PartServices(
     messenger.send(member.address(), message, now);
   }
 
-  /** Reports a node's contribution to a block, in whole copies. */
+  /** Reports this node's contribution to distributing a block, measured in whole copies. */
   void reportCopies(long number, int copies) {
     metrics.on(new GossipEvent.BlockPushed(channel, number, copies));
   }

@@ -17,15 +17,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One block that this node is receiving in parts: collects them, forwards its own share, and
- * requests what is late by its {@link Deadlines}. All parts are authenticated before they get here.
+ * One block that this node is receiving in parts. It collects the parts, forwards this node's
+ * share, and requests parts that are late according to its {@link Deadlines}. All parts are
+ * authenticated before they reach this class.
  */
 final class PartialBlock {
 
   /** A source cannot make a relay send more than this many copies of a block. */
   private static final int MAX_FORWARDED_COPIES = 4;
 
-  /** However large a source claims a block to be, it cannot delay fetching any longer. */
+  /**
+   * The longest time for which a source can delay fetching, however large it claims the block is.
+   */
   private static final Duration OVERDUE_AFTER = Duration.ofSeconds(20);
 
   private final PartServices services;
@@ -47,7 +50,10 @@ final class PartialBlock {
   private boolean isOverdue;
   private boolean isFinished;
 
-  /** Anyone can replay a signed manifest, so it counts as a promise only if the source sent it. */
+  /**
+   * Whether the source itself has sent a message for this block. Anyone can replay a signed
+   * manifest, so only then is the manifest treated as a promise.
+   */
   private boolean isPromised;
 
   private final BitSet forwarded = new BitSet();
@@ -72,12 +78,12 @@ final class PartialBlock {
     return announcement.manifest();
   }
 
-  /** The memory of the announcement. */
+  /** Returns the memory used by the announcement. */
   int weight() {
     return announcement.signed().weight();
   }
 
-  /** A message for this block has arrived from a member. */
+  /** Records that a member sent a message for this block. */
   void heardFrom(PkiId member) {
     isPromised |= member.equals(source.pkiId());
   }
@@ -88,7 +94,9 @@ final class PartialBlock {
 
   // ---- parts
 
-  /** Forwards a part that the source has dealt to this node, but not twice. */
+  /**
+   * Forwards a part that the source has dealt to this node. Each part is forwarded at most once.
+   */
   void forward(Part part, Now now) {
     if (forwarded.get(part.index()) || others.isEmpty()) {
       return;
@@ -111,7 +119,7 @@ final class PartialBlock {
     others.forEach(member -> services.send(member, copy, now));
   }
 
-  /** Stores a part; false if it is not needed. */
+  /** Stores a part, or returns false if it is not needed. */
   boolean add(Part part, Now now) {
     if (isFinished || parts.containsKey(part.index())) {
       return false;
@@ -130,7 +138,7 @@ final class PartialBlock {
     return true;
   }
 
-  /** Whether any part has arrived, even if the parts have been released since. */
+  /** Returns whether any part has arrived, even if the parts have since been released. */
   boolean hasStarted() {
     return hasStarted;
   }
@@ -143,12 +151,12 @@ final class PartialBlock {
     return parts.size() == layout.parts();
   }
 
-  /** The bytes of the stored parts. */
+  /** Returns the total size of the stored parts. */
   long bytes() {
     return bytes;
   }
 
-  /** The parts in order, concatenated. */
+  /** Returns the parts, concatenated in order. */
   Bytes whole() {
     return Bytes.concat(parts.values());
   }
@@ -168,7 +176,10 @@ final class PartialBlock {
     deadlines.partOfEarlierBlockArrived(earlier.deadlines, part.bytes().length(), now);
   }
 
-  /** Whether the block has taken so long that it should be fetched too, if another peer has it. */
+  /**
+   * Returns whether the block has taken so long that it should also be fetched from any peer that
+   * has it.
+   */
   boolean isOverdue() {
     return isOverdue;
   }

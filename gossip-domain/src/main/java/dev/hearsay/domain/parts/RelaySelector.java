@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Chooses the relays for each block. A relay that has failed gets no share of the next two blocks,
- * and of four times as many each time it fails again right away. It still receives all parts.
+ * Chooses the relays for each block. A relay that fails is suspended for the next two blocks. The
+ * suspension quadruples each time the relay fails again right afterward. A suspended relay is given
+ * no share to forward, but still receives all parts.
  */
 final class RelaySelector {
 
@@ -20,21 +21,26 @@ final class RelaySelector {
   private static final int FIRST_SUSPENSION = 2;
   private static final int MAX_SUSPENSION = 128;
 
-  /** A failure in one of this many blocks after a suspension continues the earlier failure. */
+  /** The number of blocks after a suspension during which another failure is a repeat failure. */
   private static final int PROBATION = 2;
 
-  /** A relay gets no share of {@code length} blocks, up to and including the turn {@code last}. */
+  /** A suspension for {@code length} blocks, up to and including turn {@code last}. */
   private record Suspension(int length, long last) {}
 
   private final Map<PkiId, Suspension> suspensions = BoundedCollections.map(MAX_MEMBERS);
   private long turn;
 
-  /** Counts the blocks that were dealt; identifies the result of the last {@link #next}. */
+  /**
+   * Returns the number of blocks dealt so far, which identifies the latest call to {@link #next}.
+   */
   long turn() {
     return turn;
   }
 
-  /** The relays for the next block. If most members have failed, the cause is elsewhere. */
+  /**
+   * Returns the relays for the next block. Suspensions are ignored if most members have failed,
+   * because the cause must then lie elsewhere.
+   */
   List<Reachable> next(List<Reachable> members) {
     turn++;
     List<Reachable> working = members.stream().filter(m -> !isSuspended(m.pkiId(), turn)).toList();
@@ -50,7 +56,7 @@ final class RelaySelector {
     return suspension != null && atTurn <= suspension.last();
   }
 
-  /** A relay has not forwarded its share of the block that was dealt in {@code failedTurn}. */
+  /** Records that a relay did not forward its share of the block dealt in {@code failedTurn}. */
   void failed(PkiId relay, long failedTurn) {
     if (!isSuspended(relay, failedTurn)) {
       Suspension before = suspensions.get(relay);

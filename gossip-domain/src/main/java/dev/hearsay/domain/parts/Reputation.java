@@ -8,19 +8,22 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Remembers the sources whose blocks did not arrive or were invalid, until they spread a valid
+ * Remembers the sources whose blocks did not arrive or were invalid, until they distribute a valid
  * block.
  *
- * <p>After one offense, this node no longer relies on the source's announcements: it fetches or
- * deals the block as if there were none. After two offenses or one invalid block, it also stops
- * relaying for the source. It always assembles, so that a source can recover.
+ * <p>After one offense, this node no longer relies on the source's announcements, and fetches or
+ * deals the block as if there had been none. After two offenses or one invalid block, it also stops
+ * relaying for the source. It still assembles the source's blocks, so that the source can recover.
  */
 final class Reputation {
 
   private static final int MAX_SOURCES = 1_024;
   private static final int OFFENSES_BEFORE_BAN = 2;
 
-  /** All blocks of a source expire together when it fails once. */
+  /**
+   * The period within which failures are one offense, because a single outage makes all of a
+   * source's blocks expire together.
+   */
   private static final Duration SAME_INCIDENT = Duration.ofSeconds(30);
 
   private static final Duration BAN = Duration.ofMinutes(10);
@@ -49,7 +52,10 @@ final class Reputation {
     return !sources.containsKey(source);
   }
 
-  /** A ban ends after ten minutes without an offense. The source remains unreliable. */
+  /**
+   * Returns whether this node may relay for the source. A ban is lifted after ten minutes without
+   * an offense, but the source is still considered unreliable.
+   */
   boolean mayRelayFor(PkiId source, Now now) {
     Offenses offenses = sources.get(source);
     return offenses == null

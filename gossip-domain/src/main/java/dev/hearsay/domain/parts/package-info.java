@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Spreads a large block in parts, so that every uplink carries about one copy of it.
+ * Distributes a large block in parts, so that every uplink carries about one copy of it.
  *
  * <pre>
  *              ┌─ a ─→ A ─ a ─→ B, C
@@ -10,23 +10,23 @@
  * </pre>
  *
  * <p>The <em>source</em> splits the block into <em>parts</em> and deals one <em>share</em> of them
- * to each member. Each member is the <em>relay</em> for its share, and forwards it to all others. A
- * signed <em>manifest</em> authenticates every part. Members ask the source for parts that are
- * late.
+ * to each member. Each member is the <em>relay</em> for its share, and forwards it to all other
+ * members. A signed <em>manifest</em> authenticates every part. Members ask the source for parts
+ * that are late.
  *
- * <p>Read in this order:
+ * <p>Suggested reading order:
  *
  * <ol>
- *   <li>What is sent: {@code Layout}, {@code Manifest} with {@code MerkleTree}, and {@code
+ *   <li>The data: {@code Layout}, {@code Manifest} with {@code MerkleTree}, and {@code
  *       PartMessage}.
  *   <li>The source: {@code Deal} sends and repairs one block. {@code Dealer} and {@code DealWindow}
- *       decide when, and {@code RelaySelector} through whom.
- *   <li>A member: {@code PartialBlock} collects and forwards one block, and {@code Deadlines} says
- *       when parts are late. {@code Assembler} limits all blocks, {@code PartAuthenticator} checks
- *       what arrives, and {@code Reputation} remembers bad sources.
+ *       decide when to send, and {@code RelaySelector} chooses the relays.
+ *   <li>The receiver: {@code PartialBlock} collects and forwards one block, and {@code Deadlines}
+ *       decides when parts are late. {@code Assembler} enforces limits across all blocks, {@code
+ *       PartAuthenticator} checks incoming messages, and {@code Reputation} remembers bad sources.
  *   <li>Plumbing: {@link dev.hearsay.domain.parts.BlockParts} connects both sides to the channel.
- *       {@code PartPeers} and {@code PartServices} are what they need from it, and {@code
- *       PartCodec} is the wire format.
+ *       {@code PartPeers} and {@code PartServices} provide what they need from the channel, and
+ *       {@code PartCodec} defines the wire format.
  * </ol>
  */
 @InternalApi

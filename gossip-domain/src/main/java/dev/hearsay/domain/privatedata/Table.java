@@ -4,13 +4,13 @@ package dev.hearsay.domain.privatedata;
 import java.util.Optional;
 
 /**
- * Values by key, in the order of {@link String#compareTo}.
+ * A key-value table whose keys are ordered by {@link String#compareTo}.
  *
- * @param <V> immutable values
+ * @param <V> the type of the values, which must be immutable
  */
 public interface Table<V> {
 
-  /** The value of a key; empty if there is none. */
+  /** Returns the value for a key, or empty if there is none. */
   Optional<V> get(String key);
 
   /** Adds or replaces a value. */
@@ -19,6 +19,8 @@ public interface Table<V> {
   /** Removes a value, if there is one. */
   void remove(String key);
 
-  /** The first key that is not before {@code key}; empty if there is none. */
+  /**
+   * Returns the least key that is greater than or equal to {@code key}, or empty if there is none.
+   */
   Optional<String> ceilingKey(String key);
 }

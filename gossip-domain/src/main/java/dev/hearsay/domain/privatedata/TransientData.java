@@ -28,48 +28,52 @@ import java.util.stream.Stream;
  */
 public final class TransientData {
 
-  /** What the keys and the index of an entry need, roughly. */
+  /** The approximate storage overhead of an entry's keys and index records. */
   private static final int OVERHEAD_BYTES = 512;
 
-  /** Data that write more keys are found by their collection. */
+  /**
+   * The maximum number of keys indexed per entry. An entry that writes more is indexed by its
+   * collection instead.
+   */
   private static final int MAX_NAMES = 1_000;
 
-  /** How many transactions are remembered for data that come late. */
+  /** The number of committed transactions to remember in case their data arrives late. */
   private static final int MAX_RECENT = 10_000;
 
   private final TransientTables tables;
   private final long maxBytes;
 
   /**
-   * Where the last transactions are of which nothing is here. An endorser can be slower than all
-   * others, and send its data when the transaction is in a block already.
+   * The ledger positions of recent transactions for which no data is stored. A slow endorser may
+   * send its data after the transaction is already in a block.
    */
   private final Map<String, Place> recent = BoundedCollections.map(MAX_RECENT);
 
   /**
-   * Continues with the content of the tables.
+   * Creates an instance that resumes from the current contents of the tables.
    *
-   * @param data the private data
-   * @param index where they are found
-   * @param maxBytes how much is kept, including about half a kilobyte for each entry
+   * @param data the table of private data
+   * @param index the index into {@code data}
+   * @param maxBytes the size limit, which includes about half a kilobyte of overhead per entry
    */
   public TransientData(Table<Entry> data, Table<String> index, long maxBytes) {
     this(data, index, maxBytes, () -> {});
   }
 
   /**
-   * Continues with the content of the tables.
+   * Creates an instance that resumes from the current contents of the tables, and that signals when
+   * they can be saved.
    *
-   * @param maxBytes how much is kept, including about half a kilobyte for each entry
-   * @param maySave called whenever the tables may be saved in the middle of a call, since one call
-   *     can change many entries
+   * @param maxBytes the size limit, which includes about half a kilobyte of overhead per entry
+   * @param maySave called whenever it is safe to save the tables in the middle of an operation,
+   *     because one operation can change many entries
    */
   public TransientData(Table<Entry> data, Table<String> index, long maxBytes, Runnable maySave) {
     this.tables = new TransientTables(data, index, maySave);
     this.maxBytes = maxBytes;
   }
 
-  /** The data of one collection in one transaction, and how long they are kept. */
+  /** The private data of one collection in one transaction, and its retention period. */
   public record Entry(PrivatePayload payload, Lifetime lifetime) {
 
     long bytes() {
@@ -97,7 +101,7 @@ public final class TransientData {
       return payload.namespace().equals(namespace) && payload.collection().equals(collection);
     }
 
-    /** Whether another endorser has sent the same, if perhaps at another height. */
+    /** Returns whether another endorser sent the same content, possibly at a different height. */
     private boolean hasSameContentAs(PrivatePayload other) {
       return belongsTo(other.namespace(), other.collection())
           && payload.rwset().equals(other.rwset())
@@ -105,19 +109,22 @@ public final class TransientData {
     }
   }
 
-  /** The size of everything, as it counts for the limit. */
+  /** Returns the total size of the stored data, as counted against the limit. */
   public long bytes() {
     return tables.bytes();
   }
 
   // ---- adding and finding
 
-  /** As {@link dev.hearsay.domain.port.TransientStore#put}. */
+  /** Stores private data as specified by {@link dev.hearsay.domain.port.TransientStore#put}. */
   public Outcome put(ChannelId channel, PrivatePayload payload, Lifetime lifetime) {
     return put(channel, new Entry(payload, lifetime), Optional.empty());
   }
 
-  /** As {@link dev.hearsay.domain.port.TransientStore#put}. */
+  /**
+   * Stores private data and indexes the keys that it writes, as specified by {@link
+   * dev.hearsay.domain.port.TransientStore#put}.
+   */
   public Outcome put(
       ChannelId channel, PrivatePayload payload, Lifetime lifetime, WriteSets writeSets) {
     Entry entry = new Entry(payload, lifetime);
@@ -138,7 +145,7 @@ public final class TransientData {
             .filter(key -> tables.entry(key).hasSameContentAs(payload))
             .findFirst();
     if (known.isPresent()) {
-      // the same data from a later endorsement is kept longer
+      // A later endorsement of the same data extends its lifetime.
       long height = tables.entry(known.get()).lifetime().height();
       if (BlockNumbers.isBelow(height, entry.lifetime().height())) {
         tables.renew(channel, known.get(), entry);
@@ -162,7 +169,7 @@ public final class TransientData {
     return new Outcome.Kept();
   }
 
-  /** As {@link dev.hearsay.domain.port.TransientStore#find}. */
+  /** Finds private data as specified by {@link dev.hearsay.domain.port.TransientStore#find}. */
   public List<PrivatePayload> find(
       ChannelId channel, String txId, String namespace, String collection) {
     return tables.keysOf(transactionKey(channel, txId)).stream()
@@ -173,7 +180,10 @@ public final class TransientData {
         .toList();
   }
 
-  /** As {@link dev.hearsay.domain.port.TransientStore#txIdAt}. */
+  /**
+   * Looks up a transaction ID as specified by {@link
+   * dev.hearsay.domain.port.TransientStore#txIdAt}.
+   */
   public Optional<String> txIdAt(ChannelId channel, long block, long position) {
     return tables
         .transactionAt(channel, block, position)
@@ -183,7 +193,10 @@ public final class TransientData {
 
   // ---- blocks
 
-  /** As {@link dev.hearsay.domain.port.TransientStore#committed}. */
+  /**
+   * Records a committed block as specified by {@link
+   * dev.hearsay.domain.port.TransientStore#committed}.
+   */
   public void committed(ChannelId channel, long block, List<String> txIds) {
     for (int position = 0; position < txIds.size(); position++) {
       String transaction = transactionKey(channel, txIds.get(position));
@@ -199,7 +212,7 @@ public final class TransientData {
   // ---- purging
 
   /**
-   * As {@link dev.hearsay.domain.port.TransientStore#purge}.
+   * Purges keys as specified by {@link dev.hearsay.domain.port.TransientStore#purge}.
    *
    * @return whether anything was removed
    */
@@ -216,15 +229,15 @@ public final class TransientData {
     return removed;
   }
 
-  /** The names of the purged keys, and that of their collection. */
+  /** Returns the index names of the purged keys and of their collection. */
   private static Stream<String> names(Purge purge) {
     return Stream.concat(Stream.of(Bytes.EMPTY), purge.keys().keySet().stream())
         .map(keyHash -> TransientTables.name(purge.namespace(), purge.collection(), keyHash));
   }
 
   /**
-   * Removes all keys of a purge from an entry, and finds out the names of the others if they are
-   * not known. Data whose transaction is in no block stay whole.
+   * Removes all purged keys from an entry, and indexes its remaining keys if they are not indexed
+   * yet. Data whose transaction is not in a block yet is left intact.
    */
   private boolean purge(
       ChannelId channel, String key, long block, Purge purge, WriteSets writeSets) {
@@ -249,7 +262,7 @@ public final class TransientData {
     return position != null && place.isUpTo(block, position);
   }
 
-  /** A block that has purged one of the keys, if it is not below a height. */
+  /** Returns a block at or above {@code height} that purged one of the keys, if there is one. */
   private Optional<Long> purgedSince(ChannelId channel, long height, List<String> names) {
     return names.stream()
         .flatMap(name -> tables.purgingBlock(channel, name).stream())
@@ -257,7 +270,7 @@ public final class TransientData {
         .findFirst();
   }
 
-  /** The names of all keys that an entry writes; empty if there are too many. */
+  /** Returns the index names of all keys that an entry writes, or empty if there are too many. */
   private static Optional<List<String>> namesIn(Entry entry, WriteSets writeSets) {
     PrivatePayload payload = entry.payload();
     List<String> names =

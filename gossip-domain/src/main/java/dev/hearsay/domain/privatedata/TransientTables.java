@@ -20,37 +20,37 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The storage layout of {@link TransientData}: encodes the keys of the data table and keeps the
- * index and its totals consistent with the data. Adapters save these keys and values as they are,
- * so any change here is a change of the file format.
+ * The storage layout of {@link TransientData}. This class encodes the keys of the data table, and
+ * keeps the index and its totals consistent with the data. Adapters save these keys and values
+ * verbatim, so any change here changes the file format.
  *
- * <p>Keys consist of parts of fixed length, or ending in a zero, so that none is the beginning of
- * another one. The index holds, by the first part of its keys:
+ * <p>Each part of a key has a fixed length or is zero-terminated, so no key is a prefix of another.
+ * The index contains the following records, shown as key prefix, rest of the key, and value:
  *
  * <pre>
- *   block     transaction                 its block, position, and number in the order of removal
+ *   block     transaction                 its block, position, and number in the eviction order
  *   position  channel, block, position    transaction
- *   order     number                      transaction: the first one is removed first
- *   end       channel, block, number      key of the data that are removed with this block
- *   written   channel, name, number       key of the data that write a key with this name
- *   names     key of data                 the names of all keys that they write
+ *   order     number                      transaction; the lowest number is evicted first
+ *   end       channel, block, number      key of the entry that expires with this block
+ *   written   channel, name, number       key of the entry that writes a key with this name
+ *   names     entry key                   names of all keys that the entry writes
  *   purged    channel, name               block that purged the key, and number of the purge
- *   purge     number                      its key in the index: the first one is forgotten first
+ *   purge     number                      its index key; the lowest number is forgotten first
  *   total     name                        a counter
  * </pre>
  *
- * <p>The name of a key of a collection is a part of its hash. Where the keys that data write are
- * not known, or too many, the name of their collection stands for them.
+ * <p>The <em>name</em> of a key in a collection is a truncated hash. If the keys that an entry
+ * writes are unknown or too numerous, the name of its collection is used instead.
  *
- * <p>All of the index but {@code block} and {@code purged} follows from the data, so {@link
- * #repair} can complete it.
+ * <p>All index records except {@code block} and {@code purged} can be derived from the data, so
+ * {@link #repair} can rebuild them.
  */
 final class TransientTables {
 
-  /** What the index needs for each key that an entry writes, roughly. */
+  /** The approximate index overhead for each key that an entry writes. */
   private static final int NAME_BYTES = 256;
 
-  /** How many purges are remembered for data that come late. */
+  /** The number of purges to remember in case data arrives late. */
   private static final int MAX_PURGES = 100_000;
 
   private static final String SEPARATOR = "\0";
@@ -64,18 +64,18 @@ final class TransientTables {
   private static final String PURGED = "purged\0";
   private static final String PURGE = "purge\0";
 
-  /** The size of everything. */
+  /** The index key for the total size of all data. */
   private static final String BYTES = "total\0bytes";
 
-  /** The size of the data whose transactions are in a block. */
+  /** The index key for the size of the data whose transactions are in a block. */
   private static final String REMOVABLE_BYTES = "total\0removable";
 
   private static final String NEXT_NUMBER = "total\0next";
 
-  /** How many purges are remembered. */
+  /** The index key for the number of remembered purges. */
   private static final String PURGES = "total\0purges";
 
-  /** The other totals when {@link #seal} was called. */
+  /** The index key for a copy of the other totals, made when {@link #seal} was last called. */
   private static final String SEAL = "total\0seal";
 
   private static final int DIGITS = 16;
@@ -84,7 +84,7 @@ final class TransientTables {
   private final Table<String> index;
   private final Runnable maySave;
 
-  /** Whether {@link #repair} is at work. */
+  /** Whether {@link #repair} is in progress. */
   private boolean incomplete;
 
   TransientTables(Table<Entry> data, Table<String> index, Runnable maySave) {
@@ -93,7 +93,7 @@ final class TransientTables {
     this.maySave = maySave;
   }
 
-  /** Where a transaction is in the ledger, and its number in the order of removal. */
+  /** A transaction's position in the ledger, and its number in the eviction order. */
   record Place(long block, long position, long order) {
 
     String text() {
@@ -104,7 +104,7 @@ final class TransientTables {
       return new Place(number(text, 0), number(text, DIGITS), number(text, 2 * DIGITS));
     }
 
-    /** Whether the transaction is not behind that at a position of a block. */
+    /** Returns whether this transaction is at or before the given position in the ledger. */
     boolean isUpTo(long otherBlock, long otherPosition) {
       return BlockNumbers.isBelow(block, otherBlock)
           || (block == otherBlock && position <= otherPosition);
@@ -113,7 +113,7 @@ final class TransientTables {
 
   // ---- adding
 
-  /** Replaces an entry with one of the same size and another lifetime. */
+  /** Replaces an entry with one that has the same size but a different lifetime. */
   void renew(ChannelId channel, String key, Entry entry) {
     Optional<Place> place = placeOf(transactionOf(key));
     index.remove(endKey(channel, endOf(entry(key), place), numberOf(key)));
@@ -154,7 +154,7 @@ final class TransientTables {
 
   // ---- removing
 
-  /** Removes all data whose lifetime ends with a block, or ended before. */
+  /** Removes all data whose lifetime ends at or before the given block. */
   void removeEnding(ChannelId channel, long block) {
     String first = END + channel + SEPARATOR;
     String last = first + digits(block) + digits(BlockNumbers.HIGHEST);
@@ -165,12 +165,12 @@ final class TransientTables {
     }
   }
 
-  /** Removes the data of the transaction that has been in a block for the longest time. */
+  /** Removes the data of the transaction that was committed earliest. */
   void removeOldest() {
     String oldest = index.ceilingKey(ORDER).flatMap(index::get).orElseThrow();
     List<String> keys = keysOf(oldest);
     if (keys.isEmpty()) {
-      // removing nothing would make the caller loop forever
+      // Removing nothing would make the caller loop forever.
       throw new NoSuchElementException("the index lists a transaction that has no data");
     }
     keys.forEach(key -> remove(channelOf(oldest), key));
@@ -229,19 +229,22 @@ final class TransientTables {
     addTotal(PURGES, -1);
   }
 
-  /** The last block that purged a name; empty if none is remembered. */
+  /** Returns the last block that purged a name, or empty if no such purge is remembered. */
   Optional<Long> purgingBlock(ChannelId channel, String name) {
     return index.get(PURGED + channel + SEPARATOR + name).map(purge -> number(purge, 0));
   }
 
-  // ---- names of keys
+  // ---- key names
 
-  /** The keys of the entries that write a name. Lazy, so entries may change during iteration. */
+  /**
+   * Returns the keys of the entries that write a name. The stream is lazy, so entries may change
+   * during iteration.
+   */
   Stream<String> keysWriting(ChannelId channel, String name) {
     return keys(index, writtenKey(channel, name)).map(written -> index.get(written).orElseThrow());
   }
 
-  /** The names by which an entry is found. */
+  /** Returns the names under which an entry is indexed. */
   static List<String> indexed(Entry entry, Optional<List<String>> names) {
     PrivatePayload payload = entry.payload();
     return names.orElseGet(
@@ -258,7 +261,7 @@ final class TransientTables {
     index.remove(NAMES + key);
   }
 
-  /** The names of all keys that an entry writes; empty if they are not known. */
+  /** Returns the names of all keys that an entry writes, or empty if they are unknown. */
   Optional<List<String>> namesOf(String key) {
     return index
         .get(NAMES + key)
@@ -278,7 +281,7 @@ final class TransientTables {
     return WRITTEN + channel + SEPARATOR + name;
   }
 
-  /** The name of a key, or of its collection if the hash is empty. */
+  /** Returns the name of a key, or the name of its collection if the hash is empty. */
   static String name(String namespace, String collection, Bytes keyHash) {
     MessageDigest digest = Sha256.digest();
     digest.update((namespace + SEPARATOR + collection + SEPARATOR).getBytes(UTF_8));
@@ -304,7 +307,10 @@ final class TransientTables {
         .collect(Collectors.joining());
   }
 
-  /** Also accepts tables from older versions, whose index has no names of keys. */
+  /**
+   * Rebuilds the index unless it is sealed. Also accepts tables from older versions, whose index
+   * has no key names.
+   */
   void repair() {
     if (!isSealed()) {
       incomplete = true;
@@ -358,7 +364,10 @@ final class TransientTables {
     }
   }
 
-  /** Also finds the totals. Returns the number of entries, each of which has its end then. */
+  /**
+   * Rebuilds the {@code end} records and recomputes the totals. Returns the number of entries, each
+   * of which now has an {@code end} record.
+   */
   private long repairEnds() {
     long entries = 0;
     long bytes = 0;
@@ -386,7 +395,10 @@ final class TransientTables {
 
   // ---- keys
 
-  /** The length stands before the ID, since an ID from the network may contain anything. */
+  /**
+   * Returns a transaction's key. The ID is length-prefixed, because an ID from the network may
+   * contain any characters.
+   */
   static String transactionKey(ChannelId channel, String txId) {
     return channel + SEPARATOR + digits(txId.length()) + txId;
   }
@@ -399,13 +411,16 @@ final class TransientTables {
     return END + channel + SEPARATOR + digits(block) + digits(number);
   }
 
-  /** Where the end of an entry is in the index. */
+  /** Returns the index key of an entry's {@code end} record. */
   private String endKey(String key, Entry entry) {
     String transaction = transactionOf(key);
     return endKey(channelOf(transaction), endOf(entry, placeOf(transaction)), numberOf(key));
   }
 
-  /** All keys that begin in the same way, in order. Each may be removed when it is there. */
+  /**
+   * Returns all keys with the given prefix, in order. The current key may be removed during
+   * iteration.
+   */
   private static Stream<String> keys(Table<?> table, String beginning) {
     return Stream.iterate(
             table.ceilingKey(beginning),
@@ -414,7 +429,7 @@ final class TransientTables {
         .map(Optional::orElseThrow);
   }
 
-  /** The keys of all data of a transaction. */
+  /** Returns the keys of all entries of a transaction. */
   List<String> keysOf(String transaction) {
     return keys(data, transaction).toList();
   }
@@ -443,7 +458,7 @@ final class TransientTables {
     return index.get(BLOCK + transaction).map(Place::parse);
   }
 
-  /** Text that sorts like the unsigned number. */
+  /** Encodes a number as a string that sorts in unsigned numeric order. */
   private static String digits(long number) {
     return HexFormat.of().toHexDigits(number);
   }
@@ -462,7 +477,7 @@ final class TransientTables {
     return total(REMOVABLE_BYTES);
   }
 
-  /** Counts the size of an entry, or of its absence if {@code sign} is -1. */
+  /** Adds an entry's size to the totals, or subtracts it if {@code sign} is -1. */
   private void addBytes(String key, Entry entry, int sign) {
     long bytes = sign * bytes(key, entry);
     addTotal(BYTES, bytes);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The rules of a store for private data: what is kept, for how long, and what is removed first.
+ * The rules for storing private data: what is kept, for how long, and what is evicted first.
  * Implementations of {@link dev.hearsay.domain.port.TransientStore} provide the tables.
  */
 @InternalApi

@@ -6,11 +6,11 @@ import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 
 /**
- * Schedules extra rounds.
+ * Schedules extra pull rounds.
  *
- * <p>Two rounds begin at least a gap apart. An extra round without result doubles the gap, up to
- * the pull interval, so that false claims of peers cannot keep a node pulling; one with a result
- * resets it.
+ * <p>There is a minimum gap between the starts of two rounds. An extra round that yields nothing
+ * doubles the gap, up to the pull interval, so that peers cannot keep a node pulling with false
+ * claims. A successful round resets the gap.
  */
 final class EarlyRounds {
 
@@ -42,7 +42,7 @@ final class EarlyRounds {
     gap = settings.earlyRoundGap();
   }
 
-  /** Sets the timer for a requested round. No round is running. */
+  /** Sets the timer for a requested round. Called only while no round is running. */
   void schedule(Now now) {
     Duration wait = wait(now);
     long dueNanos = now.elapsedNanos() + wait.toNanos();
@@ -59,15 +59,15 @@ final class EarlyRounds {
   }
 
   /**
-   * The timer is due: whether a requested round may begin now. If not, because another round began
-   * meanwhile, the timer is set again.
+   * Handles the timer, and returns whether a requested round may start now. If it may not, because
+   * another round started in the meantime, the caller sets the timer again.
    */
   boolean due(Now now) {
     scheduled = scheduled && now.elapsedNanos() - scheduledNanos < 0;
     return requested && wait(now).isZero();
   }
 
-  /** A round began. */
+  /** Records the start of a round. */
   void roundBegan(boolean early, Now now) {
     everBegun = true;
     lastBeginNanos = now.elapsedNanos();
@@ -76,13 +76,13 @@ final class EarlyRounds {
     successful = false;
   }
 
-  /** The round had a result. */
+  /** Records that the current round fetched an item. */
   void successful() {
     successful = true;
     gap = settings.earlyRoundGap();
   }
 
-  /** The round ended. */
+  /** Records the end of a round. */
   void roundEnded() {
     if (runsEarly && !successful) {
       Duration doubled = gap.multipliedBy(2);

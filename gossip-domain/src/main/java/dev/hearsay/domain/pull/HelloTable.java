@@ -8,16 +8,18 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The hellos that were answered recently: each permits its sender a few requests. */
+/**
+ * The hellos that this node answered recently. Each hello entitles its sender to a few requests.
+ */
 final class HelloTable {
 
-  /** Whether a hello permits a request. */
+  /** Whether a request is covered by a hello. */
   enum Cover {
-    /** It does. */
+    /** The hello permits the request. */
     COVERED,
-    /** There was no such hello, or it is too old. */
+    /** There was no matching hello, or it has expired. */
     NONE,
-    /** It was used too often. */
+    /** The hello has reached its request limit. */
     USED_UP
   }
 
@@ -35,7 +37,7 @@ final class HelloTable {
     this.limits = limits;
   }
 
-  /** Remembers a hello unless there are too many. */
+  /** Remembers a hello, or returns false if there are too many. */
   boolean remember(PkiId peer, long nonce, Now now) {
     forgetOld(now);
     Key key = new Key(peer, nonce);

@@ -12,23 +12,29 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.time.Now;
 
 /**
- * Fetches items that push did not bring, and serves other peers.
+ * Fetches items that did not arrive by push, and serves items to other peers.
  *
  * <pre>
  *   initiator:  hello →          request →
  *   responder:          ← digest           ← update
  * </pre>
  *
- * <p>There is one engine for identities, and one for the blocks of each channel. It exchanges
- * digests and original bytes; what they mean, only its {@link PullMediator} knows.
+ * <p>There is one engine for identities, and one for each channel's blocks. The engine exchanges
+ * digests and raw bytes. Only its {@link PullMediator} knows what they mean.
  *
- * <p>Differences from Fabric, which other peers do not notice: a request leaves as soon as all
- * digests have arrived; what one owner does not deliver is requested from another one in the same
- * round; nonces are bound to peers; rounds do not overlap; and an extra round begins when something
- * is known to be missing.
+ * <p>The engine differs from Fabric in the following ways, none of which is visible to other peers:
  *
- * <p>It does not guarantee that an item arrives, only that it is requested again in each round.
- * Owned by the node loop.
+ * <ul>
+ *   <li>Requests are sent as soon as all digests have arrived.
+ *   <li>If an item's owner (a peer that offered it) does not deliver it, the item is requested from
+ *       another owner in the same round.
+ *   <li>Nonces are bound to peers.
+ *   <li>Rounds do not overlap.
+ *   <li>An extra round starts when an item is known to be missing.
+ * </ul>
+ *
+ * <p>The engine does not guarantee that an item arrives, only that it is requested again in each
+ * round. Owned by the node loop.
  */
 @InternalApi
 public final class PullEngine {
@@ -38,7 +44,7 @@ public final class PullEngine {
   private final PullInitiator initiator;
   private final PullResponder responder;
 
-  /** An engine that only answers before {@link #start}. */
+  /** Creates an engine. Until {@link #start} is called, it only answers other peers. */
   public PullEngine(
       PullTopic topic,
       PullSettings settings,
@@ -51,33 +57,33 @@ public final class PullEngine {
   }
 
   /**
-   * Begins with the rounds. The first one comes after a pull interval, unless one is requested
-   * earlier.
+   * Starts the periodic rounds. The first round starts after one pull interval, unless an earlier
+   * round is requested.
    */
   public void start(Now now) {
     initiator.start();
   }
 
-  /** Stops; ignores everything that comes later. */
+  /** Stops the engine. All later input is ignored. */
   public void stop() {
     initiator.stop();
     responder.stop();
   }
 
-  /** Something may be missing: begins an extra round soon. */
+  /** Schedules an extra round, because an item may be missing. */
   public void startRoundSoon(Now now) {
     initiator.startSoon(now);
   }
 
   /**
-   * Something is certainly missing: as {@link #startRoundSoon}, and previous rounds without result
-   * do not delay it.
+   * Schedules an extra round, because an item is known to be missing. Unlike with {@link
+   * #startRoundSoon}, earlier unsuccessful rounds do not delay it.
    */
   public void startRoundUrgently(Now now) {
     initiator.startUrgently(now);
   }
 
-  /** Handles a pull message of this topic, with a legal tag. */
+  /** Handles a pull message for this topic that has a legal tag. */
   public void receive(ReceivedMessage message, Now now) {
     if (!(message.content() instanceof Content.Pull pull) || pull.type() != topic.type()) {
       String detail = "not a pull message of this kind";
@@ -93,8 +99,8 @@ public final class PullEngine {
   }
 
   /**
-   * Answers a request without a hello, for peers that were told otherwise what there is. The limits
-   * of the answer are the same.
+   * Answers a request that was not preceded by a hello, for peers that learned about the items some
+   * other way. The usual response limits apply.
    */
   public void answer(Content.DataRequest request, ConnectionInfo from, Now now) {
     responder.answer(request, from, now);
@@ -105,19 +111,19 @@ public final class PullEngine {
     initiator.timer(timer, now);
   }
 
-  /** The item with this digest is stored now, however it came. */
+  /** Notifies the engine that the item with this digest is now stored, however it arrived. */
   public void accepted(Bytes digest, Now now) {
     initiator.accepted(digest, now);
   }
 
-  /** The item with this digest is not wanted any more in this round. */
+  /** Notifies the engine that the item with this digest is no longer wanted in this round. */
   public void dropped(Bytes digest, Now now) {
     initiator.dropped(digest, now);
   }
 
   /**
-   * The item that arrived with this digest was rejected: it is requested from another owner, if the
-   * round permits.
+   * Notifies the engine that the item with this digest was rejected. The item is requested from
+   * another owner if the round allows it.
    */
   public void rejected(Bytes digest, Now now) {
     initiator.rejected(digest, now);

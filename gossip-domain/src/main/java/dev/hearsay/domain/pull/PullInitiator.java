@@ -24,10 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The initiator of pull rounds: at most one round at a time. */
+/** Initiates pull rounds, one at a time. */
 final class PullInitiator {
 
-  /** An owner counts as silent after this part of the time in which requests are sent. */
+  /**
+   * The divisor of {@code requestWaitTime} that gives the time after which an owner is considered
+   * unresponsive.
+   */
   private static final int SILENCE_FRACTION = 4;
 
   private static final int REMEMBERED_EXCHANGES = 256;
@@ -111,7 +114,7 @@ final class PullInitiator {
     }
   }
 
-  /** Handles the digests of a peer that was asked in this round. */
+  /** Handles the digests from a peer that was asked in this round. */
   void digest(Content.DataDigest digest, ConnectionInfo from, Now now) {
     PullRound active = round;
     Optional<Asked> asked = askedWith(digest.nonce(), from).filter(a -> !a.hasAnswered());
@@ -137,7 +140,7 @@ final class PullInitiator {
     }
   }
 
-  /** Handles the items of a peer from which they were requested in this round. */
+  /** Handles the items that were requested from a peer in this round. */
   void update(Content.DataUpdate update, ConnectionInfo from, Now now) {
     PullRound active = round;
     Optional<Asked> asked = askedWith(update.nonce(), from).filter(a -> a.requestedCount() > 0);
@@ -177,7 +180,7 @@ final class PullInitiator {
     }
   }
 
-  /** There may be room for further requests. */
+  /** Removes an item from the round, which may make room for more requests. */
   private void settled(PullRound active, Bytes digest, Now now) {
     active.accepted(digest);
     requestMissing(active, now);
@@ -210,7 +213,10 @@ final class PullInitiator {
     fresh.asked().forEach(asked -> hello(asked, now));
   }
 
-  /** The preferred peers, and at least one other if more than one is asked. */
+  /**
+   * Chooses the peers for a round. Preferred peers come first, but at least one peer is chosen from
+   * all peers.
+   */
   private List<Reachable> choosePeers() {
     int count = settings.pullPeerNum();
     List<Reachable> all = mediator.peers();
@@ -247,7 +253,7 @@ final class PullInitiator {
     }
   }
 
-  /** Returns whether the item was useful. */
+  /** Handles one item in an update, and returns whether it was useful. */
   private boolean take(
       PullRound active, Asked owner, Envelope envelope, ConnectionInfo from, Now now) {
     Optional<PullItem> opened = mediator.open(envelope, from, now);
@@ -268,7 +274,7 @@ final class PullInitiator {
     return true;
   }
 
-  /** Ends the wait for digests, and sends the first requests. */
+  /** Stops waiting for digests, and sends the first requests. */
   private void fetch(PullRound active, Now now) {
     if (active.isFetching()) {
       return;
@@ -285,8 +291,8 @@ final class PullInitiator {
   }
 
   /**
-   * Requests from other owners what silent ones did not deliver, repeatedly while requests are
-   * sent.
+   * Requests items from other owners if their current owner is unresponsive. Repeats for as long as
+   * requests may be sent.
    */
   private void retry(PullRound active, Now now) {
     Duration silence = settings.requestWaitTime().dividedBy(SILENCE_FRACTION);
@@ -298,7 +304,7 @@ final class PullInitiator {
     }
   }
 
-  /** Requests what is missing, as long as the responders remember the hello. */
+  /** Requests the missing items, as long as the responders still remember the hello. */
   private void requestMissing(PullRound active, Now now) {
     if (active.isFetching() && mayRequest(active, now)) {
       assign(active, now);
@@ -325,7 +331,9 @@ final class PullInitiator {
     return new Quota(mediator.maxInFlight(), settings.limits().maxRequestsPerHello());
   }
 
-  /** Ends the round if nothing is missing, or nobody is left who could deliver it. */
+  /**
+   * Ends the round if nothing is missing, or if no remaining peer could deliver the missing items.
+   */
   private void endIfDone(PullRound active, Now now) {
     boolean noOwnerLeft =
         active.hasNothingInFlight() && (active.allAnswered() || mediator.isBehind());
@@ -346,7 +354,7 @@ final class PullInitiator {
     }
   }
 
-  /** No peer could be asked, but there may be one soon. */
+  /** Schedules another attempt when there was no peer to ask, because one may appear soon. */
   private void tryAgainSoon(Now now) {
     if (mediator.isBehind()) {
       earlyRounds.roundEnded();
@@ -362,10 +370,10 @@ final class PullInitiator {
   }
 
   /**
-   * Marks a hello of the last round as answered, if the round ended without waiting for this
+   * Marks a hello from the previous round as answered, if that round ended without waiting for this
    * digest.
    *
-   * @return whether the digest is the first answer to such a hello
+   * @return whether the digest is the first response to such a hello
    */
   private boolean discardLateDigest(Content.DataDigest digest, ConnectionInfo from) {
     Optional<Asked> asked =

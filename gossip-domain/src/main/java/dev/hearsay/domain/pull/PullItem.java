@@ -6,9 +6,9 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.SignedMessage;
 
 /**
- * An item that arrived and is not verified yet.
+ * An item that has arrived but has not been verified yet.
  *
- * @param digest the digest for which it was requested, as the item itself states
+ * @param digest the item's digest, as claimed by the item itself
  * @param message the decoded item with its original bytes
  */
 @InternalApi

@@ -5,18 +5,19 @@ import dev.hearsay.domain.limit.Require;
 import java.util.function.Consumer;
 
 /**
- * Limits of a pull exchange.
+ * Limits on a pull exchange.
  *
- * @param maxDigests the maximum number of digests in one message, and so of items that a round
- *     requests from one peer
- * @param maxDigestBytes the longest digest in bytes
- * @param maxUpdateBytes the maximum size of the items in one answer; a single larger item is sent
- *     alone
- * @param maxPeerBytesPerSecond how many bytes of items one peer gets per second on average. Bursts
- *     of one second are permitted; a larger answer delays the next ones
+ * @param maxDigests the maximum number of digests in one message, and therefore the maximum number
+ *     of items that a round requests from one peer
+ * @param maxDigestBytes the maximum length of a digest in bytes
+ * @param maxUpdateBytes the maximum total size of the items in one response; an item that exceeds
+ *     it is sent on its own
+ * @param maxPeerBytesPerSecond the maximum average rate at which items are sent to one peer. Bursts
+ *     of one second's worth are allowed, and a larger response delays the following ones
  * @param maxHellos the maximum number of stored hellos
- * @param maxHellosPerPeer the maximum number of stored hellos of one peer
- * @param maxRequestsPerHello how many requests may follow a hello, both sent and received
+ * @param maxHellosPerPeer the maximum number of stored hellos per peer
+ * @param maxRequestsPerHello the maximum number of requests that may follow a hello, in either
+ *     direction
  */
 public record PullLimits(
     int maxDigests,
@@ -30,9 +31,9 @@ public record PullLimits(
   private static final long MIB = 1L << 20;
 
   /**
-   * Checks the values.
+   * Validates the limits.
    *
-   * @throws IllegalArgumentException if one is not positive
+   * @throws IllegalArgumentException if a value is not positive
    */
   public PullLimits {
     Require.positive("maxDigests", maxDigests);
@@ -45,14 +46,17 @@ public record PullLimits(
   }
 
   /**
-   * 10,000 digests of 64 bytes, 4 MiB per answer, 16 MiB per second; 4,096 hellos, 8 of one peer,
-   * 32 requests each.
+   * Returns the default limits: 10,000 digests of 64 bytes each, 4 MiB per response, 16 MiB per
+   * second, and 4,096 hellos, with 8 per peer and 32 requests per hello.
    */
   public static PullLimits defaults() {
     return new Builder().build();
   }
 
-  /** These limits with changed values: {@code with(values -> values.maxDigests = 100)}. */
+  /**
+   * Returns a modified copy of these limits, for example {@code with(values -> values.maxDigests =
+   * 100)}.
+   */
   public PullLimits with(Consumer<Builder> change) {
     Builder values = new Builder();
     values.maxDigests = maxDigests;
@@ -66,7 +70,7 @@ public record PullLimits(
     return values.build();
   }
 
-  /** The values of new limits, here with their defaults. */
+  /** Mutable values for building new limits, initialized to the defaults. */
   public static final class Builder {
     public int maxDigests = 10_000;
     public int maxDigestBytes = 64;

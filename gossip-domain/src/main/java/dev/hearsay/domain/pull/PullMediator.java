@@ -13,66 +13,72 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What a pull engine has to know about its items. Called on the node loop. {@code BlockPull}
- * implements it for blocks, {@code CertStore} for identities.
+ * Provides a pull engine with everything it needs to know about its items. All methods are called
+ * on the node loop. Implemented by {@code BlockPull} for blocks and by {@code CertStore} for
+ * identities.
  */
 @InternalApi
 public interface PullMediator {
 
   // ---- initiator
 
-  /** The peers that may be asked, in a reproducible order. */
+  /** Returns the peers that may be asked, in a deterministic order. */
   List<Reachable> peers();
 
   /**
-   * Those of {@link #peers} that claim to have what is missing. They are asked first, but never
-   * alone if others could be asked, since the claim may be false.
+   * Returns the subset of {@link #peers} that claim to have missing items. These peers are asked
+   * first. Because a claim may be false, at least one peer in each round is chosen from all peers
+   * instead.
    */
   default List<Reachable> preferredPeers() {
     return List.of();
   }
 
   /**
-   * Whether an item is known to exist and is overdue. Then requests leave with the first useful
-   * digest, and rounds follow each other, with growing pauses while they bring nothing.
+   * Returns whether an item is known to exist and is overdue. If so, requests are sent as soon as
+   * the first useful digest arrives, and rounds run back to back, with growing pauses while they
+   * yield nothing.
    */
   default boolean isBehind() {
     return false;
   }
 
   /**
-   * How many items may be under way at a time. More are requested only while at most half as many
-   * are in verification.
+   * Returns the maximum number of items in flight. More items are requested only while at most half
+   * this number are being verified.
    */
   default int maxInFlight() {
     return Integer.MAX_VALUE;
   }
 
   /**
-   * What a hello to {@code peer} contains beside its nonce, so that the peer need not offer what is
-   * known here. Fabric sends nothing there, and ignores it.
+   * Returns a hint to include in a hello to {@code peer}, so that the peer does not have to offer
+   * items that this node already has. Fabric neither sends nor reads this field.
    */
   default Bytes hint(PkiId peer, Now now) {
     return Bytes.EMPTY;
   }
 
   /**
-   * Whether the item with this digest, offered by {@code owner}, is wanted. A malformed digest is
-   * reported here.
+   * Returns whether this node wants the item with this digest, which {@code owner} has offered. The
+   * implementation reports malformed digests.
    */
   boolean wants(Bytes digest, ConnectionInfo owner, Now now);
 
   /**
-   * A peer has answered a hello.
+   * Called when a peer answers a hello.
    *
-   * @param names the digests of everything that it offers, or as many as fit into one message
+   * @param names the digests of all items that the peer offers, or as many as fit in one message
    */
   default void onDigest(ConnectionInfo owner, List<Bytes> names, Now now) {}
 
-  /** Items were requested from a peer. */
+  /** Called when items are requested from a peer. */
   default void onRequest(PkiId owner, List<Bytes> names, Now now) {}
 
-  /** Whether a requested item may still be in transit, although its owner seems silent. */
+  /**
+   * Returns whether a requested item may still be in transit, even though its owner seems
+   * unresponsive.
+   */
   default boolean isInTransit(Bytes digest, Now now) {
     return false;
   }
@@ -80,40 +86,46 @@ public interface PullMediator {
   /**
    * Handles an update that arrives after the end of the round in which it was requested.
    *
-   * @return whether it is still useful; if not, it is rejected
+   * @return whether the update is still useful; if not, it is rejected
    */
   default boolean takeLate(List<Envelope> items, ConnectionInfo from, Now now) {
     return false;
   }
 
-  /** Decodes an item. Empty if its bytes are known, or it is invalid: that is reported here. */
+  /**
+   * Decodes an item. Returns empty if its bytes are already known or it is invalid, which the
+   * implementation reports.
+   */
   Optional<PullItem> open(Envelope envelope, ConnectionInfo from, Now now);
 
   /**
-   * Takes a requested item. After its verification {@link PullEngine#accepted} or {@link
-   * PullEngine#rejected} has to be called.
+   * Receives a requested item. After verifying it, the implementation must call {@link
+   * PullEngine#accepted} or {@link PullEngine#rejected}.
    */
   void deliver(PullItem item, ConnectionInfo from, Now now);
 
   /**
-   * A requested item arrived when it was not wanted any more, because another copy was accepted
-   * meanwhile.
+   * Called when a requested item arrives but is no longer wanted, because another copy was accepted
+   * in the meantime.
    */
   default void onUnneeded(PullItem item, ConnectionInfo from) {}
 
   // ---- responder
 
   /**
-   * The digests of the items that {@code requester} may have, in a reproducible order. What it
-   * knows already, as its hint tells, may be left out.
+   * Returns the digests of the items that {@code requester} is allowed to receive, in a
+   * deterministic order. Items that the requester already has according to its hint may be omitted.
    *
-   * @param hint any bytes; empty if there was none
+   * @param hint arbitrary bytes from the requester's hello, or empty if there was no hint
    */
   List<Bytes> offer(ConnectionInfo requester, Bytes hint, Now now);
 
-  /** Which items {@code requester} may have. Called once for each request. */
+  /**
+   * Returns a filter for the items that {@code requester} is allowed to receive. Called once per
+   * request.
+   */
   Predicate<Bytes> disclosedTo(ConnectionInfo requester, Now now);
 
-  /** The original bytes of the item with this digest. */
+  /** Returns the original bytes of the item with this digest. */
   Optional<Envelope> item(Bytes digest);
 }

@@ -31,7 +31,7 @@ final class PullResponder {
   private final Rejections rejections;
   private final HelloTable hellos;
 
-  /** Limits the bytes of items for each peer; a bucket holds one second. */
+  /** Limits the bytes of items sent to each peer. Each bucket holds one second's worth. */
   private final RateLimiter<PkiId> byteLimiter;
 
   private boolean stopped;
@@ -57,8 +57,9 @@ final class PullResponder {
   }
 
   /**
-   * Answers with the digests that the requester may have. Without any there is no answer, as in
-   * Fabric; but a peer that sent a hint gets an empty one, so that it need not wait.
+   * Responds with the digests that the requester is allowed to receive. As in Fabric, no response
+   * is sent if there are none. However, a peer that sent a hint receives an empty response so that
+   * it does not have to wait.
    */
   void hello(Content.GossipHello hello, ConnectionInfo from, Now now) {
     if (stopped) {
@@ -75,8 +76,8 @@ final class PullResponder {
   }
 
   /**
-   * Answers with the items that the requester may have. Without any there is no answer; but a peer
-   * that requested too much gets an empty one at once.
+   * Responds with the items that the requester is allowed to receive. No response is sent if there
+   * are none, but a peer that exceeds its rate limit immediately receives an empty response.
    */
   void request(Content.DataRequest request, ConnectionInfo from, Now now) {
     if (stopped) {
@@ -90,7 +91,7 @@ final class PullResponder {
     }
   }
 
-  /** Answers a request whatever came before it. */
+  /** Answers a request, whether or not a hello preceded it. */
   void answer(Content.DataRequest request, ConnectionInfo from, Now now) {
     if (request.digests().size() > limits.maxDigests()) {
       rejections.add(
@@ -111,7 +112,9 @@ final class PullResponder {
     }
   }
 
-  /** The items that fit into one answer. The first one is always included, however large it is. */
+  /**
+   * Returns the items that fit in one response. The first item is always included, however large.
+   */
   private List<Envelope> collect(Set<Bytes> names, Predicate<Bytes> disclosed) {
     List<Envelope> items = new ArrayList<>();
     long bytes = 0;

@@ -21,12 +21,13 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one round: which peers were asked, who has which item, and what is still missing.
+ * The state of one pull round: which peers were asked, which peers have each item (its
+ * <em>owners</em>), and which items are still missing.
  *
  * <pre>
  *   MISSING → REQUESTED → ARRIVED → removed (accepted)
  *      ↑__________|__________|
- *        (not delivered, or rejected: another owner, if there is one)
+ *        (not delivered, or rejected: try another owner, if any)
  * </pre>
  */
 final class PullRound {
@@ -36,7 +37,7 @@ final class PullRound {
     private final PeerAddress address;
     private final long nonce;
 
-    /** The items that were requested from it. */
+    /** The items that were requested from this peer. */
     private final Set<Bytes> requested = new LinkedHashSet<>();
 
     private boolean answered;
@@ -79,12 +80,15 @@ final class PullRound {
       askedNanos = now.elapsedNanos();
     }
 
-    /** Whether the last request is at least this old. */
+    /** Returns whether the latest request is at least this old. */
     boolean wasAskedBefore(Duration age, Now now) {
       return now.hasPassed(age, askedNanos);
     }
 
-    /** One request at a time, so that it is certain what an update lacks. */
+    /**
+     * Returns whether the peer can take another request. Only one may be outstanding, so that it is
+     * clear which items an update omits.
+     */
     private boolean mayBeAsked(int maxRequests) {
       return !busy && requests < maxRequests;
     }
@@ -110,12 +114,12 @@ final class PullRound {
   private final LinkedHashMap<Long, Asked> byNonce = new LinkedHashMap<>();
   private final LinkedHashMap<Bytes, Wanted> wanted = new LinkedHashMap<>();
 
-  /** Missing items that were not requested yet from all owners. */
+  /** The missing items that have at least one untried owner. */
   private final SequencedSet<Bytes> assignable = new LinkedHashSet<>();
 
   private int inFlight;
 
-  /** The items under way that have arrived, and are in verification. */
+  /** The number of in-flight items that have arrived and are being verified. */
   private int verifying;
 
   private boolean fetching;
@@ -148,7 +152,7 @@ final class PullRound {
     byNonce.put(asked.nonce(), asked);
   }
 
-  /** The peers that were asked, in the order in which they were chosen. */
+  /** Returns the peers that were asked, in the order in which they were chosen. */
   List<Asked> asked() {
     return List.copyOf(byNonce.values());
   }
@@ -157,7 +161,7 @@ final class PullRound {
     return byNonce.containsKey(nonce);
   }
 
-  /** The peer that was asked with {@code nonce}, if it is {@code peer}. */
+  /** Returns the entry for {@code peer} if it was asked with {@code nonce}. */
   Optional<Asked> asked(long nonce, PkiId peer) {
     return Optional.ofNullable(byNonce.get(nonce))
         .filter(asked -> asked.address().peer().equals(peer));
@@ -171,7 +175,7 @@ final class PullRound {
     return wanted.isEmpty();
   }
 
-  /** Whether nothing is requested or in verification. */
+  /** Returns whether no item is currently requested or being verified. */
   boolean hasNothingInFlight() {
     return inFlight == 0;
   }
@@ -180,7 +184,7 @@ final class PullRound {
     return wanted.containsKey(digest);
   }
 
-  /** Notes that {@code owner} has a wanted item. */
+  /** Records that {@code owner} has a wanted item. */
   void offer(Bytes digest, Asked owner) {
     Wanted item = wanted.computeIfAbsent(digest, d -> new Wanted());
     if (!item.untried.contains(owner)) {
@@ -199,12 +203,13 @@ final class PullRound {
   }
 
   /**
-   * Assigns missing items, in the order in which they were offered, to owners that were not asked
-   * for them yet and have no open request. Each owner gets a share, so that one that delivers
-   * nothing does not delay everything; nothing is assigned while much is in verification.
+   * Assigns missing items, in the order in which they were offered, to owners that have not been
+   * asked for them and have no outstanding request. Each owner is given only a share of the items,
+   * so that an unresponsive owner does not delay everything. Nothing is assigned while many items
+   * are being verified.
    *
-   * @param quota how much may be requested
-   * @param pick selects an index of a list of owners
+   * @param quota the limits on how much may be requested
+   * @param pick a function that selects an index into a list of owners
    */
   Map<Asked, List<Bytes>> assignMissing(Quota quota, ToIntFunction<List<Asked>> pick, Now now) {
     Map<Asked, List<Bytes>> requests = new LinkedHashMap<>();
@@ -242,11 +247,12 @@ final class PullRound {
   }
 
   /**
-   * How much may be requested, so that no more arrives than can be verified.
+   * Limits on how much may be requested, so that items do not arrive faster than they can be
+   * verified.
    *
-   * @param inFlight how many items may be under way at a time; half as many may be in verification
-   *     when more are requested
-   * @param requests how many requests one peer answers in a round
+   * @param inFlight the maximum number of items in flight; more are requested only while at most
+   *     half this number are being verified
+   * @param requests the number of requests that one peer answers per round
    */
   record Quota(int inFlight, int requests) {}
 
@@ -282,11 +288,11 @@ final class PullRound {
   }
 
   /**
-   * An update of {@code owner} was handled: requested items that it did not contain are missing
-   * again.
+   * Records that an update from {@code owner} was handled. Requested items that it omitted are
+   * marked as missing again.
    *
-   * @param brought whether it contained any: then the others did not fit, and may be requested
-   *     again
+   * @param brought whether the update contained any requested items, in which case the rest did not
+   *     fit and may be requested from the same owner again
    */
   void answered(Asked owner, boolean brought) {
     owner.busy = false;
@@ -303,7 +309,10 @@ final class PullRound {
     owner.requested.clear();
   }
 
-  /** Items that a silent owner did not deliver are missing again, if there is another owner. */
+  /**
+   * Marks the items that an unresponsive owner did not deliver as missing, if they have another
+   * owner.
+   */
   void reassignFromSilentOwners(BiPredicate<Asked, Bytes> silent) {
     wanted.forEach((digest, item) -> {
       Asked owner = item.requestedFrom;

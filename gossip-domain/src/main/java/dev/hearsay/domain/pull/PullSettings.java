@@ -13,8 +13,8 @@ import java.util.function.Consumer;
  * @param digestWaitTime how long a round waits for digests before it requests items
  * @param requestWaitTime how long a responder accepts requests after a hello
  * @param responseWaitTime how long a round waits for items after its first request
- * @param earlyRoundGap the shortest time between the starts of two rounds if something is missing
- * @param limits limits in count and bytes
+ * @param earlyRoundGap the minimum time between the starts of two rounds when an item is missing
+ * @param limits the count and size limits
  */
 public record PullSettings(
     Duration pullInterval,
@@ -25,13 +25,15 @@ public record PullSettings(
     Duration earlyRoundGap,
     PullLimits limits) {
 
-  /** The part of {@code requestWaitTime} that is reserved for the transmission of a request. */
+  /**
+   * The divisor of {@code requestWaitTime} that gives the time reserved for transmitting a request.
+   */
   private static final int TRANSMISSION_FRACTION = 8;
 
   /**
-   * Checks the values and their relations.
+   * Validates the settings, individually and against each other.
    *
-   * @throws IllegalArgumentException naming the invalid values
+   * @throws IllegalArgumentException if any values are invalid; the message identifies them
    */
   public PullSettings {
     Require.positive("pullPeerNum", pullPeerNum);
@@ -44,12 +46,15 @@ public record PullSettings(
     Require.notLonger("earlyRoundGap", earlyRoundGap, "pullInterval", pullInterval);
   }
 
-  /** Fabric's values, and half a second between early rounds. */
+  /** Returns the default settings: Fabric's values, plus 500 ms between early rounds. */
   public static PullSettings defaults() {
     return new Builder().build();
   }
 
-  /** These settings with changed values: {@code with(values -> values.pullPeerNum = 5)}. */
+  /**
+   * Returns a modified copy of these settings, for example {@code with(values -> values.pullPeerNum
+   * = 5)}.
+   */
   public PullSettings with(Consumer<Builder> change) {
     Builder values = new Builder();
     values.pullInterval = pullInterval;
@@ -64,8 +69,9 @@ public record PullSettings(
   }
 
   /**
-   * How long after a hello requests are sent: short enough that they arrive while the responder
-   * still accepts them, long enough that they can follow any digest.
+   * Returns how long after a hello requests may be sent. The period is short enough for requests to
+   * arrive while the responder still accepts them, and long enough for a request to follow any
+   * digest.
    */
   Duration requestingTime() {
     Duration spare = requestWaitTime.minus(digestWaitTime).dividedBy(2);
@@ -73,7 +79,7 @@ public record PullSettings(
     return requestWaitTime.minus(spare.compareTo(transmission) < 0 ? spare : transmission);
   }
 
-  /** The same settings with every duration divided by {@code factor}. */
+  /** Returns a copy of these settings with every duration divided by {@code factor}. */
   public PullSettings faster(int factor) {
     return with(faster -> {
       faster.pullInterval = pullInterval.dividedBy(factor);
@@ -84,7 +90,7 @@ public record PullSettings(
     });
   }
 
-  /** The values of new settings, here with their defaults. */
+  /** Mutable values for building new settings, initialized to the defaults. */
   public static final class Builder {
     public Duration pullInterval = Duration.ofSeconds(4);
     public int pullPeerNum = 3;

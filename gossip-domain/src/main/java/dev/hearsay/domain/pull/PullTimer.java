@@ -7,18 +7,18 @@ import dev.hearsay.domain.InternalApi;
 @InternalApi
 public sealed interface PullTimer {
 
-  /** The next regular round. */
+  /** Starts the next regular round. */
   record Tick() implements PullTimer {}
 
-  /** The next extra round. */
+  /** Starts the next extra round. */
   record Early() implements PullTimer {}
 
-  /** The end of the wait for digests. */
+  /** Ends the wait for digests. */
   record DigestsDue(long round) implements PullTimer {}
 
-  /** The next check for silent owners. */
+  /** Triggers the next check for unresponsive owners. */
   record RetryDue(long round) implements PullTimer {}
 
-  /** The end of the wait for items. */
+  /** Ends the wait for items. */
   record RoundOver(long round) implements PullTimer {}
 }

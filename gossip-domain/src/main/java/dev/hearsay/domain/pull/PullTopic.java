@@ -9,23 +9,25 @@ import dev.hearsay.domain.message.PullType;
 import dev.hearsay.domain.message.TagRules;
 
 /**
- * What a pull engine exchanges.
+ * The kind of items that a pull engine exchanges.
  *
- * @param type blocks or identities
- * @param channel the channel of the blocks; {@link ChannelId#NONE} for identities
+ * @param type the item type, either blocks or identities
+ * @param channel the channel that the blocks belong to, or {@link ChannelId#NONE} for identities
  */
 @InternalApi
 public record PullTopic(PullType type, ChannelId channel) {
 
-  /** The identities of all peers. */
+  /** The topic for the identities of all peers. */
   public static final PullTopic IDENTITIES = new PullTopic(PullType.IDENTITY, ChannelId.NONE);
 
-  /** The blocks of a channel. */
+  /** Returns the topic for a channel's blocks. */
   public static PullTopic blocksOf(ChannelId channel) {
     return new PullTopic(PullType.BLOCK, channel);
   }
 
-  /** A message of this topic; the nonce of the exchange stands in the content only (wire §2.5). */
+  /**
+   * Creates a message for this topic. The exchange's nonce appears only in the content (wire §2.5).
+   */
   public GossipMessage message(Content.Pull content) {
     return new GossipMessage(0, channel, TagRules.tagFor(content), content);
   }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Pull: peers offer each other digests of what they have, and request what they lack. Used for
- * identities and blocks.
+ * Implements pull, in which peers offer each other digests of the items they have and request the
+ * items they are missing. Pull is used for identities and blocks.
  *
- * <p>{@link dev.hearsay.domain.pull.PullEngine} is the entry point; {@link
- * dev.hearsay.domain.pull.PullMediator} tells it about the items. {@code PullInitiator} asks,
- * {@code PullResponder} answers, {@code PullRound} holds the state of a round.
+ * <p>{@link dev.hearsay.domain.pull.PullEngine} is the entry point, and relies on a {@link
+ * dev.hearsay.domain.pull.PullMediator} to interpret the items. {@code PullInitiator} sends
+ * requests, {@code PullResponder} answers them, and {@code PullRound} holds the state of a round.
  */
 @NullMarked
 package dev.hearsay.domain.pull;

@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Heartbeats, except those that {@link OrgRouting} keeps in the own organization.
+ * Routes heartbeats, except for those that {@link OrgRouting} keeps within the local organization.
  *
- * <p>Each goes to a few members that may learn of its author. Heartbeats of another organization go
- * only to members with an external endpoint; others that are selected are not replaced. Those of
- * authors whose identity is unknown go to nobody. Nobody gets back what it sent.
+ * <p>Each heartbeat is sent to a few members that are allowed to know about its author. Heartbeats
+ * from another organization are sent only to members with an external endpoint. If a member without
+ * one is selected, it is dropped rather than replaced. Heartbeats whose author's identity is
+ * unknown are not sent at all. A heartbeat is never sent back to the peer that it came from.
  */
 final class AliveRouting implements RoutingRule {
 
@@ -23,9 +24,9 @@ final class AliveRouting implements RoutingRule {
   private final Randomness randomness;
 
   /**
-   * The rule.
+   * Creates the rule.
    *
-   * @param peers how many members are selected for each heartbeat
+   * @param peers the number of members to select for each heartbeat
    */
   AliveRouting(int peers, Randomness randomness) {
     this.peers = peers;

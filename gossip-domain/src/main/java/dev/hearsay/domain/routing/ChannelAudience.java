@@ -11,43 +11,51 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who may get the messages of one channel that this node has joined. {@code GossipChannel}
- * implements it.
+ * Determines which peers may receive the messages of a channel that this node has joined.
+ * Implemented by {@code GossipChannel}.
  */
 @InternalApi
 public interface ChannelAudience {
 
-  /** Whether an organization is in the channel. */
+  /** Returns whether the organization is in the channel. */
   boolean isOrgInChannel(OrgId org);
 
-  /** Whether a peer takes part in the channel: its identity and a StateInfo of it are known. */
+  /**
+   * Returns whether the peer participates in the channel, meaning that its identity and StateInfo
+   * are known.
+   */
   boolean isEligible(PkiId peer);
 
-  /** Whether a peer takes part in the {@link PrefixTree}, as its StateInfo says. */
+  /**
+   * Returns whether the peer's StateInfo indicates that it participates in the {@link PrefixTree}.
+   */
   default boolean isInTree(PkiId peer) {
     return false;
   }
 
   /**
-   * Whether this node gets many copies of blocks that it has already: then others push them as
-   * well.
+   * Returns whether this node receives many duplicate blocks, which indicates that other peers are
+   * pushing the same blocks.
    */
   default boolean getsManyCopies() {
     return false;
   }
 
-  /** The members that get a block in parts; empty if the block travels whole. */
+  /** Returns the members that receive the block in parts, or an empty set if it is sent whole. */
   default Set<PkiId> recipientsOfParts(long number) {
     return Collections.emptySet();
   }
 
-  /** Finds the audience of a channel that was joined, and maybe left since. */
+  /** Finds the audience of a channel that this node has joined, even if it has since left. */
   interface Lookup {
 
-    /** By the name of the channel; empty if it was not joined. */
+    /** Returns the audience of the named channel, or empty if this node has not joined it. */
     Optional<ChannelAudience> audience(ChannelId channel);
 
-    /** By the channel MAC and the author of a StateInfo; empty if it is of no joined channel. */
+    /**
+     * Returns the audience that matches a StateInfo's author and channel MAC, or empty if no joined
+     * channel matches.
+     */
     Optional<ChannelAudience> audience(Content.StateInfo stateInfo);
   }
 }

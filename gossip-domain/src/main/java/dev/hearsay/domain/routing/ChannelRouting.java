@@ -16,17 +16,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Messages of channels.
+ * Routes channel messages.
  *
  * <ul>
- *   <li>Blocks go to members of the own organization that take part in the channel, as the {@link
- *       DisseminationStrategy} selects them.
- *   <li>Leadership messages go to all of these members.
- *   <li>StateInfos go to a few members of the channel's organizations. They stay in the own
- *       organization if the channel was not joined, or if their author has no external endpoint.
+ *   <li>Blocks are sent to members of the local organization that participate in the channel, as
+ *       selected by the {@link DisseminationStrategy}.
+ *   <li>Leadership messages are sent to all of these members.
+ *   <li>StateInfos are sent to a few members of the channel's organizations. They stay within the
+ *       local organization if this node has not joined the channel, or if their author has no
+ *       external endpoint.
  * </ul>
  *
- * <p>Nobody gets back what it sent.
+ * <p>A message is never sent back to the peer that it came from.
  */
 final class ChannelRouting implements RoutingRule {
 
@@ -35,10 +36,10 @@ final class ChannelRouting implements RoutingRule {
   private final Randomness randomness;
 
   /**
-   * The rule.
+   * Creates the rule.
    *
-   * @param strategy selects the targets of blocks
-   * @param peers how many members are selected for a StateInfo
+   * @param strategy the strategy that selects the targets for blocks
+   * @param peers the number of members to select for each StateInfo
    */
   ChannelRouting(DisseminationStrategy strategy, int peers, Randomness randomness) {
     this.strategy = strategy;
@@ -84,7 +85,7 @@ final class ChannelRouting implements RoutingRule {
     return batch.stream().filter(message -> kind.isInstance(message.content())).toList();
   }
 
-  /** The channels in the order of their first messages. */
+  /** Groups messages by channel, in order of first appearance. */
   private static Map<ChannelId, List<OutgoingMessage>> byChannel(List<OutgoingMessage> messages) {
     Map<ChannelId, List<OutgoingMessage>> channels = new LinkedHashMap<>();
     for (OutgoingMessage message : messages) {
@@ -93,7 +94,10 @@ final class ChannelRouting implements RoutingRule {
     return channels;
   }
 
-  /** The members of the own organization, if it is in the channel, that take part in it. */
+  /**
+   * Returns the members of the local organization that participate in the channel, or none if the
+   * organization is not in the channel.
+   */
   private static List<NetworkMember> ownParticipants(ChannelAudience audience, RoutingView view) {
     if (!audience.isOrgInChannel(view.policy().own())) {
       return List.of();

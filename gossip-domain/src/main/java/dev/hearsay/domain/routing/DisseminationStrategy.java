@@ -9,48 +9,48 @@ import java.util.List;
 /**
  * Decides when blocks are pushed and to which peers.
  *
- * <p>It is called once for each new block, whether it was published here or pushed by a peer.
- * Pulled blocks are not pushed, unless a peer of the {@link PrefixTree} pushes them as well. A
- * strategy need not reach all peers: those that it misses pull.
+ * <p>The strategy is called once for each new block, whether this node published it or a peer
+ * pushed it. Pulled blocks are not pushed, unless a peer in the {@link PrefixTree} also pushes them
+ * to this node. A strategy does not have to reach every peer, because the peers that it misses pull
+ * the block.
  *
- * <p>To write one, implement this interface and a {@link StrategyProvider}, and try it: {@code
- * hearsay simulate --strategy} shows how many copies it needs and how long they take. {@link Flood}
- * is the simplest example.
+ * <p>To write your own strategy, implement this interface and a {@link StrategyProvider}. Then run
+ * {@code hearsay simulate --strategy} to see how many copies it sends and how long they take to
+ * arrive. {@link Flood} is the simplest example.
  *
- * <p>Owned by one node and called on its loop, so it may keep state, and must not wait for
- * anything. Simulations and recordings repeat a run only if all chance comes from the {@link
- * Randomness} that it is given.
+ * <p>A strategy belongs to one node and is called on the node loop, so it may keep state but must
+ * never block. Simulations and recordings are reproducible only if the strategy takes all random
+ * values from the {@link Randomness} passed to it.
  */
 public interface DisseminationStrategy {
 
-  /** How blocks are collected before {@link #selectTargets} is called. */
+  /** Returns the settings for batching blocks before {@link #selectTargets} is called. */
   EmitterSettings batching();
 
   /**
-   * Whether this node takes part in the {@link PrefixTree}. It then says so in its StateInfos, and
-   * tells others which blocks it has.
+   * Returns whether this node participates in the {@link PrefixTree}. If so, the node announces
+   * this in its StateInfos and advertises its blocks to other peers.
    */
   default boolean isPrefixTree() {
     return false;
   }
 
   /**
-   * Whether this node sends and accepts large blocks in parts, which requires {@link
-   * #isPrefixTree}. {@link #selectTargets} still sees these blocks, and should then select only
-   * members that are not among {@link PushingNode#recipientsOfParts}.
+   * Returns whether this node sends and accepts large blocks in parts, which requires {@link
+   * #isPrefixTree}. Such blocks are still passed to {@link #selectTargets}, which should then
+   * select only members that are not among the {@link PushingNode#recipientsOfParts}.
    */
   default boolean splitsLargeBlocks() {
     return false;
   }
 
   /**
-   * Selects who gets a copy.
+   * Selects the peers that receive a copy of each block.
    *
-   * @param blocks new blocks of one channel, oldest first; never empty
-   * @param eligible the members of the own organization that are alive and take part in the
-   *     channel, in an order that is the same in every run; a peer that sent a block may be among
-   *     them
-   * @return the copies in the order in which they are to be sent; nobody gets back what it sent
+   * @param blocks the new blocks of one channel, oldest first; never empty
+   * @param eligible the live members of the local organization that participate in the channel, in
+   *     a deterministic order; may include the peer that sent a block
+   * @return the copies in the order in which to send them, with no block going back to its sender
    */
   List<PeerMessage> selectTargets(
       List<OutgoingMessage> blocks, List<NetworkMember> eligible, Randomness randomness);

@@ -7,13 +7,13 @@ import dev.hearsay.domain.port.Randomness;
 import java.util.List;
 
 /**
- * Fabric's push: each peer sends each new block to a few others, once.
+ * Fabric's push algorithm, in which each peer sends each new block once to a few other peers.
  *
- * <p>All blocks of a batch go to the same peers. Whoever sent a block is removed after the
- * selection, so it may go to fewer.
+ * <p>All blocks in a batch go to the same peers. A block's sender is removed after the selection,
+ * so the block may go to fewer peers than configured.
  *
- * @param peers how many peers are selected, {@code propagatePeerNum}
- * @param batching how blocks are collected
+ * @param peers the number of peers to select ({@code propagatePeerNum})
+ * @param batching the settings for batching blocks
  */
 public record FabricPush(int peers, EmitterSettings batching) implements DisseminationStrategy {
 

@@ -8,8 +8,9 @@ import dev.hearsay.domain.port.Randomness;
 import java.util.List;
 
 /**
- * Each peer sends each new block to all others at once. Nothing is faster and nothing costs more:
- * with n peers each block is sent about n² times. Other strategies are measured against it.
+ * A strategy in which each peer immediately sends each new block to all other peers. It is the
+ * fastest strategy and also the most expensive: with n peers, each block is sent about n² times. It
+ * serves as a baseline for other strategies.
  */
 @InternalApi
 public final class Flood implements DisseminationStrategy {
@@ -20,9 +21,10 @@ public final class Flood implements DisseminationStrategy {
   private final EmitterSettings batching;
 
   /**
-   * The strategy.
+   * Creates the strategy.
    *
-   * @param usual gives the bounds; pushing is off if it is off there
+   * @param usual the regular emitter settings, which provide the limits; if they disable pushing,
+   *     so does this strategy
    */
   public Flood(EmitterSettings usual) {
     this.batching = usual.unbatched();

@@ -14,14 +14,14 @@ import dev.hearsay.domain.message.Lane;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
 
-/** Sends messages by {@link PushGossip} or directly by {@link Connections}. */
+/** Sends messages either through {@link PushGossip} or directly through {@link Connections}. */
 @InternalApi
 public final class GossipMessenger implements Messenger {
 
   private final Connections connections;
   private final PushGossip push;
 
-  /** A messenger for one node. */
+  /** Creates a messenger for one node. */
   public GossipMessenger(Connections connections, PushGossip push) {
     this.connections = connections;
     this.push = push;

@@ -9,11 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Messages that stay in the own organization: org-restricted ones, and heartbeats of own members
- * without an external endpoint.
+ * Routes messages that stay within the local organization: organization-restricted messages, and
+ * heartbeats of local members that have no external endpoint.
  *
- * <p>All own messages of a batch go to the same peers, and all relayed ones to the same others.
- * Whoever sent a message is removed after the selection, so it may go to fewer.
+ * <p>Within a batch, all of this node's own messages go to one set of peers, and all relayed
+ * messages go to a second set. A message's sender is removed after the selection, so the message
+ * may go to fewer peers than configured.
  */
 final class OrgRouting implements RoutingRule {
 
@@ -21,9 +22,9 @@ final class OrgRouting implements RoutingRule {
   private final Randomness randomness;
 
   /**
-   * The rule.
+   * Creates the rule.
    *
-   * @param peers how many members are selected
+   * @param peers the number of members to select
    */
   OrgRouting(int peers, Randomness randomness) {
     this.peers = peers;

@@ -9,34 +9,38 @@ import dev.hearsay.domain.message.SignedMessage;
 import java.util.List;
 
 /**
- * A message that is to be pushed to a few peers.
+ * A message to be pushed to a few peers.
  *
  * @param signed the message and its original bytes
- * @param from the peer that sent it; {@link PkiId#NONE} for an own message
+ * @param from the peer that sent the message, or {@link PkiId#NONE} if it originated at this node
  */
 public record OutgoingMessage(SignedMessage signed, PkiId from) {
 
-  /** The content. */
+  /** Returns the message's content. */
   public Content content() {
     return signed.content();
   }
 
-  /** The channel that the message names; {@link ChannelId#NONE} if it names none. */
+  /** Returns the message's channel, or {@link ChannelId#NONE} if it does not specify one. */
   public ChannelId channel() {
     return signed.message().channel();
   }
 
-  /** Whether it is a message of this node. */
+  /** Returns whether the message originated at this node. */
   public boolean isOwn() {
     return from.isNone();
   }
 
-  /** Whether a member may get it: nobody gets back what it sent. */
+  /**
+   * Returns whether the member may receive the message. A message is never returned to its sender.
+   */
   boolean isFor(NetworkMember member) {
     return !member.pkiId().equals(from);
   }
 
-  /** One copy for each of {@code targets} but the peer that sent the message. */
+  /**
+   * Returns one copy for each of the {@code targets}, except for the peer that sent the message.
+   */
   public List<PeerMessage> copiesFor(List<NetworkMember> targets) {
     return targets.stream()
         .filter(this::isFor)

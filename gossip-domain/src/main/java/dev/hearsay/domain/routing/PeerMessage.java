@@ -8,12 +8,12 @@ import dev.hearsay.domain.message.SignedMessage;
 /**
  * One copy of a message for one peer.
  *
- * @param target who gets it
- * @param message the message
+ * @param target the recipient
+ * @param message the message to send
  */
 public record PeerMessage(NetworkMember target, SignedMessage message) {
 
-  /** The bytes to be sent. */
+  /** Returns the envelope to send. */
   public Envelope envelope() {
     return message.envelope();
   }

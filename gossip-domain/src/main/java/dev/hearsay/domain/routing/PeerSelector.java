@@ -12,34 +12,37 @@ import java.util.function.Predicate;
 /**
  * Selects random members from a list.
  *
- * <p>The list is put into one random order, and each selection takes the first members that pass
- * its filter. So the messages of a batch go to the same few peers as far as they may: fewer links
- * are written to, and more leaves on each at once. The order is drawn only as far as it is needed.
+ * <p>The list is shuffled once, and each selection takes the first members that pass its filter.
+ * The messages in a batch therefore go to the same few peers wherever possible, which results in
+ * larger writes on fewer links. The shuffle is lazy and proceeds only as far as needed.
  */
 @InternalApi
 public final class PeerSelector {
 
-  /** With fewer members to select from, relayed messages would always take the same ways. */
+  /**
+   * The minimum number of linked members to select from. With fewer, relayed messages would always
+   * take the same paths.
+   */
   private static final int MIN_LINKED = 6;
 
   private final Randomness randomness;
   private final List<NetworkMember> order;
   private final Predicate<NetworkMember> isLinked;
 
-  /** How many places of the order are drawn. */
+  /** The number of positions that have been shuffled so far. */
   private int drawn;
 
-  /** The members with an open link among the first {@link #searched} of the order. */
+  /** The members with an open link among the first {@link #searched} positions. */
   private final List<NetworkMember> linked = new ArrayList<>();
 
   private int searched;
 
-  /** A new random order of {@code candidates}. */
+  /** Creates a selector with a new random order of {@code candidates}. */
   public PeerSelector(List<NetworkMember> candidates, Randomness randomness) {
     this(candidates, randomness, member -> false);
   }
 
-  /** A new random order of the living members, for messages of one batch. */
+  /** Creates a selector for one batch, with a new random order of the live members. */
   PeerSelector(RoutingView view, Randomness randomness) {
     this(view.members().roster(), randomness, view.linked());
   }
@@ -51,7 +54,10 @@ public final class PeerSelector {
     this.isLinked = isLinked;
   }
 
-  /** Up to {@code count} members that pass {@code filter}; none if the count is not positive. */
+  /**
+   * Returns up to {@code count} members that pass {@code filter}, or none if the count is not
+   * positive.
+   */
   public List<NetworkMember> select(int count, Predicate<NetworkMember> filter) {
     List<NetworkMember> selected = new ArrayList<>(Math.clamp(count, 0, order.size()));
     for (int place = 0; place < order.size() && selected.size() < count; place++) {
@@ -72,9 +78,10 @@ public final class PeerSelector {
   }
 
   /**
-   * Selects the targets of one message. An own message may go to anybody. A relayed one is not
-   * worth a dial, since others relay it, too: it stays on open links if twice as many members as
-   * needed have one, and no fewer than {@value #MIN_LINKED}.
+   * Selects the targets for one message. A message that originated at this node may go to any
+   * member. A relayed message does not justify opening a connection, because other peers relay it
+   * too. It is therefore restricted to open links, provided that at least twice as many members as
+   * needed, and no fewer than {@value #MIN_LINKED}, have an open link.
    */
   List<NetworkMember> selectFor(
       OutgoingMessage message, int count, Predicate<NetworkMember> filter) {
@@ -99,8 +106,8 @@ public final class PeerSelector {
   }
 
   /**
-   * Whether more than {@code index} members have an open link. The search continues where it ended
-   * for the message before, since in a large network few members have one.
+   * Returns whether more than {@code index} members have an open link. The search resumes where it
+   * stopped for the previous message, because few members in a large network have an open link.
    */
   private boolean hasLinked(int index) {
     while (linked.size() <= index && searched < order.size()) {

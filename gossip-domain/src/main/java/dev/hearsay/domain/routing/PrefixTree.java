@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The tree along which a block reaches every member in one copy, although nobody ever builds it:
- * the PKI-IDs of sender and receiver say to whom the receiver hands the block on.
+ * An implicit tree along which every member receives exactly one copy of a block. No node ever
+ * builds the tree. Instead, the PKI-IDs of the sender and the receiver determine where the receiver
+ * forwards the block.
  *
- * <p>Read a PKI-ID as a row of digits from 0 to 3. Whoever has a block for all members sends it to
- * one member of each <em>branch</em>: those with another first digit than its own, those with the
- * same first and another second digit, and so on. Each receiver then does the same, but only for
- * its own branch, which is all members that share more digits with it than the sender does.
+ * <p>Think of a PKI-ID as a sequence of base-4 digits. A node that publishes a block sends it to
+ * one member of each <em>branch</em>. The branches are the groups of members that differ from the
+ * node in the first digit, the groups that share the first digit but differ in the second, and so
+ * on. Each receiver then does the same within its own branch, which consists of all members that
+ * share a longer prefix with the receiver than the sender does.
  *
  * <pre>
  *   0123 publishes ─┬─ 1xxx → 1302 ─ ...
@@ -30,15 +32,17 @@ import java.util.Map;
  *                   └─ 010x → 0102
  * </pre>
  *
- * <p>Branches never overlap and get smaller with each step. So a block cannot go round in circles,
- * and reaches nobody twice, whatever each node knows about the others. A member that is unknown to
- * the one node whose branch it is in misses the block, and nobody else does. It asks for it: see
- * {@code LazyPush}.
+ * <p>Branches never overlap, and they shrink with each hop. A block therefore cannot loop or reach
+ * a member twice, even if nodes have different views of the membership. If the node responsible for
+ * a branch does not know one of its members, only that member misses the block. The member then
+ * requests it (see {@code LazyPush}).
  */
 @InternalApi
 public final class PrefixTree {
 
-  /** Responsible for all members: what a node is that publishes a block. */
+  /**
+   * The shared-digit count for a node that publishes a block and is responsible for all members.
+   */
   public static final int ROOT = -1;
 
   private static final int DIGIT_BITS = 2;
@@ -46,18 +50,21 @@ public final class PrefixTree {
 
   private PrefixTree() {}
 
-  /** The members that share exactly {@code shared} digits with a node, and have {@code next}. */
+  /**
+   * The members that share exactly {@code shared} leading digits with a node, followed by the digit
+   * {@code next}.
+   */
   private record Branch(int shared, int next) {}
 
   /**
-   * Those to whom {@code self} hands a block on: one member of each branch, large branches first,
-   * since it takes longest until all of them have it.
+   * Returns the members to which {@code self} forwards a block, one from each branch. Large
+   * branches come first, because they take the longest to cover.
    *
-   * @param shared how many digits {@code self} shares with the peer that pushed the block; {@link
-   *     #ROOT} if it published the block itself
-   * @param members in an order that is the same in every run; {@code self} may be among them
-   * @param block the number of the block: another one takes other ways, so that the work is shared,
-   *     and a broken member does not always cut off the same ones
+   * @param shared the number of leading digits that {@code self} shares with the peer that pushed
+   *     the block, or {@link #ROOT} if {@code self} published the block
+   * @param members the members in a deterministic order; may include {@code self}
+   * @param block the block number. Different blocks take different paths, which spreads the load
+   *     and keeps a faulty member from always cutting off the same peers
    */
   public static <M extends Reachable> List<M> nextHops(
       PkiId self, int shared, List<M> members, long block) {
@@ -80,7 +87,7 @@ public final class PrefixTree {
         (int) Long.remainderUnsigned(BlockNumbers.scatter(block + level), branch.size()));
   }
 
-  /** How many digits two PKI-IDs have in common before the first that differs. */
+  /** Returns the number of leading digits that two PKI-IDs have in common. */
   public static int sharedDigits(PkiId one, PkiId other) {
     int length = Math.min(one.value().length(), other.value().length());
     for (int index = 0; index < length; index++) {

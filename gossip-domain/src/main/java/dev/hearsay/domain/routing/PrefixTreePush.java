@@ -16,22 +16,23 @@ import java.util.Set;
 /**
  * Sends each block along the {@link PrefixTree}, so that each member receives about one copy.
  *
- * <p>The publisher sends up to ten of these copies itself, which is too slow for a large block. So
- * a large block travels in parts instead (see {@code BlockParts}), and is pushed whole only to the
+ * <p>The publisher sends up to ten of these copies itself, which is too slow for a large block.
+ * Large blocks are therefore sent in parts (see {@code BlockParts}), and are pushed whole only to
  * peers that do not accept parts.
  *
- * <p>Peers that do not take part, such as Fabric's, are served by their neighbours: the nodes of
- * the tree and the others stand in one circle, ordered by their PKI-IDs, and each node of the tree
- * also sends the block to the few others that follow it. What they push on begins a new tree, since
- * they do not know for whom the receiver is responsible.
+ * <p>Peers outside the tree, such as Fabric peers, are served by their neighbors. All peers form a
+ * ring ordered by PKI-ID, and each tree node also sends the block to the few non-tree peers that
+ * directly follow it. When one of these peers forwards the block, the receiver starts a new tree,
+ * because the sender does not know which members the receiver is responsible for.
  *
- * <p>Each member that publishes a block begins a tree. If many publish the same ones, a node can
- * see that by the copies that it gets of blocks which it has already. It then pushes a block to as
- * many peers as {@link FabricPush} at most, and an own one to random ones like that. An own block
- * that a peer has pushed to it before is on its way to everybody, and is not pushed again.
+ * <p>Each member that publishes a block starts its own tree. A node can tell that many members
+ * publish the same blocks from the duplicates that it receives. It then pushes each block to no
+ * more peers than {@link FabricPush} would, and pushes the blocks that it publishes to random
+ * peers, as that strategy does. If a peer pushed a block before this node published it, the block
+ * is already on its way to all members and is not pushed again.
  *
- * <p>What the tree misses, because a member is dead or not known yet, nodes ask each other for: see
- * {@code LazyPush}.
+ * <p>If the tree misses a node because a member is dead or not known yet, the node requests the
+ * block from its peers (see {@code LazyPush}).
  */
 public final class PrefixTreePush implements DisseminationStrategy {
 
@@ -49,10 +50,12 @@ public final class PrefixTreePush implements DisseminationStrategy {
   private final EmitterSettings batching;
   private final boolean splits;
 
-  /** The last blocks that peers have pushed here. */
+  /** The most recent blocks that peers have pushed to this node. */
   private final Set<BlockId> pushed = BoundedCollections.set(MAX_REMEMBERED);
 
-  /** The strategy of one node. Pushing is off if it is off in the settings of the node. */
+  /**
+   * Creates the strategy for one node. If the node's settings disable pushing, nothing is pushed.
+   */
   public PrefixTreePush(PushingNode node) {
     this(node, true);
   }
@@ -63,12 +66,12 @@ public final class PrefixTreePush implements DisseminationStrategy {
     this.splits = splits;
   }
 
-  /** The variant that sends large blocks along the tree too. */
+  /** Creates the variant that also sends large blocks whole along the tree. */
   static PrefixTreePush withWholeBlocks(PushingNode node) {
     return new PrefixTreePush(node, false);
   }
 
-  /** Each block goes on at once: what a hop waits, all behind it wait as well. */
+  /** Disables batching, because a delay at one hop also delays every node downstream. */
   @Override
   public EmitterSettings batching() {
     return batching;
@@ -96,7 +99,10 @@ public final class PrefixTreePush implements DisseminationStrategy {
         .toList();
   }
 
-  /** Remembers a relayed block, and refuses a local block that this node has already relayed. */
+  /**
+   * Remembers a relayed block, and rejects a locally published block that this node has already
+   * relayed.
+   */
   private boolean admit(OutgoingMessage message) {
     BlockId block = new BlockId(numberOf(message), message.channel());
     if (message.isOwn()) {
@@ -133,7 +139,10 @@ public final class PrefixTreePush implements DisseminationStrategy {
     return othersPush ? targets.stream().limit(few).toList() : targets;
   }
 
-  /** Those of {@code others} that stand between this node and the next one of the tree. */
+  /**
+   * Returns the members of {@code others} that lie between this node and the next tree node on the
+   * ring.
+   */
   private List<NetworkMember> served(List<NetworkMember> inTree, List<NetworkMember> others) {
     Comparator<NetworkMember> afterSelf =
         Comparator.<NetworkMember, Boolean>comparing(

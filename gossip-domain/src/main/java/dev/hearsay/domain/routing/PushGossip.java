@@ -37,16 +37,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pushes messages to a few peers: collects them for a moment, has the {@link Router} select the
- * targets of the batch, and sends each its copy.
+ * Pushes messages to a few peers. It briefly batches the messages, asks the {@link Router} to
+ * select the targets for the batch, and sends a copy to each target.
  *
- * <p>Owned by the node loop. What is in one {@link Buffer} does not delay what is in another. Each
- * is bounded: the oldest messages are dropped and counted.
+ * <p>Owned by the node loop. Messages in one {@link Buffer} do not delay messages in another. Each
+ * buffer is bounded. When it overflows, its oldest messages are dropped and counted.
  */
 @InternalApi
 public final class PushGossip {
 
-  /** What rejections name as their source: an own step, no peer. */
+  /** The source reported in rejections, which identifies a local step rather than a peer. */
   private static final String SOURCE = "push";
 
   private final PushSettings settings;
@@ -63,13 +63,15 @@ public final class PushGossip {
   private @Nullable MembershipView members;
   private ChannelAudience.@Nullable Lookup channels;
 
-  /** Messages that are collected together. */
+  /** A group of messages that are batched together. */
   public enum Buffer {
-    /** Blocks, which the {@link DisseminationStrategy} batches. */
+    /** Blocks, which are batched as specified by the {@link DisseminationStrategy}. */
     BLOCKS,
-    /** Heartbeats without an identity: their authors are known, so they can wait longer. */
+    /**
+     * Heartbeats that carry no identity. Their authors are already known, so they can wait longer.
+     */
     HEARTBEATS,
-    /** Everything else, such as the first heartbeats of a node. */
+    /** All other messages, such as a node's first heartbeats. */
     OTHER;
 
     private static Buffer of(SignedMessage message) {
@@ -81,21 +83,21 @@ public final class PushGossip {
     }
   }
 
-  /** Sends one copy to one peer, as {@code Connections} does. */
+  /** Sends one copy of a message to one peer, as {@code Connections} does. */
   @FunctionalInterface
   public interface Sender {
-    /** Sends on an open link, or dials the peer. */
+    /** Sends the envelope on an open link, or dials the peer if there is none. */
     void send(PeerAddress target, Envelope envelope, Lane lane, Now now);
   }
 
   /**
-   * A push that has collected nothing. Members and channels push messages themselves, so they are
-   * created afterwards, and given to {@link #start}.
+   * Creates an instance with empty buffers. The membership and channel components push messages
+   * themselves, so they are created afterward and passed to {@link #start}.
    *
-   * @param strategies creates the strategy for blocks
-   * @param heartbeatBatchDelay how long {@link Buffer#HEARTBEATS} may be collected
-   * @param timers brings {@link #due} back
-   * @param isWithinReach whether a message to a peer costs no dial
+   * @param strategies the provider of the strategy for blocks
+   * @param heartbeatBatchDelay how long {@link Buffer#HEARTBEATS} may be batched
+   * @param timers the scheduler whose timers are routed to {@link #due}
+   * @param isWithinReach tests whether a peer can be reached without dialing it
    */
   public PushGossip(
       PushSettings settings,
@@ -171,21 +173,21 @@ public final class PushGossip {
     }
   }
 
-  /** How blocks are pushed. */
+  /** Returns the strategy for pushing blocks. */
   public DisseminationStrategy strategy() {
     return strategy;
   }
 
-  /** Begins to push to these members, and to the peers of these channels. */
+  /** Starts pushing to the given members and to the peers of the given channels. */
   public void start(MembershipView members, ChannelAudience.Lookup channels) {
     this.members = members;
     this.channels = channels;
   }
 
   /**
-   * Adds a message that is to be pushed.
+   * Queues a message to be pushed.
    *
-   * @param from the peer that sent it; {@link PkiId#NONE} for an own message
+   * @param from the peer that sent the message, or {@link PkiId#NONE} if it originated at this node
    */
   public void add(SignedMessage message, PkiId from, Now now) {
     int dropped = emitter(Buffer.of(message)).add(new OutgoingMessage(message, from), now);
@@ -195,12 +197,15 @@ public final class PushGossip {
     }
   }
 
-  /** The messages in {@code buffer} may have been collected for long enough. */
+  /**
+   * Handles a batch timer by pushing the messages in {@code buffer} if they have waited long
+   * enough.
+   */
   public void due(Buffer buffer, Now now) {
     emitter(buffer).due(now);
   }
 
-  /** Drops what was collected; nothing is pushed any more. */
+  /** Discards all queued messages and stops pushing. */
   public void stop() {
     blocks.stop();
     heartbeats.stop();
@@ -230,7 +235,10 @@ public final class PushGossip {
     reportBlocks(result.messages());
   }
 
-  /** A newer heartbeat may have come while this one waited; that one is pushed itself. */
+  /**
+   * Returns whether a newer heartbeat arrived while this one was queued. The newer heartbeat is
+   * pushed instead.
+   */
   private static boolean isSuperseded(OutgoingMessage message, MembershipView members) {
     return !message.isOwn()
         && message.content() instanceof Content.AliveMessage heartbeat
@@ -240,7 +248,10 @@ public final class PushGossip {
             .isPresent();
   }
 
-  /** Own heartbeats are pushed even if the own certificate has ended: others decide about that. */
+  /**
+   * Returns a peer's organization. This node's heartbeats are pushed even if its certificate has
+   * expired, because it is up to the receivers to reject them.
+   */
   private @Nullable OrgId orgOf(PkiId peer, Now now) {
     ValidatedIdentity self = identities.self();
     return peer.equals(self.pkiId())
@@ -270,17 +281,17 @@ public final class PushGossip {
         (block, count) -> metrics.on(new BlockPushed(block.channel(), block.number(), count)));
   }
 
-  /** The number of blocks that wait to be pushed. */
+  /** Returns the number of blocks waiting to be pushed. */
   public int pendingBlocks() {
     return blocks.size();
   }
 
-  /** The bytes of these blocks. */
+  /** Returns the total size in bytes of the blocks waiting to be pushed. */
   public long pendingBlockBytes() {
     return blocks.pendingBytes();
   }
 
-  /** How full the buffers are. */
+  /** Returns the resource usage of the buffers. */
   public List<ResourceUsage> fills() {
     int max = settings.emitter().maxPending();
     return List.of(

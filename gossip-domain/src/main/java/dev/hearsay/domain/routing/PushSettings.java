@@ -6,54 +6,58 @@ import dev.hearsay.domain.limit.Require;
 import java.util.List;
 
 /**
- * How messages are pushed.
+ * Settings that control how messages are pushed.
  *
- * <p>What {@code propagatePeerNum} means for blocks depends on the strategy:
+ * <p>For blocks, the meaning of {@code propagatePeerNum} depends on the strategy:
  *
  * <ul>
- *   <li>{@code prefix-tree}, {@code prefix-tree-whole}: the tree determines how many peers get a
- *       block. The number is an upper limit only while many members publish the same blocks; 0
- *       turns the pushing of blocks off.
+ *   <li>{@code prefix-tree}, {@code prefix-tree-whole}: the tree determines how many peers receive
+ *       a block. The setting acts as an upper limit only while many members publish the same
+ *       blocks. A value of 0 disables pushing blocks.
  *   <li>{@code fabric-push}: each block is pushed to that many peers.
- *   <li>{@code flood}: nothing, since each block is pushed to all peers.
+ *   <li>{@code flood}: the setting is ignored, because each block is pushed to all peers.
  * </ul>
  *
- * @param strategy how blocks are pushed: one of {@link #strategies()}. It does not count for a node
- *     that is given a {@link StrategyProvider}
- * @param propagatePeerNum how many peers a heartbeat or a StateInfo is pushed to; for blocks, see
- *     above
- * @param emitter how messages are collected before they are pushed
+ * @param strategy the strategy for pushing blocks, which must be one of {@link #strategies()}. It
+ *     is ignored if the node is given a {@link StrategyProvider}
+ * @param propagatePeerNum the number of peers to which a heartbeat or a StateInfo is pushed; for
+ *     blocks, see above
+ * @param emitter how messages are batched before they are pushed
  */
 public record PushSettings(String strategy, int propagatePeerNum, EmitterSettings emitter) {
 
   private static final int FABRIC_PEER_NUM = 3;
 
   /**
-   * Checks the values.
+   * Validates the settings.
    *
-   * @throws IllegalArgumentException naming the invalid value and the permitted ones
+   * @throws IllegalArgumentException if a value is invalid; the message identifies the value and
+   *     the permitted values
    */
   public PushSettings {
     var ignored = Strategies.named(strategy);
     Require.notNegative("propagatePeerNum", propagatePeerNum);
   }
 
-  /** Blocks along the prefix tree; other messages as in Fabric: 3 peers, batches of 10 or 10 ms. */
+  /**
+   * Returns the default settings. Blocks are sent along the prefix tree. Other messages are pushed
+   * as in Fabric, to 3 peers in batches of up to 10 messages or 10 ms.
+   */
   public static PushSettings defaults() {
     return new PushSettings(PrefixTreePush.NAME, FABRIC_PEER_NUM, EmitterSettings.defaults());
   }
 
-  /** The names of the built-in strategies, the default first. */
+  /** Returns the names of the built-in strategies, starting with the default. */
   public static List<String> strategies() {
     return Strategies.names();
   }
 
-  /** These settings with another built-in strategy. */
+  /** Returns a copy of these settings with a different built-in strategy. */
   public PushSettings withStrategy(String name) {
     return new PushSettings(name, propagatePeerNum, emitter);
   }
 
-  /** Creates the strategy that these settings name. */
+  /** Returns the provider for the strategy that these settings specify. */
   public StrategyProvider strategyProvider() {
     return Strategies.named(strategy);
   }

@@ -7,33 +7,34 @@ import java.util.Collections;
 import java.util.Set;
 
 /**
- * What a {@link DisseminationStrategy} can know of its node when it is created. Only Hearsay
- * implements it, so that it may get further methods.
+ * The view of a node that a {@link DisseminationStrategy} receives when it is created. Only Hearsay
+ * implements this interface, so methods may be added in later releases.
  */
 public interface PushingNode {
 
-  /** The PKI-ID of the node. */
+  /** Returns the node's PKI-ID. */
   PkiId self();
 
-  /** The limit for pushes, and how messages are collected before them. */
+  /** Returns the node's fan-out and batching settings. */
   PushSettings settings();
 
   /**
-   * Whether a peer has stated in a channel that it hands blocks on along the {@link PrefixTree}.
-   * This may change, and can be asked as soon as there are blocks.
+   * Returns whether a peer has announced in a channel that it forwards blocks along the {@link
+   * PrefixTree}. The result can change over time, and is available as soon as there are blocks to
+   * push.
    */
   boolean isInTree(ChannelId channel, PkiId peer);
 
   /**
-   * Whether peers of a channel push many copies of blocks that the node has already: then others
-   * push the same blocks as well.
+   * Returns whether the node receives many duplicate blocks in a channel, which indicates that
+   * other peers are pushing the same blocks.
    */
   boolean getsManyCopies(ChannelId channel);
 
   /**
-   * The members that get a block in parts, and so need no copy of it. Empty if the block travels
-   * whole, and always unless the strategy {@linkplain DisseminationStrategy#splitsLargeBlocks
-   * splits large blocks}.
+   * Returns the members that receive the block in parts and therefore need no whole copy. The set
+   * is empty if the block is sent whole, which is always the case unless the strategy {@linkplain
+   * DisseminationStrategy#splitsLargeBlocks splits large blocks}.
    */
   default Set<PkiId> recipientsOfParts(ChannelId channel, long number) {
     return Collections.emptySet();

@@ -8,17 +8,17 @@ import dev.hearsay.domain.routing.RoutingResult.Unrouted;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Selects the targets of messages by the first {@link RoutingRule} that handles each. */
+/** Selects the targets of each message using the first {@link RoutingRule} that handles it. */
 @InternalApi
 public final class Router {
 
   private final List<RoutingRule> rules;
 
   /**
-   * A router with all rules.
+   * Creates a router with all rules.
    *
-   * @param strategy selects the targets of blocks
-   * @param peers how many peers each other message is sent to
+   * @param strategy the strategy that selects the targets for blocks
+   * @param peers the number of peers to which any other message is sent
    */
   public Router(DisseminationStrategy strategy, int peers, Randomness randomness) {
     this.rules =
@@ -28,7 +28,7 @@ public final class Router {
             new AliveRouting(peers, randomness));
   }
 
-  /** Selects the targets of a batch. */
+  /** Selects the targets for a batch of messages. */
   public RoutingResult route(List<OutgoingMessage> batch, RoutingView view) {
     List<PeerMessage> messages = new ArrayList<>();
     List<Unrouted> unrouted = new ArrayList<>();

@@ -5,7 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import java.util.List;
 
 /**
- * What the router has decided for a batch.
+ * The router's decisions for a batch.
  *
  * @param messages the copies to be sent, in order
  * @param unrouted the messages that no rule can route
@@ -13,25 +13,25 @@ import java.util.List;
 @InternalApi
 public record RoutingResult(List<PeerMessage> messages, List<Unrouted> unrouted) {
 
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies of both lists. */
   public RoutingResult {
     messages = List.copyOf(messages);
     unrouted = List.copyOf(unrouted);
   }
 
-  /** A result in which every message was routed, though maybe to nobody. */
+  /** Returns a result in which every message was routed, though possibly to no peers. */
   public static RoutingResult of(List<PeerMessage> messages) {
     return new RoutingResult(messages, List.of());
   }
 
-  /** A message that cannot be routed, whoever is alive. */
+  /** A message that cannot be routed, regardless of which peers are alive. */
   public record Unrouted(OutgoingMessage message, Cause cause) {}
 
-  /** Why a message cannot be routed. */
+  /** The reason why a message cannot be routed. */
   public enum Cause {
-    /** Its channel was not joined, so its audience is unknown. */
+    /** This node has not joined the message's channel, so the audience is unknown. */
     CHANNEL_NOT_JOINED,
-    /** Messages of this kind are requested or answered, never pushed. */
+    /** Messages of this kind are requests or responses, and are never pushed. */
     NOT_PUSHED
   }
 }

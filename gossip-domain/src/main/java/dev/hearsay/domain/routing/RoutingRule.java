@@ -4,18 +4,20 @@ package dev.hearsay.domain.routing;
 import java.util.List;
 
 /**
- * A rule that says which peers get which messages. {@link AliveRouting}, {@link ChannelRouting} and
- * {@link OrgRouting} implement it.
+ * A rule that determines which peers receive which messages. Implemented by {@link AliveRouting},
+ * {@link ChannelRouting} and {@link OrgRouting}.
  */
 interface RoutingRule {
 
-  /** Whether this rule is for {@code message}. The first rule that says so routes it. */
+  /**
+   * Returns whether this rule applies to {@code message}. The first rule that applies routes it.
+   */
   boolean handles(OutgoingMessage message, RoutingView view);
 
   /**
-   * Selects the targets.
+   * Selects the targets for the messages.
    *
-   * @param batch the messages of a batch that this rule handles, oldest first; never empty
+   * @param batch the messages in a batch that this rule handles, oldest first; never empty
    */
   RoutingResult route(List<OutgoingMessage> batch, RoutingView view);
 }

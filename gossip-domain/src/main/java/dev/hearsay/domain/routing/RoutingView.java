@@ -13,14 +13,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the routing rules look at for one batch.
+ * The information that the routing rules use to route one batch.
  *
  * @param members the members of the network
- * @param policy who may learn of whom
- * @param orgLookup the organization of a peer, this node included; null if its identity is not
- *     known
- * @param channels the channels that this node joined
- * @param linked admits members that can be reached without a dial
+ * @param policy the policy that determines which peers may learn about which other peers
+ * @param orgLookup a function that returns the organization of a peer or of this node, or null if
+ *     the identity is unknown
+ * @param channels the channels that this node has joined
+ * @param linked tests whether a member can be reached without dialing it
  */
 @InternalApi
 public record RoutingView(
@@ -30,17 +30,17 @@ public record RoutingView(
     ChannelAudience.Lookup channels,
     Predicate<NetworkMember> linked) {
 
-  /** The members that are alive, without this node, in an order that is the same in every run. */
+  /** Returns the live members, excluding this node, in a deterministic order. */
   public List<NetworkMember> alive() {
     return members.alive();
   }
 
-  /** The organization of a peer; null if its identity is not known. */
+  /** Returns a peer's organization, or null if its identity is unknown. */
   public @Nullable OrgId orgOf(PkiId peer) {
     return orgLookup.apply(peer);
   }
 
-  /** Whether a peer is known to belong to this node's organization. */
+  /** Returns whether a peer is known to belong to the local organization. */
   public boolean isOwnOrg(PkiId peer) {
     return policy.isOwn(orgOf(peer));
   }

@@ -4,10 +4,10 @@ package dev.hearsay.domain.routing;
 import java.util.List;
 import java.util.function.Function;
 
-/** The built-in strategies. A new one needs a line here, nothing else. */
+/** The registry of built-in strategies. To add a strategy, just add an entry here. */
 final class Strategies {
 
-  /** The default first. */
+  /** All built-in strategies, starting with the default. */
   private static final List<BuiltIn> ALL =
       List.of(
           new BuiltIn(PrefixTreePush.NAME, PrefixTreePush::new),
@@ -33,9 +33,10 @@ final class Strategies {
   }
 
   /**
-   * The strategy called {@code name}.
+   * Returns the strategy with the given name.
    *
-   * @throws IllegalArgumentException if there is none; the message lists those that there are
+   * @throws IllegalArgumentException if there is no such strategy; the message lists the valid
+   *     names
    */
   static StrategyProvider named(String name) {
     return ALL.stream()

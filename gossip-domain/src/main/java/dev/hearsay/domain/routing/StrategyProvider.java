@@ -4,17 +4,18 @@ package dev.hearsay.domain.routing;
 import dev.hearsay.domain.provider.NamedProvider;
 
 /**
- * Creates the {@link DisseminationStrategy} of each node, and gives it a name. In a jar of the
- * program's folder {@code plugins}, {@code hearsay simulate}, {@code hearsay bench} and {@code
- * hearsay node} find it by that name, like the adapters of {@link dev.hearsay.domain.provider}.
+ * A named factory that creates the {@link DisseminationStrategy} for each node. If the provider is
+ * in a JAR in Hearsay's {@code plugins} directory, then {@code hearsay simulate}, {@code hearsay
+ * bench} and {@code hearsay node} can find it by name, just like the adapters in {@link
+ * dev.hearsay.domain.provider}.
  */
 public interface StrategyProvider extends NamedProvider {
 
   /**
-   * Creates the strategy of one node.
+   * Creates the strategy for one node.
    *
-   * @throws IllegalArgumentException if it cannot work with the settings of the node; the message
-   *     is one line for the operator
+   * @throws IllegalArgumentException if the strategy cannot work with the node's settings; the
+   *     message should be a single line for the operator
    */
   DisseminationStrategy create(PushingNode node);
 }
