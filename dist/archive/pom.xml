@@ -14,11 +14,11 @@
 
   <artifactId>hearsay-archive</artifactId>
   <name>Hearsay :: archive</name>
-  <description>The program to be unpacked and run: launcher, libraries, shell completion and manual</description>
+  <description>The Hearsay distribution: launcher, libraries, shell completion, and documentation</description>
   <packaging>pom</packaging>
 
   <properties>
-    <!-- nobody depends on it -->
+    <!-- No other artifact depends on the archive. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -29,14 +29,14 @@
       <artifactId>hearsay</artifactId>
     </dependency>
     <dependency>
-      <!-- optional for programs that embed a node, so it does not come with the one above -->
+      <!-- Optional for applications that embed a node, so it is not a transitive dependency of the artifact above. -->
       <groupId>software.amazon.cryptools</groupId>
       <artifactId>AmazonCorrettoCryptoProvider</artifactId>
       <classifier>linux-x86_64</classifier>
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- makes the page before the archive -->
+      <!-- Ensures that the browser page is built before the archive. -->
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-browser</artifactId>
       <version>${project.version}</version>

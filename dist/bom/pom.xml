@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- It has no parent: whoever imports it gets these versions and no others. Those of gRPC and protobuf are among them, since
-     other libraries bring older ones, with which no node works. -->
+<!-- This POM has no parent, so importing it manages only the versions listed here. They include gRPC and protobuf, because other
+     libraries pull in older versions that do not work with Hearsay. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -13,7 +13,7 @@
   <packaging>pom</packaging>
 
   <name>Hearsay :: BOM</name>
-  <description>The versions of Hearsay's artifacts, and of gRPC and protobuf, to be imported</description>
+  <description>Bill of materials for Hearsay's artifacts, gRPC, and protobuf</description>
 
   <properties>
     <protobuf.version>4.36.2</protobuf.version>
@@ -118,7 +118,7 @@
         <version>${project.version}</version>
       </dependency>
 
-      <!-- protobuf stands before gRPC, which brings an old one. -->
+      <!-- protobuf must come before gRPC, which pulls in an older version. -->
       <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-bom</artifactId>

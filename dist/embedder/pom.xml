@@ -14,16 +14,17 @@
 
   <artifactId>embedder</artifactId>
   <name>Hearsay :: embedder</name>
-  <description>Builds and tests programs of embedders with the artifacts as they are published</description>
+  <description>Builds and tests sample applications against the artifacts in their published form</description>
   <packaging>pom</packaging>
 
   <properties>
-    <!-- nobody depends on it -->
+    <!-- No other artifact depends on the archive. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
-  <!-- What the programs use. It is put into a repository below target, with all that it depends on. -->
+  <!-- The artifacts that the sample applications use. They are installed, with their dependencies, into a repository under
+       target. -->
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -67,7 +68,7 @@
           <settingsFile>settings.xml</settingsFile>
           <mergeUserSettings>true</mergeUserSettings>
           <mavenOpts>-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
-          <!-- as a dependency, it leads to the artifact of its new name only -->
+          <!-- Declaring a relocation as a dependency would install only the artifact that it points to. -->
           <extraArtifacts>
             <extraArtifact>dev.hearsay:bootstrap:${project.version}:pom</extraArtifact>
           </extraArtifacts>
@@ -89,7 +90,7 @@
           <quiet>true</quiet>
           <parallelThreads>1C</parallelThreads>
           <environmentVariables>
-            <!-- for the JVMs that run the tests of the programs -->
+            <!-- Applies to the JVMs that run the sample applications' tests. -->
             <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
           </environmentVariables>
           <streamLogsOnFailures>true</streamLogsOnFailures>

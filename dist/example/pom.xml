@@ -33,7 +33,7 @@
       <artifactId>hearsay-embed</artifactId>
     </dependency>
     <dependency>
-      <!-- prints what the nodes log, as any other implementation of SLF4J would -->
+      <!-- Prints the nodes' log messages. Any other SLF4J provider works too. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <version>2.0.20</version>
@@ -81,7 +81,7 @@
         <version>3.6.1</version>
       </plugin>
       <plugin>
-        <!-- mvn compile exec:exec -Dfolder=… runs the program with the JDK that is chosen above. -->
+        <!-- mvn compile exec:exec -Dfolder=… runs the example with the JDK selected above. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
@@ -96,7 +96,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- mvn package builds one jar with all dependencies: java -jar target/two-nodes-1.jar FOLDER -->
+        <!-- mvn package builds a single JAR with all dependencies: java -jar target/two-nodes-1.jar FOLDER -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.2</version>
@@ -112,7 +112,7 @@
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
-                    <!-- signatures of single jars -->
+                    <!-- The signatures of the original JARs do not apply to the merged JAR. -->
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/*.RSA</exclude>
@@ -122,7 +122,7 @@
                 </filter>
               </filters>
               <transformers>
-                <!-- Without it, gRPC finds only some of its services, and no node connects. -->
+                <!-- Without this transformer, gRPC finds only some of its services, and nodes cannot connect. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>example.TwoNodes</mainClass>

@@ -38,7 +38,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <!-- the manual refers to these projects -->
+      <!-- The documentation refers to these projects. -->
       <directory>..</directory>
       <outputDirectory>dist</outputDirectory>
       <includes>
@@ -55,7 +55,7 @@
   </fileSets>
   <dependencySets>
     <dependencySet>
-      <!-- its manifest names the libraries in lib -->
+      <!-- The JAR's manifest lists the libraries in lib. -->
       <includes>
         <include>dev.hearsay:hearsay</include>
       </includes>

@@ -14,7 +14,7 @@
 
   <artifactId>bootstrap</artifactId>
   <name>Hearsay :: bootstrap, a former name</name>
-  <description>Programs that depend on bootstrap get hearsay</description>
+  <description>Relocates the bootstrap artifact to hearsay</description>
   <packaging>pom</packaging>
 
   <distributionManagement>

@@ -14,7 +14,7 @@
 
   <artifactId>proto</artifactId>
   <name>Hearsay :: proto, a former name</name>
-  <description>Programs that depend on proto get gossip-proto</description>
+  <description>Relocates the proto artifact to gossip-proto</description>
   <packaging>pom</packaging>
 
   <distributionManagement>

@@ -3,17 +3,17 @@ package course;
 
 import java.time.Duration;
 
-/** When a silent node counts as dead. */
+/** The settings that determine when a silent node is declared dead. */
 public final class FailureDetector {
 
   private FailureDetector() {}
 
-  /** The time between two heartbeats of a node. */
+  /** Returns the interval between a node's heartbeats. */
   public static Duration interval() {
     return Duration.ofSeconds(2);
   }
 
-  /** A node without a new heartbeat for this long is dead. */
+  /** Returns how long a node may go without a new heartbeat before it is declared dead. */
   public static Duration timeout() {
     return Duration.ofSeconds(8);
   }

@@ -13,19 +13,19 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.testkit.adversary.AdversaryContext;
 
 /**
- * Heartbeats that a member of the network forges. Each method gets a genuine heartbeat of another
- * node, and returns what the member sends to a third one.
+ * Heartbeats forged by a malicious member. Each method receives another node's genuine heartbeat
+ * and returns the envelope that the attacker sends to a third node.
  */
 public final class Forgery {
 
   private Forgery() {}
 
-  /** The genuine heartbeat, once more. */
+  /** Replays the genuine heartbeat. */
   public static Envelope repeated(AdversaryContext adversary, SignedMessage genuine) {
     return genuine.envelope();
   }
 
-  /** The heartbeat of a peer that does not exist. */
+  /** Forges a heartbeat from a nonexistent peer. */
   public static Envelope invented(AdversaryContext adversary, SignedMessage genuine) {
     PkiId nobody = new PkiId(Bytes.wrap(new byte[PkiId.LENGTH]));
     Member member = new Member(adversary.externalEndpoint(), Bytes.EMPTY, nobody);
@@ -33,18 +33,18 @@ public final class Forgery {
         GossipMessage.of(new AliveMessage(member, adversary.nextTime(), PeerIdentity.NONE)));
   }
 
-  /** A new heartbeat of the other node, with the certificate of the adversary. */
+  /** Forges a new heartbeat from the other node, using the attacker's certificate. */
   public static Envelope impersonated(AdversaryContext adversary, SignedMessage genuine) {
     return adversary.sign(later(genuine, adversary.self().identity()));
   }
 
-  /** The genuine heartbeat with another content, but with its signature. */
+  /** Modifies the content of the genuine heartbeat but keeps its signature. */
   public static Envelope changed(AdversaryContext adversary, SignedMessage genuine) {
     Envelope changed = adversary.unsigned(later(genuine, PeerIdentity.NONE));
     return Envelope.signed(changed.payload(), genuine.envelope().signature());
   }
 
-  /** A heartbeat of the same node that is newer, so that others do not ignore it as an old one. */
+  /** Returns a newer heartbeat from the same node, so that it is not rejected as stale. */
   private static GossipMessage later(SignedMessage genuine, PeerIdentity certificate) {
     AliveMessage heartbeat = (AliveMessage) genuine.content();
     PeerTime time = heartbeat.time();

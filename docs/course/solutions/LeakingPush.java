@@ -13,11 +13,11 @@ import dev.hearsay.domain.routing.StrategyProvider;
 import java.util.List;
 
 /**
- * Pushes blocks to three random peers. If all peers seem to be dead, it tries the last ones that it
- * knew, which may be those of another channel.
+ * Pushes blocks to three random peers. If all peers appear to be dead, it falls back to the last
+ * known peers, which may belong to another channel.
  */
 public final class LeakingPush implements DisseminationStrategy {
-  /** With this seed a block leaves its channel. */
+  /** A seed that causes a block to leak out of its channel. */
   public static final long SEED = 6;
 
   private final FabricPush push;
@@ -41,7 +41,7 @@ public final class LeakingPush implements DisseminationStrategy {
     return push.selectTargets(blocks, lastKnown, randomness);
   }
 
-  /** Creates the strategy of each node. */
+  /** Creates a strategy instance for each node. */
   public static final class Provider implements StrategyProvider {
     @Override
     public String name() {

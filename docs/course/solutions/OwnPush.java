@@ -16,9 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Pushes blocks around a circle of all nodes in the order of their PKI-IDs: to those 1, 2, 4, 8 and
- * so on places ahead. A node that is 8 places ahead of the sender does the same for the 7 nodes
- * between itself and the next receiver.
+ * Arranges the nodes in a ring by PKI-ID and pushes blocks to the nodes 1, 2, 4, 8, and so on
+ * positions ahead. A node that is 8 positions ahead of the sender does the same for the 7 nodes
+ * between itself and the next recipient.
  */
 public record OwnPush(PkiId self, EmitterSettings batching) implements DisseminationStrategy {
 
@@ -40,7 +40,7 @@ public record OwnPush(PkiId self, EmitterSettings batching) implements Dissemina
 
   private static List<NetworkMember> targets(OutgoingMessage block, List<NetworkMember> ahead) {
     int sender = ahead.stream().map(NetworkMember::pkiId).toList().indexOf(block.from());
-    int jumpOfSender = ahead.size() - sender; // the whole circle for an own block
+    int jumpOfSender = ahead.size() - sender; // the whole ring for the publisher
     List<NetworkMember> targets = new ArrayList<>();
     for (int jump = 1; jump < jumpOfSender; jump *= 2) {
       targets.addFirst(ahead.get(jump - 1));
@@ -48,7 +48,7 @@ public record OwnPush(PkiId self, EmitterSettings batching) implements Dissemina
     return targets;
   }
 
-  /** Creates the strategy of each node. */
+  /** Creates a strategy instance for each node. */
   public static final class Provider implements StrategyProvider {
     @Override
     public String name() {

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Pushes blocks so that each node gets them from two others. It numbers all nodes in the order of
- * their PKI-IDs, and calculates from its own number to whom it sends a block.
+ * Pushes blocks so that each node receives them from two senders. Nodes are numbered in PKI-ID
+ * order, and each node calculates its recipients from its own number.
  */
 public record ReliablePush(PkiId self, EmitterSettings batching) implements DisseminationStrategy {
   private static final int COPIES = 2;
@@ -43,7 +43,7 @@ public record ReliablePush(PkiId self, EmitterSettings batching) implements Diss
         .toList();
   }
 
-  /** Creates the strategy of each node. */
+  /** Creates a strategy instance for each node. */
   public static final class Provider implements StrategyProvider {
     @Override
     public String name() {

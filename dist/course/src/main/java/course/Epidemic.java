@@ -7,21 +7,21 @@ public final class Epidemic {
   private Epidemic() {}
 
   /**
-   * How likely it is that a node gets no copy of the message.
+   * Returns the probability that a node receives no copy of the message.
    *
-   * @param nodes all nodes
-   * @param fanOut to how many random others each sender sends the message, once
-   * @param senders how many of the other nodes send it
+   * @param nodes the total number of nodes
+   * @param fanOut the number of random peers to which each sender sends the message
+   * @param senders the number of other nodes that send the message
    */
   public static double missed(int nodes, int fanOut, double senders) {
     return 0; // TODO exercise 3, part 1
   }
 
   /**
-   * The share of nodes that have the message in the end, from 0 to 1.
+   * Returns the fraction of nodes that eventually receive the message, from 0 to 1.
    *
-   * @param nodes all nodes, with the first one that has the message
-   * @param fanOut to how many random others each node sends the message, once
+   * @param nodes the total number of nodes, including the one that starts with the message
+   * @param fanOut the number of random peers to which each node forwards the message, once
    */
   public static double share(int nodes, int fanOut) {
     return 1; // TODO exercise 3, part 2

@@ -71,7 +71,7 @@ public final class FileLedger implements Ledger {
   @Override
   public void close() {}
 
-  /** The name of the file that holds a block. */
+  /** Returns the name of the file that holds a block. */
   private static String nameOf(long number) {
     return Long.toUnsignedString(number);
   }
@@ -86,7 +86,7 @@ public final class FileLedger implements Ledger {
     }
   }
 
-  /** The content of a file; empty if the file does not exist. */
+  /** Returns the contents of a file, or empty if the file does not exist. */
   private Optional<Bytes> readFile(String name) {
     try {
       return Optional.of(Bytes.wrap(Files.readAllBytes(directory.resolve(name))));

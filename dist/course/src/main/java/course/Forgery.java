@@ -6,29 +6,29 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.testkit.adversary.AdversaryContext;
 
 /**
- * Heartbeats that a member of the network forges. Each method gets a genuine heartbeat of another
- * node, and returns what the member sends to a third one.
+ * Heartbeats forged by a malicious member. Each method receives another node's genuine heartbeat
+ * and returns the envelope that the attacker sends to a third node.
  */
 public final class Forgery {
 
   private Forgery() {}
 
-  /** The genuine heartbeat, once more. */
+  /** Replays the genuine heartbeat. */
   public static Envelope repeated(AdversaryContext adversary, SignedMessage genuine) {
     return genuine.envelope();
   }
 
-  /** The heartbeat of a peer that does not exist. */
+  /** Forges a heartbeat from a nonexistent peer. */
   public static Envelope invented(AdversaryContext adversary, SignedMessage genuine) {
     return genuine.envelope(); // TODO exercise 7
   }
 
-  /** A new heartbeat of the other node, with the certificate of the adversary. */
+  /** Forges a new heartbeat from the other node, using the attacker's certificate. */
   public static Envelope impersonated(AdversaryContext adversary, SignedMessage genuine) {
     return genuine.envelope(); // TODO exercise 7
   }
 
-  /** The genuine heartbeat with another content, but with its signature. */
+  /** Modifies the content of the genuine heartbeat but keeps its signature. */
   public static Envelope changed(AdversaryContext adversary, SignedMessage genuine) {
     return genuine.envelope(); // TODO exercise 7
   }

@@ -13,7 +13,7 @@ public final class HeartbeatRoute implements SimulationListener {
   private final Map<String, String> senders = new LinkedHashMap<>();
   private int copies;
 
-  /** Follows the first heartbeat that {@code author} sends from now on. */
+  /** Follows the next heartbeat that {@code author} sends. */
   public HeartbeatRoute(SimulatedNode author) {
     hops.put(author.name(), 0);
   }
@@ -23,17 +23,17 @@ public final class HeartbeatRoute implements SimulationListener {
     // TODO exercise 1
   }
 
-  /** The hops to each node, by the first copy that was sent to it: 0 for the author. */
+  /** Returns the hop count of the first copy sent to each node. The author's count is 0. */
   public Map<String, Integer> hops() {
     return hops;
   }
 
-  /** Who sent the first copy to each node; the author got none. */
+  /** Returns the sender of each node's first copy. The author has no entry. */
   public Map<String, String> senders() {
     return senders;
   }
 
-  /** How many copies of the heartbeat were sent. */
+  /** Returns the number of copies of the heartbeat that were sent. */
   public int copies() {
     return copies;
   }

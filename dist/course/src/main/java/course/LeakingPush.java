@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Pushes blocks to three random peers. */
 public final class LeakingPush implements DisseminationStrategy {
-  /** With this seed a block leaves its channel. */
+  /** A seed that causes a block to leak out of its channel. */
   public static final long SEED = 0; // TODO exercise 6
 
   private final FabricPush push;
@@ -34,7 +34,7 @@ public final class LeakingPush implements DisseminationStrategy {
     return push.selectTargets(blocks, eligible, randomness); // TODO exercise 6
   }
 
-  /** Creates the strategy of each node. */
+  /** Creates a strategy instance for each node. */
   public static final class Provider implements StrategyProvider {
     @Override
     public String name() {

@@ -12,7 +12,7 @@ import dev.hearsay.domain.routing.PushingNode;
 import dev.hearsay.domain.routing.StrategyProvider;
 import java.util.List;
 
-/** Pushes blocks to everybody. */
+/** Pushes blocks to every peer. */
 public record OwnPush(PkiId self, EmitterSettings batching) implements DisseminationStrategy {
 
   @Override
@@ -22,7 +22,7 @@ public record OwnPush(PkiId self, EmitterSettings batching) implements Dissemina
     return blocks.stream().flatMap(block -> block.copiesFor(eligible).stream()).toList();
   }
 
-  /** Creates the strategy of each node. */
+  /** Creates a strategy instance for each node. */
   public static final class Provider implements StrategyProvider {
     @Override
     public String name() {

@@ -9,7 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 
-/** The check of exercise 8, part 3. ArchUnit reads the dependencies from the bytecode. */
+/** Checks exercise 8, part 3. ArchUnit reads the dependencies from the bytecode. */
 class BoundaryTest {
 
   @Test

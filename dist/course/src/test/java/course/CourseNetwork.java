@@ -10,13 +10,13 @@ import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.util.List;
 
-/** Simulated networks of one organization, whose nodes know each other. */
+/** Creates simulated single-organization networks whose nodes have discovered each other. */
 final class CourseNetwork {
   private static final OrgId ORG = new OrgId("Org1MSP");
 
   private CourseNetwork() {}
 
-  /** Starts {@code peer0}, {@code peer1} and so on, and waits until each sees all others. */
+  /** Starts {@code peer0}, {@code peer1}, and so on, and waits for discovery to complete. */
   static Simulation of(int size, long seed, NodeSettings settings) {
     Simulation simulation =
         new Simulation(
@@ -33,7 +33,7 @@ final class CourseNetwork {
     }
     simulation
         .runUntil(() -> isComplete(simulation), Duration.ofMinutes(1))
-        .orElseThrow(() -> new AssertionError("the nodes do not find each other in a minute"));
+        .orElseThrow(() -> new AssertionError("discovery did not complete within a minute"));
     return simulation;
   }
 

@@ -80,7 +80,7 @@ final class CoursePeer implements AutoCloseable {
     runtime = new NodeRuntime();
   }
 
-  /** The composition root, with one module per adapter. Its ledger discards every block. */
+  /** Returns the composition root, with one module per adapter. Its ledger discards every block. */
   Module module() {
     return new HearsayModule(
         new NodePlan(NodeSettings.defaults(), ADDRESS, Endpoint.NONE),
@@ -93,7 +93,7 @@ final class CoursePeer implements AutoCloseable {
             LedgerModule.none()));
   }
 
-  /** The next block of the channel, signed by its orderer. The first one has the number 1. */
+  /** Returns the channel's next block, signed by its orderer. Numbering starts at 1. */
   Bytes nextBlock() {
     return blocks.next("a transaction").serialized();
   }

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /**
- * Ends a check that runs for more than a minute, and shows where it is. The tests after it are
- * skipped, since they would not end either. A slow computer gets more time by {@code
- * -Dcheck.seconds=300}.
+ * Stops a check that runs for more than a minute and reports its stack trace. The remaining tests
+ * are skipped, because they would probably hang too. On a slow computer, raise the timeout with
+ * {@code -Dcheck.seconds=300}.
  */
 final class EndlessLoops implements InvocationInterceptor {
   private static final int MOST_SECONDS = 60;
@@ -27,7 +27,7 @@ final class EndlessLoops implements InvocationInterceptor {
       throws Throwable {
     int seconds =
         context.getConfigurationParameter("check.seconds", Integer::valueOf).orElse(MOST_SECONDS);
-    assumeTrue(allEnded, "a test before this one did not end");
+    assumeTrue(allEnded, "an earlier test timed out");
 
     allEnded = false;
     Optional<Throwable> failure =

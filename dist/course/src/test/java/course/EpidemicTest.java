@@ -13,14 +13,14 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The check of exercise 3. */
+/** Checks exercise 3. */
 @ExtendWith(EndlessLoops.class)
 class EpidemicTest {
   private static final int BLOCKS = 100;
   private static final int DRAWS = 20_000;
   private static final double TOLERANCE = 0.05;
 
-  /** Fabric's push to another number of peers. */
+  /** Fabric's push with a custom fan-out. */
   private record FanOut(int peers) implements StrategyProvider {
     @Override
     public String name() {
@@ -33,7 +33,7 @@ class EpidemicTest {
     }
   }
 
-  /** Part 1, with few nodes: among many, it hardly matters that nobody chooses itself. */
+  /** Part 1. Uses few nodes, because excluding the sender barely matters in a large network. */
   @Test
   void missed() {
     int nodes = 8;
@@ -47,7 +47,7 @@ class EpidemicTest {
     }
   }
 
-  /** How often none of the senders draws node 0 from all nodes but itself. */
+  /** Returns the fraction of trials in which no sender picks node 0 from among its peers. */
   private static double drawn(int nodes, int fanOut, int senders) {
     Random random = new Random(1);
     int missed = 0;

@@ -16,7 +16,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The check of exercise 2. */
+/** Checks exercise 2. */
 @ExtendWith(EndlessLoops.class)
 class FailureDetectorTest {
   private static final int NODES = 8;
@@ -47,13 +47,13 @@ class FailureDetectorTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       deaths += wrongDeaths(seed, timeout);
     }
-    assertThat(deaths).as("wrong deaths").isZero();
+    assertThat(deaths).as("false positives").isZero();
 
     long deathsWithLess = 0;
     for (long seed = 1; seed <= SEEDS && deathsWithLess == 0; seed++) {
       deathsWithLess = wrongDeaths(seed, timeout.minus(SECOND));
     }
-    assertThat(deathsWithLess).as("wrong deaths with a timeout that is a second less").isPositive();
+    assertThat(deathsWithLess).as("false positives with a one-second shorter timeout").isPositive();
   }
 
   private static Duration checkedTimeout() {
@@ -64,7 +64,7 @@ class FailureDetectorTest {
     return timeout;
   }
 
-  /** How long it takes until all others see that a node hangs. */
+  /** Returns how long it takes for all other nodes to detect a hung node. */
   private static Duration detection(long seed, Duration timeout) {
     Simulation simulation = CourseNetwork.of(NODES, seed, settings(timeout));
     simulation.run(Duration.ofSeconds(20));
@@ -77,14 +77,14 @@ class FailureDetectorTest {
     return simulation
         .runUntil(
             () -> others.stream().allMatch(node -> sees(node, hanging)), timeout.multipliedBy(3))
-        .orElseThrow(() -> new AssertionError("not all others see that a node hangs"));
+        .orElseThrow(() -> new AssertionError("not all nodes detected the hung node"));
   }
 
   private static boolean sees(SimulatedNode node, SimulatedNode dead) {
     return node.view().dead().stream().anyMatch(member -> member.pkiId().equals(dead.pkiId()));
   }
 
-  /** How often a node takes another one for dead within 5 minutes, although none is. */
+  /** Counts how often a live node is declared dead within 5 minutes. */
   private static long wrongDeaths(long seed, Duration timeout) {
     Simulation simulation = CourseNetwork.of(NODES, seed, settings(timeout));
     Probability probability = new Probability(simulation.randomness("loss"), LOST_PER_MILLE);
@@ -98,7 +98,7 @@ class FailureDetectorTest {
             .filter(MemberDead.class::isInstance)
             .count();
     System.out.printf(
-        "timeout %s s, seed %2s: %s wrong deaths%n", timeout.toSeconds(), seed, deaths);
+        "timeout %s s, seed %2s: %s false positives%n", timeout.toSeconds(), seed, deaths);
     return deaths;
   }
 

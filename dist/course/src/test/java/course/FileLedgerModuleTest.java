@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The check of exercise 8, part 2. */
+/** Checks exercise 8, part 2. */
 @ExtendWith(EndlessLoops.class)
 class FileLedgerModuleTest {
   @TempDir private Path keys;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The check of exercise 8, part 1. It inherits all tests from the port's contract. */
+/** Checks exercise 8, part 1. All tests are inherited from the port's contract test. */
 @ExtendWith(EndlessLoops.class)
 class FileLedgerTest extends LedgerContract {
   @TempDir private Path directory;

@@ -27,7 +27,7 @@ import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The check of exercise 7. */
+/** Checks exercise 7. */
 @ExtendWith(EndlessLoops.class)
 class ForgeryTest {
 
@@ -73,15 +73,15 @@ class ForgeryTest {
 
     simulation.run(Duration.ofSeconds(30));
 
-    assertThat(attack.refusals).as("refusals of what %s returns", name).isNotEmpty();
+    assertThat(attack.refusals).as("rejections of the %s forgery", name).isNotEmpty();
     Rejected refusal = attack.refusals.getFirst();
     System.out.printf("%s: %s%n", name, refusal.reason().explained(refusal.detail()));
     assertThat(refusal.reason()).as(name).isEqualTo(expected);
   }
 
   /**
-   * Answers the first heartbeat that a node relays with a forgery, and listens to what this node
-   * refuses from then on.
+   * Responds with a forgery to the first heartbeat that a node forwards, and then records that
+   * node's rejections.
    */
   private static final class OneForgery implements AdversaryBehavior, SimulationListener {
     private final PkiId self;

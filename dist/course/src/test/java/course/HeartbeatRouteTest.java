@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The check of exercise 1. */
+/** Checks exercise 1. */
 @ExtendWith(EndlessLoops.class)
 class HeartbeatRouteTest {
   private static final String AUTHOR = "peer4";
@@ -48,7 +48,7 @@ class HeartbeatRouteTest {
           .isEqualTo(Map.of(0, 1, 1, FAN_OUT));
       assertThat(nodes.lastKey()).as("most hops").isEqualTo(nodes.size() - 1).isBetween(2, 6);
       assertThat(route.copies())
-          .as("copies: each node that gets the heartbeat sends it once")
+          .as("copies: each node that receives the heartbeat sends it once")
           .isEqualTo(route.hops().size() * FAN_OUT);
       assertThat(route.senders())
           .as("senders of the first copies")
@@ -58,7 +58,7 @@ class HeartbeatRouteTest {
     }
   }
 
-  /** Follows a heartbeat in the network that this seed determines. */
+  /** Follows a heartbeat through the network generated from the seed. */
   private static HeartbeatRoute routeIn(long seed) {
     Simulation simulation = CourseNetwork.of(NODES, seed, NodeSettings.defaults());
     simulation.run(Duration.ofSeconds(20));
@@ -69,7 +69,7 @@ class HeartbeatRouteTest {
     return route;
   }
 
-  /** Prints a node, and below it those that got their first copy from it. */
+  /** Prints a node, followed by the nodes that received their first copy from it. */
   private static void printTree(HeartbeatRoute route, String node, String indent) {
     System.out.println(indent + node);
     route

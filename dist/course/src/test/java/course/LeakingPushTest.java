@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The check of exercise 6. */
+/** Checks exercise 6. */
 @ExtendWith(EndlessLoops.class)
 class LeakingPushTest extends DisseminationStrategyContract {
   private static final Faults CRASH_AND_PARTITION =

@@ -8,7 +8,7 @@ import dev.hearsay.testkit.contracts.DisseminationStrategyContract;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The check of exercise 4. */
+/** Checks exercise 4. */
 @ExtendWith(EndlessLoops.class)
 class OwnPushTest extends DisseminationStrategyContract {
   private static final int MOST_COPIES = 6;
@@ -23,20 +23,20 @@ class OwnPushTest extends DisseminationStrategyContract {
   void copies() {
     PushMeasurement own = PushMeasurement.of(strategies(), 0);
     assertThat(own.violations()).isEmpty();
-    assertThat(own.most()).as("copies of a block by one node").isLessThanOrEqualTo(MOST_COPIES);
+    assertThat(own.most()).as("copies per block from one node").isLessThanOrEqualTo(MOST_COPIES);
     PushMeasurement fabric = PushMeasurement.ofFabric(0);
 
     System.out.printf("fabric-push: %s%nown: %s%n", fabric, own);
-    assertThat(own.copies()).as("copies of a block by all nodes").isLessThan(fabric.copies());
+    assertThat(own.copies()).as("total copies per block").isLessThan(fabric.copies());
   }
 
-  /** Part 2, which does not give up part 1. */
+  /** Part 2. The requirements of part 1 still apply. */
   @Test
   void time() {
     copies();
 
     PushMeasurement own = PushMeasurement.of(strategies(), 0);
     PushMeasurement fabric = PushMeasurement.ofFabric(0);
-    assertThat(own.lastNode()).as("median of the last node").isLessThan(fabric.lastNode());
+    assertThat(own.lastNode()).as("median time to last node").isLessThan(fabric.lastNode());
   }
 }

@@ -25,13 +25,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How a strategy spreads blocks among 24 simulated nodes.
+ * Measures how a strategy spreads blocks among 24 simulated nodes.
  *
- * @param copies how many copies of a block are sent, on average
- * @param lastNode when the last node has a block, in the median
- * @param most the most copies of one block that one node sends
- * @param pushed the share of nodes that get a block by push, with the publisher, on average
- * @param violations violated invariants
+ * @param copies the average number of copies sent per block
+ * @param lastNode the median time for a block to reach the last node
+ * @param most the maximum number of copies of one block that any node sends
+ * @param pushed the average fraction of nodes that push reaches, including the publisher
+ * @param violations the invariant violations
  */
 record PushMeasurement(
     double copies, Duration lastNode, int most, double pushed, List<Violation> violations) {
@@ -39,15 +39,15 @@ record PushMeasurement(
 
   private static final String PUBLISHER = "org1-peer0";
 
-  /** The same network gives the same result, so the parts of a check share it. */
+  /** Simulations are deterministic, so the parts of a check can share a cached result. */
   private static final Map<String, PushMeasurement> RESULTS = new HashMap<>();
 
-  /** Runs a network with 40 blocks that loses so many of a thousand messages. */
+  /** Runs a network with 40 blocks and the given message loss per thousand. */
   static PushMeasurement of(StrategyProvider strategy, int lostPerMille) {
     return of(strategy, lostPerMille, 40);
   }
 
-  /** Runs a network with so many blocks: with more, averages are more exact. */
+  /** Runs a network with the given number of blocks. More blocks give more accurate averages. */
   static PushMeasurement of(StrategyProvider strategy, int lostPerMille, int blocks) {
     return RESULTS.computeIfAbsent(
         strategy.name() + " " + lostPerMille + " " + blocks,
@@ -90,7 +90,7 @@ record PushMeasurement(
 
   private record BlockAt(String node, long number) {}
 
-  /** Counts the blocks that are pushed; those that are pulled travel in other messages. */
+  /** Counts pushed blocks. Pulled blocks travel in a different message type. */
   private static final class Pushes implements SimulationListener {
     private final Map<BlockAt, Integer> copies = new HashMap<>();
     private final Set<BlockAt> receivers = new HashSet<>();

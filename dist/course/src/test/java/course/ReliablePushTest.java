@@ -8,7 +8,7 @@ import dev.hearsay.testkit.contracts.DisseminationStrategyContract;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The check of exercise 5. */
+/** Checks exercise 5. */
 @ExtendWith(EndlessLoops.class)
 class ReliablePushTest extends DisseminationStrategyContract {
   private static final int MOST_COPIES = 6;
@@ -25,14 +25,14 @@ class ReliablePushTest extends DisseminationStrategyContract {
   void sooner() {
     PushMeasurement own = PushMeasurement.of(strategies(), LOST_PER_MILLE);
     assertThat(own.violations()).isEmpty();
-    assertThat(own.most()).as("copies of a block by one node").isLessThanOrEqualTo(MOST_COPIES);
+    assertThat(own.most()).as("copies per block from one node").isLessThanOrEqualTo(MOST_COPIES);
     PushMeasurement fabric = PushMeasurement.ofFabric(LOST_PER_MILLE);
 
     System.out.printf("fabric-push: %s%nreliable: %s%n", fabric, own);
     assertThat(own.copies())
-        .as("copies of a block by all nodes")
+        .as("total copies per block")
         .isLessThanOrEqualTo(3 * PushMeasurement.NODES);
-    assertThat(own.lastNode()).as("median of the last node").isLessThan(fabric.lastNode());
+    assertThat(own.lastNode()).as("median time to last node").isLessThan(fabric.lastNode());
   }
 
   /** Part 2. */
@@ -42,9 +42,9 @@ class ReliablePushTest extends DisseminationStrategyContract {
     PushMeasurement fabric = PushMeasurement.ofFabric(LOST_PER_MILLE);
 
     System.out.printf("fabric-push: %s%nreliable: %s%n", fabric, own);
-    assertThat(own.copies()).as("copies of a block by all nodes").isLessThanOrEqualTo(FEW_COPIES);
+    assertThat(own.copies()).as("total copies per block").isLessThanOrEqualTo(FEW_COPIES);
     assertThat(own.lastNode())
-        .as("median of the last node")
+        .as("median time to last node")
         .isLessThan(fabric.lastNode().dividedBy(2));
   }
 }

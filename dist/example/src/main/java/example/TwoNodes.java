@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * Starts two nodes, publishes three blocks at one of them, and prints what the other one receives.
- * Its argument is a folder with keys and the genesis block of a channel; the test creates one.
+ * Starts two nodes, publishes three blocks on one, and prints the blocks that the other receives.
+ * The argument is a directory that contains keys and a channel's genesis block. The test shows how
+ * to create that directory.
  */
 public class TwoNodes {
   public static void main(String[] args) throws Exception {

@@ -49,7 +49,7 @@ class TwoNodesTest {
         output.toString().lines().map(line -> line.replaceFirst("localhost:\\d+ ", "")).toList());
   }
 
-  /** As {@code hearsay crypto generate} does. */
+  /** Generates keys, like {@code hearsay crypto generate}. */
   private static GeneratedNetwork generateKeys(Path folder) {
     return new CryptoGenerator(Clock.systemUTC())
         .generate(
@@ -61,7 +61,7 @@ class TwoNodesTest {
                 List.of("localhost")));
   }
 
-  /** As {@code hearsay channel create} does. */
+  /** Creates a genesis block, like {@code hearsay channel create}. */
   private static void createChannel(Path file, GeneratedNetwork keys) throws IOException {
     GeneratedNetwork.Organization org = keys.peerOrganizations().getFirst();
     GeneratedNetwork.Organization orderers = keys.ordererOrganizations().getFirst();

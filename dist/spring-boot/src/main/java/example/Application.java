@@ -11,21 +11,22 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Two nodes as beans: {@code java -jar target/two-nodes-of-spring-1.jar --folder=FOLDER}, with the
- * files that the page about embedding generates. Spring closes them when the program is ended.
+ * Runs two nodes as Spring beans, which Spring closes on shutdown. Start the application with
+ * {@code java -jar target/two-nodes-of-spring-1.jar --folder=FOLDER}, using the files generated in
+ * the embedding guide.
  */
 @SpringBootApplication
 public class Application {
   private final Path folder;
   private final Path channel;
 
-  /** Uses the files of a folder. */
+  /** Creates the application with the files in the given directory. */
   public Application(@Value("${folder}") Path folder) {
     this.folder = folder;
     this.channel = folder.resolve("mychannel.block");
   }
 
-  /** Starts Spring, and with it the nodes. */
+  /** Starts Spring, which starts the nodes. */
   public static void main(String[] args) {
     SpringApplication.run(Application.class, args);
   }
@@ -34,7 +35,7 @@ public class Application {
     return folder.resolve("keys/peerOrganizations/org1/peers").resolve(name);
   }
 
-  /** The node that publishes. */
+  /** The node that publishes blocks. */
   @Bean
   EmbeddedNode publisher() {
     return EmbeddedNode.member("Org1MSP", peer("peer0.org1"))
@@ -43,7 +44,7 @@ public class Application {
         .start();
   }
 
-  /** The node that receives. */
+  /** The node that receives blocks. */
   @Bean
   EmbeddedNode subscriber(EmbeddedNode publisher) {
     return EmbeddedNode.member("Org1MSP", peer("peer1.org1"))
@@ -55,7 +56,7 @@ public class Application {
         .start();
   }
 
-  /** Publishes when both nodes serve. */
+  /** Publishes blocks once both nodes are running. */
   @Bean
   CommandLineRunner publishing(EmbeddedNode publisher, EmbeddedNode subscriber) {
     return arguments -> {

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the events of a node by their kinds. */
+/** Counts a node's events by type. */
 public final class EventCounts implements GossipMetrics, EventCountsMXBean {
   private final Map<String, LongAdder> counts = new ConcurrentHashMap<>();
 

@@ -3,9 +3,9 @@ package com.example;
 
 import java.util.Map;
 
-/** What JMX clients see of {@link EventCounts}. */
+/** The JMX view of {@link EventCounts}. */
 public interface EventCountsMXBean {
 
-  /** How many events of each kind there were. */
+  /** Returns the number of events of each type. */
   Map<String, Long> getCounts();
 }

@@ -8,7 +8,7 @@ import java.lang.management.ManagementFactory;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
-/** Shows the events of each node to JMX clients: {@code hearsay.metrics: jmx}. */
+/** Exposes each node's event counts over JMX. Enable it with {@code hearsay.metrics: jmx}. */
 public final class JmxProvider implements MetricsProvider {
 
   @Override
