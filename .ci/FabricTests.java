@@ -12,13 +12,13 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
- * Runs the interoperability tests whose tags match an expression, such as {@code !nightly}. Run by
- * {@code .ci/fabric} from source, with the test class path of a finished build. Prints why tests
- * failed, and one line that begins with the first argument. The exit code is 1 if a test failed or
- * none succeeded.
+ * A launcher for the interoperability tests whose tags match an expression, such as {@code
+ * !nightly}. {@code .ci/fabric} runs it from source with the test class path of a completed build.
+ * It prints the test failures and a summary line that begins with the first argument. The exit code
+ * is 1 if any test failed or no test succeeded.
  */
 public final class FabricTests {
-  /** As many classes at a time as there are processors, each with its own network. */
+  /** Runs one test class per processor at a time, each with its own network. */
   private static final Map<String, String> PARALLEL =
       Map.of(
           "junit.jupiter.execution.parallel.enabled", "true",

@@ -17,12 +17,12 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Runs a plugin of the Java compiler over the sources of all modules: {@code Linters ROOT CLASSPATH
- * PLUGIN}. Run by the build from source, with the plugin on its own class path. Prints everything
- * that the plugin finds, and fails if there is anything.
+ * A tool that runs a Java compiler plugin over the sources of all modules. Usage: {@code Linters
+ * ROOT CLASSPATH PLUGIN}. The build runs it from source, with the plugin on the tool's class path.
+ * It prints all of the plugin's findings and fails if there are any.
  *
- * <p>The modules are compiled side by side, in as many groups as there are processors. One group is
- * cheaper than many, since each has to warm up the plugin.
+ * <p>The modules are compiled in parallel, in one group per processor. Using few groups is cheaper
+ * than using many, because each group has to warm up the plugin.
  */
 public final class Linters {
   private final Path root;
@@ -43,7 +43,7 @@ public final class Linters {
             "-Xmaxwarns",
             "1000",
             "-XDcompilePolicy=simple",
-            // nobody needs the classes
+            // Class files are not needed.
             "--should-stop=ifError=FLOW",
             "--should-stop=ifNoError=FLOW",
             "-XDaddTypeAnnotationsToSymbol=true",
@@ -60,7 +60,9 @@ public final class Linters {
     System.exit(findings.isEmpty() ? 0 : 1);
   }
 
-  /** The sources of all modules in groups of about the same size. Modules are not divided. */
+  /**
+   * Splits the sources of all modules into groups of similar size, keeping each module together.
+   */
   private List<List<Path>> groups(int count) throws IOException {
     List<List<Path>> groups = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -91,7 +93,7 @@ public final class Linters {
       return files
           .filter(file -> file.toString().endsWith(".java"))
           .filter(file -> file.startsWith(tests) || file.startsWith(module.resolve("main")))
-          // a package that also has tests would have two of them
+          // A package that also has tests would otherwise have two package-info files.
           .filter(file -> !(file.startsWith(tests) && file.endsWith("package-info.java")))
           .toList();
     }

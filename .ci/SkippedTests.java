@@ -17,11 +17,14 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * Prints one line for each reason for which Maven skipped tests, with the affected classes. {@code
- * .ci/run} runs it from source in the root directory.
+ * A tool that prints one line for each reason why Maven skipped tests, along with the affected
+ * classes. {@code .ci/run} runs it from source in the root directory.
  */
 public final class SkippedTests {
-  /** Maven always skips these, because {@code .ci/fabric} runs them once for each release. */
+  /**
+   * Maven always skips these tests, because {@code .ci/fabric} runs them once for each Fabric
+   * release.
+   */
   private static final String INTEROPERABILITY = "dev.hearsay.bootstrap.interop.";
 
   private SkippedTests() {}
@@ -52,7 +55,10 @@ public final class SkippedTests {
     }
   }
 
-  /** A condition gives its reason as the message, a failed assumption in its stack trace. */
+  /**
+   * Returns the reason for a skipped test. A condition puts its reason in the message, and a failed
+   * assumption puts it in the stack trace.
+   */
   private static String reason(Element skip) {
     String text =
         skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();

@@ -13,9 +13,9 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /**
- * Checks ({@code check}) or repairs ({@code fix}) the format of every Java source of the tree, and
- * checks that each source names its licence. Run by the build from source, with google-java-format
- * on the class path. Prints one line per file that is wrong.
+ * A tool that checks ({@code check}) or fixes ({@code fix}) the formatting of every Java source
+ * file in the repository, and checks that each file has a license header. The build runs it from
+ * source, with google-java-format on the class path. It prints one line for each offending file.
  */
 public final class SourceStyle {
   private static final String HEADER = "// SPDX-License-Identifier: Apache-2.0";

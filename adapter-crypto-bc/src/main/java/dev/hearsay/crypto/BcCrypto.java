@@ -18,11 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cryptography of one node: three ports of the domain that share the trusted organizations.
+ * The cryptography of one node: implementations of three domain ports that share the same set of
+ * trusted organizations.
  *
- * @param service validates, verifies and signs
- * @param advisor determines the organizations of identities
- * @param channels receives the configurations of channels
+ * @param service validates identities, verifies signatures and blocks, and signs messages
+ * @param advisor determines which organization an identity belongs to
+ * @param channels receives channel configurations
  */
 public record BcCrypto(
     BcMessageCryptoService service, BcSecurityAdvisor advisor, TrustRegistry channels) {
@@ -30,23 +31,23 @@ public record BcCrypto(
   private static final Logger LOG = LoggerFactory.getLogger(BcCrypto.class);
 
   /**
-   * Reads and checks the MSP folders. Logs a warning for each expired certificate authority.
+   * Loads and validates the MSP directories. Logs a warning for each expired CA certificate.
    *
-   * @param settings the folders
-   * @param provider creates keys; may be shared by many nodes
-   * @param now the current time; an expired certificate of the node is rejected
-   * @throws CryptoConfigurationException if a folder cannot be used. The message has one line, with
-   *     the file, the reason, and how to correct it
+   * @param settings the MSP directories to load
+   * @param provider the provider that creates keys; it may be shared by many nodes
+   * @param now the current time, used to check that the node's certificate has not expired
+   * @throws CryptoConfigurationException if a directory cannot be used; the one-line message gives
+   *     the file, the reason and the fix
    */
   public static BcCrypto open(CryptoSettings settings, SignatureProvider provider, Instant now) {
     return open(MspFolder.member(settings.mspFolder(), settings.mspId()), settings, provider, now);
   }
 
   /**
-   * Like {@link #open(CryptoSettings, SignatureProvider, Instant)} for a private key outside of the
-   * MSP folder.
+   * Works like {@link #open(CryptoSettings, SignatureProvider, Instant)}, but for a private key
+   * that is stored outside the MSP directory.
    *
-   * @param keystore the folder of the private key
+   * @param keystore the directory that contains the private key
    */
   public static BcCrypto open(
       CryptoSettings settings, Path keystore, SignatureProvider provider, Instant now) {
@@ -58,10 +59,10 @@ public record BcCrypto(
   }
 
   /**
-   * Like {@link #open(CryptoSettings, SignatureProvider, Instant)} for a private key that is in no
-   * file.
+   * Works like {@link #open(CryptoSettings, SignatureProvider, Instant)}, but for a private key
+   * that is not stored in a file, such as a key in an HSM.
    *
-   * @param keys has the private key
+   * @param keys the source of the private key
    */
   public static BcCrypto open(
       CryptoSettings settings, PrivateKeySource keys, SignatureProvider provider, Instant now) {
@@ -95,12 +96,18 @@ public record BcCrypto(
         new BcMessageCryptoService(self, trust), new BcSecurityAdvisor(trust), trust);
   }
 
-  /** The three ports as a provider of cryptography returns them. */
+  /**
+   * Returns the three ports as a {@link CryptoAdapter}, the form in which a crypto provider
+   * supplies them.
+   */
   public CryptoAdapter adapter() {
     return new CryptoAdapter(service, advisor, channels);
   }
 
-  /** Members stay valid when their authority expires, but it cannot issue new certificates. */
+  /**
+   * Logs a warning for each expired CA. Its members remain valid, but it cannot issue new
+   * certificates.
+   */
   private static void warnOfExpiredAuthorities(MspConfiguration configuration, Instant now) {
     Stream.of(configuration.authorities(), configuration.tlsAuthorities())
         .flatMap(group -> Stream.concat(group.roots().stream(), group.intermediates().stream()))

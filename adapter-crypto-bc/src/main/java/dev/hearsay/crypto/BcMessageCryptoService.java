@@ -24,16 +24,18 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Validates identities, verifies signatures and blocks with the MSPs of the {@link TrustRegistry},
- * and signs with the node's own key. Thread-safe. The first validation of an identity takes
- * milliseconds; valid ones are cached.
+ * A crypto service that validates identities and verifies signatures and blocks against the MSPs in
+ * the {@link TrustRegistry}, and signs with the node's own key. The first validation of an identity
+ * takes milliseconds; valid identities are then cached. Thread-safe.
  */
 public final class BcMessageCryptoService implements MessageCryptoService {
 
-  /** Enough for one block; further signers are validated as well. */
+  /** Enough for the signers of one block. Additional signers are still validated. */
   private static final int MAX_CACHED_SIGNERS = 100;
 
-  /** Whoever wants a name asks for it soon after the validation. */
+  /**
+   * A small cache is enough, because callers ask for a name soon after the identity is validated.
+   */
   private static final int MAX_CACHED_NAMES = 1000;
 
   private static final int MAX_CACHED_NAME_BYTES = 1 << 20;
@@ -44,13 +46,15 @@ public final class BcMessageCryptoService implements MessageCryptoService {
       new BoundedCache<>(
           MAX_CACHED_NAMES, MAX_CACHED_NAME_BYTES, name -> Character.BYTES * name.length());
 
-  /** What verifies the older blocks of channels of which the ledger is behind. */
+  /**
+   * The earlier configurations used to verify older blocks, for channels whose ledger is behind.
+   */
   private final Map<ChannelId, Past> past = new ConcurrentHashMap<>();
 
   /**
    * An earlier configuration of a channel.
    *
-   * @param last the last block that it verifies, unsigned
+   * @param last the number of the last block that this configuration verifies (unsigned)
    */
   private record Past(ChannelMspManager msps, long last) {}
 
@@ -95,8 +99,9 @@ public final class BcMessageCryptoService implements MessageCryptoService {
   }
 
   /**
-   * {@inheritDoc} The author is validated again, because it may have been revoked meanwhile. An
-   * author of another organization must be allowed to read one of the node's channels.
+   * {@inheritDoc} The author is validated again, because its certificate may have been revoked in
+   * the meantime. An author from another organization must be allowed to read one of the node's
+   * channels.
    */
   @Override
   public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {
@@ -141,7 +146,7 @@ public final class BcMessageCryptoService implements MessageCryptoService {
         .orElseGet(() -> new BlockVerdict.Refused("channel " + channel + " is not known"));
   }
 
-  /** The configuration that verifies a block of a channel. */
+  /** Returns the channel configuration to use for verifying the given block. */
   private Optional<ChannelMspManager> atBlock(ChannelId channel, long number) {
     return Optional.ofNullable(past.get(channel))
         .filter(earlier -> !BlockNumbers.isBelow(earlier.last(), number))
@@ -179,8 +184,8 @@ public final class BcMessageCryptoService implements MessageCryptoService {
   }
 
   /**
-   * Like {@link #verifyBlock(ChannelId, long, Bytes)}, but by a configuration that need not be in
-   * force.
+   * Verifies a block like {@link #verifyBlock(ChannelId, long, Bytes)}, but against the given
+   * configuration, which does not have to be in effect.
    *
    * @throws IllegalArgumentException if an MSP in the configuration is invalid
    */

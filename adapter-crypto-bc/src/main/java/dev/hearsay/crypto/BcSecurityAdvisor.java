@@ -6,7 +6,10 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import java.util.Optional;
 
-/** Determines the organization of an identity with the trusted MSPs. Thread-safe. */
+/**
+ * A security advisor that uses the trusted MSPs to determine an identity's organization.
+ * Thread-safe.
+ */
 public final class BcSecurityAdvisor implements SecurityAdvisor {
 
   private final TrustRegistry trust;

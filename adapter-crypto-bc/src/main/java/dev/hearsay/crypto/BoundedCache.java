@@ -9,11 +9,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ToIntFunction;
 
 /**
- * A cache that is limited in entries and in bytes, with two generations. New and used entries are
- * in the young generation. When it reaches half of either limit, it replaces the old generation,
- * whose entries are dropped.
+ * A two-generation cache that is bounded by both entry count and size in bytes. New and recently
+ * used entries go into the young generation. When the young generation reaches half of either
+ * limit, it replaces the old generation, whose entries are dropped.
  *
- * <p>Thread-safe without locks. Each thread can exceed the limits by one entry per generation.
+ * <p>Thread-safe and lock-free. Each thread can exceed the limits by one entry per generation.
  */
 final class BoundedCache<K, V> {
 
@@ -32,8 +32,8 @@ final class BoundedCache<K, V> {
   /**
    * Creates an empty cache.
    *
-   * @param maxEntries at least two
-   * @param bytesOf estimates the memory of an entry from its value
+   * @param maxEntries the maximum number of entries, at least 2
+   * @param bytesOf estimates an entry's memory use from its value
    */
   BoundedCache(int maxEntries, long maxBytes, ToIntFunction<V> bytesOf) {
     this.halfSize = Math.max(1, maxEntries / 2);
@@ -41,7 +41,7 @@ final class BoundedCache<K, V> {
     this.bytesOf = bytesOf;
   }
 
-  /** The value of {@code key}; empty if it is not in the cache. */
+  /** Returns the value for {@code key}, or empty if it is not cached. */
   Optional<V> get(K key) {
     Generations<K, V> current = generations.get();
     V young = current.young().get(key);
@@ -53,7 +53,6 @@ final class BoundedCache<K, V> {
     return old;
   }
 
-  /** Adds an entry. */
   void put(K key, V value) {
     Generations<K, V> current = generations.get();
     if (current.young().size() >= halfSize || current.youngBytes().get() >= halfBytes) {
@@ -66,7 +65,7 @@ final class BoundedCache<K, V> {
     }
   }
 
-  /** The number of entries; those in both generations count twice. */
+  /** Returns the number of entries. An entry that is in both generations is counted twice. */
   int size() {
     Generations<K, V> current = generations.get();
     return current.young().size() + current.old().size();

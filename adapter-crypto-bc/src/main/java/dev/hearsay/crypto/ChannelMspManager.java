@@ -33,8 +33,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The MSPs and policies of one configuration of a channel: who may read it, and who signs its
- * blocks. Thread-safe.
+ * The MSPs and policies of one channel configuration, which determine who may read the channel and
+ * who must sign its blocks. Thread-safe.
  */
 final class ChannelMspManager {
 
@@ -50,8 +50,8 @@ final class ChannelMspManager {
   }
 
   /**
-   * Creates the MSPs of a configuration. Organizations whose MSP is not X.509 have no peers, and
-   * are left out.
+   * Creates the MSPs of a configuration. Organizations with a non-X.509 MSP have no peers and are
+   * skipped.
    *
    * @throws IllegalArgumentException if an MSP is invalid
    */
@@ -69,7 +69,10 @@ final class ChannelMspManager {
     return new ChannelMspManager(config, msps, maxCachedMembers, provider.hash());
   }
 
-  /** An organization may be a member and run orderers, but with one MSP only. */
+  /**
+   * Returns whether the organization has not been seen yet. An organization may be both an
+   * application and an orderer organization, but must use the same MSP for both.
+   */
   private static boolean isNew(Organization organization, Map<OrgId, Bytes> seen) {
     Bytes previous = seen.putIfAbsent(organization.org(), organization.msp());
     if (previous != null && !previous.equals(organization.msp())) {
@@ -96,22 +99,28 @@ final class ChannelMspManager {
     return msps;
   }
 
-  /** Whether a member satisfies the readers policy of the channel. */
+  /** Returns whether a member satisfies the channel's Readers policy. */
   boolean mayRead(Member member) {
     return rules.mayRead(new MemberSigners(List.of(member), msps));
   }
 
-  /** The member with this identity; empty if it is not valid or may not read the channel. */
+  /**
+   * Returns the member with this identity, or empty if the identity is invalid or may not read the
+   * channel.
+   */
   Optional<Member> reader(PeerIdentity identity) {
     return member(identity).filter(this::mayRead);
   }
 
-  /** The member with this identity, as policies see it; no signer at all if it is not valid. */
+  /**
+   * Returns the identity as a single signer for policy evaluation, or no signers if the identity is
+   * invalid.
+   */
   Signers signer(PeerIdentity identity) {
     return new MemberSigners(member(identity).stream().toList(), msps);
   }
 
-  /** The members with valid signatures, each once. */
+  /** Returns the distinct members whose signatures are valid. */
   Signers signers(List<SignedData> signatures) {
     Map<String, Member> signers = new LinkedHashMap<>();
     for (SignedData signed : signatures) {
@@ -168,10 +177,10 @@ final class ChannelMspManager {
   }
 
   /**
-   * The signers of a message or block, for the evaluation of policies. All are valid members.
-   * Fabric also accepts an administrator whose certificate is listed but was revoked.
+   * The signers of a message or block, used to evaluate policies. All of them are valid members.
+   * (Fabric also accepts an administrator whose certificate is listed but has been revoked.)
    *
-   * @param members without duplicates
+   * @param members the signers, without duplicates
    */
   private record MemberSigners(List<Member> members, MspManager msps) implements Signers {
 
@@ -191,7 +200,7 @@ final class ChannelMspManager {
                 && member.certificate().organizationalUnits().contains(unit)
                 && !certifiersIdentifier.isEmpty()
                 && certifiersIdentifier.equals(member.certifiersIdentifier());
-        // compared by certificate, since one can be encoded in several ways
+        // Compare by certificate, because the same certificate can be encoded in several ways.
         case Principal.Exactly(var identity) ->
             ParsedIdentity.parse(identity)
                 .flatMap(msps::signer)

@@ -5,20 +5,23 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The identity of a node, and the organizations that it trusts besides those of its channels.
+ * The location of a node's identity, and the organizations that the node trusts in addition to the
+ * members of its channels.
  *
- * @param mspFolder the MSP folder of the node ({@code peer.mspConfigPath})
- * @param mspId the MSP ID of its organization ({@code peer.localMspId})
- * @param trusted organizations that are trusted without a channel; none in a Fabric network
- * @param maxCachedMembers the number of valid identities to cache for each channel, of peers and as
- *     many of other signers; each takes a few kilobytes, and fewer are cached if they are larger
+ * @param mspFolder the node's MSP directory ({@code peer.mspConfigPath})
+ * @param mspId the MSP ID of the node's organization ({@code peer.localMspId})
+ * @param trusted the organizations that are trusted without a shared channel; empty in a Fabric
+ *     network
+ * @param maxCachedMembers the number of valid peer identities to cache per channel; the same number
+ *     of other signers is cached too. An entry takes a few kilobytes, and fewer are cached if they
+ *     are larger
  */
 public record CryptoSettings(
     Path mspFolder, String mspId, List<TrustedFolder> trusted, int maxCachedMembers) {
 
   private static final int DEFAULT_CACHED_MEMBERS = 4096;
 
-  /** Copies the list. */
+  /** Copies the list and checks that the cache size is at least 2. */
   public CryptoSettings {
     trusted = List.copyOf(trusted);
     if (maxCachedMembers < 2) {
@@ -27,21 +30,26 @@ public record CryptoSettings(
     }
   }
 
-  /** A node that trusts only its own organization until it joins channels. */
+  /**
+   * Returns the settings for a node that trusts only its own organization until it joins a channel.
+   */
   public static CryptoSettings of(Path mspFolder, String mspId) {
     return new CryptoSettings(mspFolder, mspId, List.of(), DEFAULT_CACHED_MEMBERS);
   }
 
-  /** These settings with other organizations that are trusted without a channel. */
+  /**
+   * Returns a copy of these settings in which the given organizations are the ones trusted without
+   * a channel.
+   */
   public CryptoSettings trusting(List<TrustedFolder> organizations) {
     return new CryptoSettings(mspFolder, mspId, organizations, maxCachedMembers);
   }
 
   /**
-   * An organization that is trusted without a channel.
+   * An organization that is trusted without a shared channel.
    *
-   * @param folder its MSP folder, or that of one of its members
-   * @param mspId its MSP ID
+   * @param folder the MSP directory of the organization or of one of its members
+   * @param mspId the organization's MSP ID
    */
   public record TrustedFolder(Path folder, String mspId) {}
 }

@@ -16,14 +16,16 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
- * The MSPs of several organizations, with a cache of valid members, and one of other signers.
+ * The MSPs of several organizations, with one cache for valid members and another for other
+ * signers.
  *
- * <p>Cached results stay correct, since MSPs never change and their results do not depend on the
- * time. Only members are cached, so invalid identities cannot displace them. Thread-safe.
+ * <p>Cached results never become stale, because MSPs are immutable and their results do not depend
+ * on the current time. Only valid identities are cached, so invalid ones cannot evict them.
+ * Thread-safe.
  */
 final class MspManager {
 
-  /** A larger member takes the place of several. */
+  /** The memory budget per cache entry. A larger member uses up the budget of several entries. */
   private static final int BYTES_PER_MEMBER = 4 << 10;
 
   private final Map<OrgId, Msp> msps = new TreeMap<>();
@@ -41,18 +43,21 @@ final class MspManager {
         maxMembers, (long) maxMembers * BYTES_PER_MEMBER, MspManager::bytesOf);
   }
 
-  /** The identity, and its certificate both in DER and parsed. */
+  /**
+   * Estimates a member's memory use: the identity, plus its certificate in both DER and parsed
+   * form.
+   */
   private static int bytesOf(Member member) {
     return member.identity().identity().serialized().length()
         + 3 * member.certificate().encoded().length();
   }
 
-  /** Validates an identity with the MSP that it names. */
+  /** Validates an identity against the MSP of the organization that it claims to belong to. */
   MspValidation validate(ParsedIdentity identity) {
     return validate(identity, members, Msp::validate);
   }
 
-  /** The member with this identity; empty if it is not valid. */
+  /** Returns the member with this identity, or empty if the identity is invalid. */
   Optional<Member> member(ParsedIdentity identity) {
     return validate(identity) instanceof MspValidation.Valid(Member member)
         ? Optional.of(member)
@@ -60,8 +65,9 @@ final class MspManager {
   }
 
   /**
-   * The member with this identity, which comes from a client, an orderer or a configuration:
-   * {@linkplain Msp#validateSigner its encoding may be unusual}. Empty if it is not valid.
+   * Returns the member with this identity, or empty if the identity is invalid. The identity comes
+   * from a client, an orderer or a configuration, so {@linkplain Msp#validateSigner its encoding
+   * may be non-canonical}.
    */
   Optional<Member> signer(ParsedIdentity identity) {
     return validateSigner(identity) instanceof MspValidation.Valid(Member member)
@@ -97,7 +103,7 @@ final class MspManager {
     return validation;
   }
 
-  /** Whether the MSP that the identity names is here, and can deserialize it. */
+  /** Returns whether the identity's MSP is known and can deserialize the identity. */
   boolean canDeserialize(ParsedIdentity identity) {
     Msp msp = msps.get(identity.org());
     return msp != null

@@ -10,14 +10,14 @@ import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
 
 /**
- * Gives the program an algorithm with which members sign. It then generates such keys, and runs
- * nodes that have them; all else is as in Fabric. Members with keys of Fabric's own kinds are
- * accepted, too.
+ * A plugin that adds a signature algorithm for member identities. Hearsay can then generate keys
+ * for that algorithm and run nodes that use them; everything else works as in Fabric. Members with
+ * Fabric's standard key types are still accepted.
  */
 @FunctionalInterface
 public interface SignatureAlgorithmProvider extends CryptoProvider {
 
-  /** The algorithm. Its name is also that of the cryptography. */
+  /** Returns the algorithm. Its name is also used as the name of this crypto provider. */
   SignatureAlgorithm algorithm();
 
   @Override

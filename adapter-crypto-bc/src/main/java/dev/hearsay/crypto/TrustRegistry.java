@@ -28,12 +28,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Knows all organizations that a node trusts, and validates identities with their MSPs. These are
- * its own organization, organizations that are trusted without a channel, and those of its
- * channels.
+ * The registry of all organizations that a node trusts, which validates identities against their
+ * MSPs. A node trusts its own organization, any organizations that are configured as trusted
+ * without a channel, and the organizations of its channels.
  *
- * <p>Thread-safe. A validation that runs while a channel's configuration changes uses the previous
- * one.
+ * <p>Thread-safe. A validation that is in progress when a channel's configuration changes uses the
+ * previous configuration.
  */
 public final class TrustRegistry implements ChannelConfigurations {
 
@@ -46,11 +46,12 @@ public final class TrustRegistry implements ChannelConfigurations {
   private final int maxCachedMembers;
 
   /**
-   * Trusts no channel yet.
+   * Creates a registry with no channels.
    *
-   * @param own the node's own organization, as its own folder configures it
-   * @param direct organizations that are trusted without a channel
-   * @param maxCachedMembers the number of cached members of each channel, and of the others
+   * @param own the MSP of the local organization, as configured in the node's MSP directory
+   * @param direct the organizations that are trusted without a channel
+   * @param maxCachedMembers the size of the member cache of each channel, and of the caches for
+   *     {@code own} and {@code direct}
    */
   TrustRegistry(Msp own, Collection<Msp> direct, SignatureProvider provider, int maxCachedMembers) {
     this.ownOrg = own.org();
@@ -60,19 +61,19 @@ public final class TrustRegistry implements ChannelConfigurations {
     this.maxCachedMembers = maxCachedMembers;
   }
 
-  /** The hash function of PKI-IDs and blocks. */
+  /** Returns the hash function used for PKI-IDs and blocks. */
   HashFunction hash() {
     return provider.hash();
   }
 
-  /** {@inheritDoc} An organization's MSP is a serialized MSPConfig. */
+  /** {@inheritDoc} Each organization's MSP must be a serialized {@code MSPConfig}. */
   @Override
   public void accept(ChannelConfig config) {
     ChannelMspManager manager = managerOf(config);
     update(updated -> updated.put(config.channel(), manager));
   }
 
-  /** The MSPs and policies of a configuration that need not be in force. */
+  /** Returns the MSPs and policies of a configuration, which does not have to be in effect. */
   ChannelMspManager managerOf(ChannelConfig config) {
     return ChannelMspManager.of(config, provider, maxCachedMembers);
   }
@@ -94,7 +95,10 @@ public final class TrustRegistry implements ChannelConfigurations {
     return Optional.ofNullable(channels.get().get(channel));
   }
 
-  /** The organization of an identity, if a trusted MSP can deserialize it. It need not be valid. */
+  /**
+   * Returns the organization of an identity if a trusted MSP can deserialize it. The identity does
+   * not have to be valid.
+   */
   Optional<OrgId> orgOf(PeerIdentity identity) {
     return ParsedIdentity.parse(identity)
         .filter(parsed ->
@@ -108,16 +112,17 @@ public final class TrustRegistry implements ChannelConfigurations {
   /**
    * The result of {@link #validate}.
    *
-   * @param mayRead whether the identity is a member whose signatures on gossip messages count.
-   *     These are members of the own organization, of organizations that are trusted without a
-   *     channel, and members who satisfy the readers policy of a channel
+   * @param mayRead whether the identity's signatures on gossip messages are accepted. This is true
+   *     for members of the local organization, members of organizations that are trusted without a
+   *     channel, and members that satisfy a channel's Readers policy
    */
   record Result(MspValidation validation, boolean mayRead) {}
 
   /**
-   * Validates an identity. For identities of the own organization, the own MSP decides, if it can
-   * deserialize them. Otherwise the first MSP that accepts the identity decides, preferably one
-   * whose channel it may read (identities §4).
+   * Validates an identity. For an identity of the local organization, the local MSP has the final
+   * say if it can deserialize the identity. Otherwise, the first MSP that accepts the identity
+   * decides, with preference given to an MSP of a channel that the identity may read (identities
+   * §4).
    */
   Result validate(PeerIdentity identity) {
     return ParsedIdentity.parse(identity)
@@ -125,7 +130,7 @@ public final class TrustRegistry implements ChannelConfigurations {
         .orElseGet(() -> new Result(Rejected.unparsable(identity), false));
   }
 
-  /** Asks the MSPs one after another, and keeps the best result. */
+  /** A search that tries each MSP in turn and keeps the best result. */
   private final class Search {
 
     private final ParsedIdentity identity;
@@ -156,7 +161,7 @@ public final class TrustRegistry implements ChannelConfigurations {
       return best;
     }
 
-    /** Asks {@code msps}, and returns whether no other needs to be asked. */
+    /** Validates the identity against {@code msps} and returns whether the search can stop. */
     private boolean isFinal(MspManager msps, Predicate<Member> mayRead) {
       return switch (msps.validate(identity)) {
         case MspValidation.Valid valid -> {
@@ -180,7 +185,7 @@ public final class TrustRegistry implements ChannelConfigurations {
       };
     }
 
-    /** Of several rejections, the most specific one is reported. */
+    /** Ranks a rejection, so that the most specific of several rejections is reported. */
     private static int priority(Rejected rejected) {
       return switch (rejected.reason()) {
         case REVOKED_IDENTITY -> 2;

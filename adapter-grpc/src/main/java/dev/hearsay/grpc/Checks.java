@@ -3,7 +3,7 @@ package dev.hearsay.grpc;
 
 import java.time.Duration;
 
-/** Checks of settings. */
+/** Validation helpers for settings. */
 final class Checks {
 
   private Checks() {}

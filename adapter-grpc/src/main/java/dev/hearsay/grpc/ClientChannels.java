@@ -12,14 +12,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the channels on which this node calls others.
+ * A factory for the gRPC channels that this node uses to call remote nodes.
  *
- * @param transports the threads
- * @param proxy leads to those that it makes no exception for
- * @param connectTimeout for the connections to all addresses of a host together
- * @param keepaliveInterval time without traffic after which a ping is sent
- * @param keepaliveTimeout how long to wait for the response
- * @param sizes of received messages and of windows
+ * @param transports the shared threads
+ * @param proxy the proxy for all hosts that are not on its exception list
+ * @param connectTimeout the total time allowed for connecting, across all addresses of a host
+ * @param keepaliveInterval the idle time after which a keepalive ping is sent
+ * @param keepaliveTimeout how long to wait for the response to a keepalive ping
+ * @param sizes the limits on received messages and flow control windows
  */
 record ClientChannels(
     GrpcTransports transports,
@@ -30,13 +30,13 @@ record ClientChannels(
     GrpcLimits.Sizes sizes) {
 
   /**
-   * Creates a channel, which does not connect yet.
+   * Creates a gRPC channel without connecting it.
    *
-   * @param tls {@code null} for plaintext
+   * @param tls the TLS context, or {@code null} for plaintext
    * @throws IllegalArgumentException if the endpoint is not dialable or not a valid host name, or
-   *     the proxy that leads to it is malformed
+   *     if its proxy address is malformed
    */
-  @SuppressWarnings("deprecation") // the other way to set a resolver is for the whole process
+  @SuppressWarnings("deprecation") // The replacement API sets a process-wide resolver.
   ManagedChannel newChannel(Endpoint endpoint, @Nullable SslContext tls) {
     EndpointResolver resolver = new EndpointResolver(endpoint, proxy, transports, connectTimeout);
     NettyChannelBuilder builder =
@@ -51,7 +51,7 @@ record ClientChannels(
         .eventLoopGroup(transports.eventLoops())
         .directExecutor()
         .offloadExecutor(transports.blocking())
-        .proxyDetector(target -> null) // the resolver knows it
+        .proxyDetector(target -> null) // The resolver handles the proxy.
         .disableServiceConfigLookUp()
         .disableRetry()
         .flowControlWindow(sizes.window())

@@ -9,7 +9,10 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
 
-/** The TLS context of a client. Each new connection uses the library that the node uses then. */
+/**
+ * A client's TLS context. Each new connection uses the TLS library that is currently selected for
+ * the node.
+ */
 final class ClientTlsContext extends SslContext {
 
   private final TlsLibrary library;
@@ -37,7 +40,7 @@ final class ClientTlsContext extends SslContext {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // the supertype demands it
+  @SuppressWarnings("deprecation") // Required by the supertype.
   public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
     return current().applicationProtocolNegotiator();
   }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Limits the connections of a server, in total and from each address. Thread-safe. */
+/** A limiter for a server's connections, both in total and per address. Thread-safe. */
 final class ConnectionLimiter {
 
   private final GrpcLimits.Counts limits;
@@ -20,7 +20,10 @@ final class ConnectionLimiter {
     this.rejections = rejections;
   }
 
-  /** Counts a new connection until it closes; returns false, and reports it, if it is too many. */
+  /**
+   * Counts a new connection until it closes. If the connection would exceed a limit, reports a
+   * rejection and returns false.
+   */
   boolean admit(Channel connection) {
     String host = TlsBinding.host(connection.remoteAddress());
     boolean withinTotal = total.incrementAndGet() <= limits.connections();

@@ -20,19 +20,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One delivery of an orderer, over a connection of its own that closes with it.
+ * A single block delivery from an orderer. It uses a dedicated connection, which is closed when the
+ * delivery ends.
  *
- * <p>One response more is read than blocks are permitted, so that a status is noticed at any time;
- * a block that comes instead waits here. The state belongs to a {@link SynchronizationContext}.
+ * <p>The call reads one more response than the number of blocks requested, so that a final status
+ * is noticed at any time. If the extra response is a block, it is held here until it is requested.
+ * All state is confined to a {@link SynchronizationContext}.
  */
 final class DeliverCall {
 
-  /** Receives what happens, one call at a time. */
+  /** A listener for delivery events. Its methods are never called concurrently. */
   interface Events {
 
     void received(Bytes block);
 
-    /** Called once and last, unless the delivery is cancelled. */
+    /** Called exactly once as the last event, unless the delivery is canceled. */
     void ended(DeliveryEnd cause, String detail);
   }
 
@@ -49,9 +51,9 @@ final class DeliverCall {
   private boolean ended;
 
   /**
-   * Creates a delivery that is not started.
+   * Creates a delivery without starting it.
    *
-   * @param tls {@code null} for plaintext
+   * @param tls the TLS setup, or {@code null} for plaintext
    * @param envelope encodes and signs the request
    */
   DeliverCall(
@@ -69,7 +71,9 @@ final class DeliverCall {
     this.events = events;
   }
 
-  /** Connects and sends the request, on another thread, since signing can take long. */
+  /**
+   * Connects and sends the request. This happens on another thread, because signing can be slow.
+   */
   void start() {
     try {
       channels.transports().blocking().execute(this::connect);
@@ -101,7 +105,7 @@ final class DeliverCall {
     opened.open(signed);
   }
 
-  /** Permits {@code blocks} more blocks to be reported. */
+  /** Allows {@code blocks} more blocks to be reported. */
   void request(int blocks) {
     context.execute(() -> {
       permitted += blocks;
@@ -122,7 +126,7 @@ final class DeliverCall {
     }
   }
 
-  /** Ends the delivery without a report. */
+  /** Ends the delivery without notifying the listener. */
   void cancel() {
     context.execute(this::release);
   }
@@ -167,7 +171,7 @@ final class DeliverCall {
     }
   }
 
-  /** The connection with its only call. */
+  /** The connection and its single call. */
   private final class Connection extends ClientCall.Listener<Decoded<Response>> {
 
     private final ManagedChannel channel;
@@ -225,7 +229,7 @@ final class DeliverCall {
             status.isOk() ? "the orderer ended the stream" : StatusText.of(status));
       } else if (tls != null && tls.library().onFailure(status.getCause())) {
         disconnect();
-        start(); // with the other library
+        start(); // Retry with the other TLS library.
       } else {
         end(DeliveryEnd.UNREACHABLE, StatusText.of(status));
       }

@@ -10,10 +10,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The method of Fabric's orderers that delivers blocks. */
+/** The gRPC method through which Fabric orderers deliver blocks. */
 final class DeliverMethod {
 
-  /** Sends encoded requests, and receives responses without copying their blocks. */
+  /**
+   * The method descriptor, which sends pre-encoded requests and decodes responses without copying
+   * their blocks.
+   */
   static final MethodDescriptor<Bytes, Decoded<DeliverCodec.Response>> DELIVER =
       MethodDescriptor.<Bytes, Decoded<DeliverCodec.Response>>newBuilder()
           .setType(MethodDescriptor.MethodType.BIDI_STREAMING)

@@ -9,11 +9,11 @@ import java.util.Queue;
 import java.util.SequencedMap;
 
 /**
- * Limits how many dials of a process run at the same time, since each costs a TLS handshake. Others
- * wait in a bounded queue, without a thread; if the queue is full, a dial is rejected at once. The
- * nodes of the process take turns, so that one with many dials does not delay the others.
+ * A process-wide limit on concurrent dials, each of which costs a TLS handshake. Excess dials wait
+ * in a bounded queue without occupying a thread, and are rejected immediately if the queue is full.
+ * The nodes in the process take turns, so a node with many dials does not delay the others.
  *
- * <p>Thread-safe: its state is confined to a {@link SynchronizationContext}.
+ * <p>Thread-safe. All state is confined to a {@link SynchronizationContext}.
  */
 final class DialLimiter {
 
@@ -24,16 +24,18 @@ final class DialLimiter {
   private int waitingCount;
   private int running;
 
-  /** A dial that can wait. Its methods must not block; they are called by any thread. */
+  /** A dial that can be queued. Its methods may be called on any thread and must not block. */
   interface Dial {
 
-    /** Whether the dial is still needed; if not, it is rejected when its turn comes. */
+    /** Returns whether the dial is still needed. If not, it is rejected when its turn comes. */
     boolean isNeeded();
 
-    /** Starts the dial, which must call {@link DialLimiter#onEnd} once when it ends. */
+    /**
+     * Starts the dial, which must call {@link DialLimiter#onEnd} exactly once when it completes.
+     */
     void start();
 
-    /** The dial will not start. */
+    /** Called when the dial will never be started. */
     void reject(String reason);
   }
 
@@ -44,12 +46,12 @@ final class DialLimiter {
     this.maxWaiting = maxWaiting;
   }
 
-  /** Starts {@code dial} now, or when {@code node} has its turn. */
+  /** Starts {@code dial} immediately, or queues it until it is the turn of {@code node}. */
   void submit(Object node, Dial dial) {
     context.execute(() -> add(node, dial));
   }
 
-  /** A dial that was started has ended. */
+  /** Called when a started dial has completed. */
   void onEnd() {
     context.execute(() -> {
       running--;
@@ -79,7 +81,7 @@ final class DialLimiter {
     }
   }
 
-  /** The next dial of the first node, which becomes the last one. */
+  /** Takes the next dial from the first node and moves that node to the back of the queue. */
   private Dial next() {
     Map.Entry<Object, Queue<Dial>> first = waiting.firstEntry();
     Queue<Dial> dials = first.getValue();

@@ -17,11 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Looks up the addresses of one endpoint, for one channel. gRPC tries them one after another.
+ * A name resolver for one endpoint and one gRPC channel. gRPC tries the resolved addresses in turn.
  *
- * <p>gRPC's own resolver rejects host names that {@link URI} does not know, such as {@code
- * peer0_org1}, and gives the first address all the time there is, so that a silent one hides the
- * others.
+ * <p>gRPC's built-in resolver has two problems. It rejects host names that {@link URI} cannot
+ * parse, such as {@code peer0_org1}. It also gives the entire timeout to the first address, so an
+ * unresponsive address hides the others.
  */
 final class EndpointResolver extends NameResolver {
 
@@ -30,7 +30,7 @@ final class EndpointResolver extends NameResolver {
   private final Endpoint endpoint;
   private final HttpsProxy proxy;
 
-  /** Where the connection goes: to the endpoint, or to the proxy. */
+  /** The next hop, which is either the endpoint or the proxy. */
   private final Endpoint next;
 
   private final GrpcTransports transports;
@@ -39,12 +39,12 @@ final class EndpointResolver extends NameResolver {
   private volatile int addresses = 1;
 
   /**
-   * For one channel to {@code endpoint}.
+   * Creates a resolver for one gRPC channel to {@code endpoint}.
    *
-   * @param proxy leads to the endpoint, unless that is one of its exceptions
-   * @param timeout for the connections to all addresses together
+   * @param proxy the proxy to use, unless the endpoint is on its exception list
+   * @param timeout the total time allowed for connecting, across all addresses
    * @throws IllegalArgumentException if the endpoint is not dialable or not a valid host name, or
-   *     the proxy that leads to it is malformed
+   *     if its proxy address is malformed
    */
   EndpointResolver(
       Endpoint endpoint, HttpsProxy proxy, GrpcTransports transports, Duration timeout) {
@@ -65,15 +65,15 @@ final class EndpointResolver extends NameResolver {
   }
 
   /**
-   * The port is left out if {@link URI} does not know the host name, since gRPC would take both
-   * together for the name then.
+   * Returns the gRPC authority for an endpoint. The port is omitted if {@link URI} cannot parse the
+   * host name, because gRPC would then treat the whole string as the host name.
    */
   private static String authorityOf(Endpoint endpoint) {
     boolean known = URI.create("//" + endpoint).getHost() != null;
     return known ? endpoint.text() : endpoint.host();
   }
 
-  /** A socket that gives up after the share of the timeout that one address has. */
+  /** Creates a socket whose connect timeout is one address's share of the total timeout. */
   NioSocketChannel newSocket() {
     NioSocketChannel socket = new NioSocketChannel();
     var ignored =
@@ -81,7 +81,7 @@ final class EndpointResolver extends NameResolver {
     return socket;
   }
 
-  /** What gRPC compares the certificate of the server with. */
+  /** Returns the name that gRPC checks the server's certificate against. */
   @Override
   public String getServiceAuthority() {
     return authority;
@@ -113,11 +113,11 @@ final class EndpointResolver extends NameResolver {
     return new EquivalentAddressGroup(next.equals(endpoint) ? socket : proxy.to(endpoint, socket));
   }
 
-  /** Nothing to do: a lookup ends by itself, and gRPC ignores its result. */
+  /** Does nothing. A pending lookup finishes on its own, and gRPC ignores its result. */
   @Override
   public void shutdown() {}
 
-  /** Makes a channel use this resolver. */
+  /** Returns a factory that makes a gRPC channel use this resolver. */
   Factory factory() {
     return new Factory() {
       @Override
@@ -132,10 +132,10 @@ final class EndpointResolver extends NameResolver {
     };
   }
 
-  /** Finds the addresses of host names. */
+  /** A lookup service for host names. */
   interface Hosts {
 
-    /** At least one address. May block. */
+    /** Returns at least one address for the host. May block. */
     InetAddress[] lookUp(String host) throws UnknownHostException;
   }
 }

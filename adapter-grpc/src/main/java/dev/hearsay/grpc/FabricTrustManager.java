@@ -27,17 +27,18 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JDK's PKIX trust manager, which in addition accepts the certificates that Fabric accepts, as
- * each program in Go, and the JDK does not:
+ * A trust manager that extends the JDK's PKIX checks to also accept the certificates that Fabric,
+ * like any Go program, accepts but the JDK rejects:
  *
  * <ul>
- *   <li>those whose key usage has no digital signature, as many instructions for openssl make them
- *   <li>those with a Netscape certificate type for the other side of a connection
- *   <li>those that name the serial number of their authority's former certificate
+ *   <li>certificates whose key usage does not include digital signature, which many OpenSSL
+ *       tutorials produce
+ *   <li>certificates whose Netscape certificate type is for the opposite side of a connection
+ *   <li>certificates that refer to the serial number of their CA's previous certificate
  * </ul>
  *
- * <p>Everything that Fabric checks is checked for them, too: the chain, its dates and signatures,
- * the extended key usage, and the host name of a server. Thread-safe.
+ * <p>These certificates still undergo every check that Fabric performs: the chain, its dates and
+ * signatures, the extended key usage and the server's host name. Thread-safe.
  */
 @InternalApi
 public final class FabricTrustManager extends X509ExtendedTrustManager {
@@ -54,7 +55,7 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
   private final List<X509Certificate> roots;
   private final X509ExtendedTrustManager jdk;
 
-  /** Trusts certificates that {@code roots} have issued, and these themselves. */
+  /** Creates a trust manager that trusts {@code roots} and the certificates that they issued. */
   public FabricTrustManager(Collection<X509Certificate> roots) {
     this.roots = List.copyOf(roots);
     this.jdk = trusting(this.roots);
@@ -95,12 +96,15 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
       for (X509Certificate certificate : path) {
         requirePurpose(certificate, purpose);
       }
-      // of a certificate that is a root itself, the JDK checks the host name only
+      // If a certificate is itself a trusted root, the JDK checks only the host name.
       check.by(trusting(List.of(chain[0])), new X509Certificate[] {chain[0]});
     }
   }
 
-  /** With BoringSSL, the other side's certificates are not parsed until they are first used. */
+  /**
+   * Rejects malformed or overly complex certificates. With BoringSSL, the remote side's
+   * certificates are not parsed until they are first used.
+   */
   private static void requireWithinLimit(X509Certificate certificate) throws CertificateException {
     Bytes der = Bytes.wrap(certificate.getEncoded());
     if (der.isEmpty() || der.at(0) != Der.SEQUENCE || !DerLimit.SINGLE.allows(der)) {
@@ -108,9 +112,12 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
     }
   }
 
-  /** The certificates from the first one to that below a root; empty if none has issued it. */
+  /**
+   * Returns the path from the first certificate up to, but not including, a root. The list is empty
+   * if there is no such path.
+   */
   private List<X509Certificate> pathToRoot(X509Certificate[] chain) {
-    // without the certificate, the JDK compares no serial numbers
+    // If a trust anchor has no certificate, the JDK does not compare serial numbers.
     Set<TrustAnchor> authorities =
         roots.stream()
             .filter(FabricTrustManager::mayIssue)
@@ -140,7 +147,10 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
     }
   }
 
-  /** Whether a root can issue certificates now. Here, none may be limited to certain names. */
+  /**
+   * Returns whether a root can currently issue certificates. Roots with name constraints are
+   * excluded here.
+   */
   private static boolean mayIssue(X509Certificate root) {
     boolean[] usage = root.getKeyUsage();
     try {

@@ -7,12 +7,12 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
 /**
- * Limits the size of the first message of a stream, which arrives before the sender is
- * authenticated. gRPC's own limit is the same for all messages.
+ * A size limit for the first message of a stream, which arrives before the sender is authenticated.
+ * gRPC's own limit is the same for all messages.
  *
- * <p>gRPC reports each received chunk to its tracers, and closes the stream with the status that a
- * tracer throws. So the stream ends while the message is still arriving. Calls come from one thread
- * at a time.
+ * <p>gRPC reports each received chunk to its tracers, and if a tracer throws a status, closes the
+ * stream with it. An oversized message is therefore cut off while it is still arriving. Only one
+ * thread calls this class at a time.
  */
 final class FirstMessageLimit {
 
@@ -25,7 +25,7 @@ final class FirstMessageLimit {
     this.maxBytes = maxBytes;
   }
 
-  /** A factory of tracers that limit the first response to calls of this node. */
+  /** Returns a factory for tracers that limit the first response to this node's calls. */
   static ClientStreamTracer.Factory forResponses(int maxBytes) {
     return new ClientStreamTracer.Factory() {
       @Override
@@ -36,13 +36,13 @@ final class FirstMessageLimit {
     };
   }
 
-  /** The message with this number, counted from 0, begins. */
+  /** Called when the message with the given zero-based number begins. */
   void onMessage(int number) {
     first = number == 0;
   }
 
   /**
-   * A chunk of a message arrived.
+   * Called when a chunk of a message has arrived.
    *
    * @throws StatusRuntimeException if the first message exceeds the limit
    */
@@ -54,7 +54,7 @@ final class FirstMessageLimit {
   }
 
   /**
-   * A chunk of a message was decompressed.
+   * Called when a chunk of a message has been decompressed.
    *
    * @throws StatusRuntimeException if the first message exceeds the limit
    */

@@ -11,12 +11,12 @@ import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 
 /**
- * Fabric's service {@code gossip.Gossip}. Get it from {@link GrpcComm#service()} and add it to any
- * gRPC server of the process, beside other services.
+ * Fabric's {@code gossip.Gossip} service. Get it from {@link GrpcComm#service()} and add it to any
+ * gRPC server in the process, alongside other services.
  *
- * <p>While the node runs, it answers pings of any client and turns each stream into a link; at
- * other times it closes calls as {@code UNAVAILABLE}. Its handlers never block, so the server may
- * use a direct executor.
+ * <p>While the node is running, the service answers pings from any client and turns each stream
+ * into a link. Otherwise, it closes calls with {@code UNAVAILABLE}. Its handlers never block, so
+ * the server may use a direct executor.
  */
 public final class GossipGrpcService implements BindableService {
 
@@ -30,7 +30,7 @@ public final class GossipGrpcService implements BindableService {
 
   /** The node that the service belongs to. */
   interface StreamAcceptor {
-    /** Whether the node runs. */
+    /** Returns whether the node is running. */
     boolean isRunning();
 
     /** Turns a stream into a link, or closes it. */
@@ -38,7 +38,7 @@ public final class GossipGrpcService implements BindableService {
   }
 
   /**
-   * Adds this service to a server that is being built, with {@link #streamEndings()}.
+   * Adds this service and its {@link #streamEndings()} tracer to a server builder.
    *
    * @return {@code server}
    */
@@ -47,12 +47,12 @@ public final class GossipGrpcService implements BindableService {
   }
 
   /**
-   * A stream tracer to add to the server that serves this service. It limits the first message of a
-   * stream to {@link GrpcLimits.Sizes#first()}, and records why streams were closed. It ignores
-   * streams of other services.
+   * Returns the stream tracer factory to add to the server that hosts this service. The tracer
+   * limits the first message of a stream to {@link GrpcLimits.Sizes#first()} and records why
+   * streams were closed. It ignores the streams of other services.
    *
-   * <p>Without it, unauthenticated clients can make this process buffer first messages up to the
-   * server's own limit, and links are reported as failed without a reason.
+   * <p>Without the tracer, unauthenticated clients can make this process buffer first messages up
+   * to the server's own limit, and failed links are reported without a reason.
    */
   public ServerStreamTracer.Factory streamEndings() {
     return tracers;
@@ -74,7 +74,7 @@ public final class GossipGrpcService implements BindableService {
     if (!acceptor.isRunning()) {
       return rejectNotRunning(call);
     }
-    call.request(2); // the message, and the end of the request
+    call.request(2); // One for the message, one for the end of the request.
     return new ServerCall.Listener<>() {
       @Override
       public void onHalfClose() {

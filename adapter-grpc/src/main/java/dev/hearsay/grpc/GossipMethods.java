@@ -18,8 +18,8 @@ import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two methods of Fabric's service {@code gossip.Gossip}, as generated from the schema but with
- * marshallers that do not copy payloads and never throw on bad input.
+ * The two methods of Fabric's {@code gossip.Gossip} service. They match the generated descriptors,
+ * except that their marshallers do not copy payloads and never throw on bad input.
  */
 final class GossipMethods {
 
@@ -36,7 +36,7 @@ final class GossipMethods {
 
   private GossipMethods() {}
 
-  /** Reads a received message into one array of its size. */
+  /** Reads a received message into a single array of exactly the right size. */
   static byte[] read(InputStream stream) throws IOException {
     if (!(stream instanceof KnownLength)) {
       return stream.readAllBytes();
@@ -46,7 +46,7 @@ final class GossipMethods {
     return bytes;
   }
 
-  /** Ignores the bytes of a received message. */
+  /** A marshaller that ignores the bytes of a received message. */
   private enum EmptyMarshaller implements MethodDescriptor.Marshaller<Empty> {
     INSTANCE;
 
@@ -62,8 +62,8 @@ final class GossipMethods {
   }
 
   /**
-   * Reads a received message into one array, of which the parts of the envelope are views; writes a
-   * sent one directly into gRPC's buffers.
+   * A marshaller for envelopes. A received message is read into a single array, and the envelope's
+   * parts are views of that array. An outgoing message is written directly into gRPC's buffers.
    */
   private enum EnvelopeMarshaller implements MethodDescriptor.Marshaller<StreamMessage> {
     INSTANCE;
@@ -98,8 +98,8 @@ final class GossipMethods {
   }
 
   /**
-   * An encoded envelope. gRPC asks for its length and drains it into its own buffers, so the
-   * payload is copied only once. Not thread-safe.
+   * An encoded envelope. gRPC queries its length and drains it into its own buffers, so the payload
+   * is copied only once. Not thread-safe.
    */
   private static final class EnvelopeInputStream extends InputStream
       implements KnownLength, Drainable {
@@ -140,7 +140,10 @@ final class GossipMethods {
       return drained ? -1 : copied().read(target, offset, length);
     }
 
-    /** For callers that do not drain the stream. */
+    /**
+     * Returns a copy of the encoded envelope, for callers that read the stream instead of draining
+     * it.
+     */
     private InputStream copied() {
       InputStream existing = copy;
       if (existing == null) {

@@ -8,8 +8,9 @@ import io.grpc.Status;
 import java.util.function.Supplier;
 
 /**
- * Traces one inbound gossip stream: enforces the size limit of its first message, and remembers the
- * status with which it was closed. gRPC reports that status to tracers, but not to handlers.
+ * A tracer for one inbound gossip stream. It enforces the size limit on the first message and
+ * records the status with which the stream was closed, because gRPC reports that status to tracers
+ * but not to handlers.
  */
 final class GossipStreamTracer extends ServerStreamTracer {
 
@@ -27,8 +28,9 @@ final class GossipStreamTracer extends ServerStreamTracer {
   }
 
   /**
-   * The status with which the stream of the current gRPC context was closed, to be read afterwards.
-   * It says only that the stream failed if the server has no tracer of this class.
+   * Returns a supplier for the closing status of the stream in the current gRPC context, to be read
+   * after the stream closes. If the server does not have this tracer, the status says only that the
+   * stream failed.
    */
   static Supplier<Status> closingStatusOfCurrentStream() {
     return CLOSING_STATUS.get();
@@ -59,7 +61,7 @@ final class GossipStreamTracer extends ServerStreamTracer {
     closingStatus = status;
   }
 
-  /** Creates a tracer for each stream of the gossip service. */
+  /** A factory that creates a tracer for each stream of the gossip service. */
   static final class Factory extends ServerStreamTracer.Factory {
 
     private final int maxFirstBytes;

@@ -28,15 +28,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC transport of one node, compatible with Fabric's peers.
+ * The gRPC transport of one node, compatible with Fabric peers.
  *
- * <p>Received messages are handed to the listener on the threads of {@link GrpcTransports}.
- * Messages that the node has not requested stay in HTTP/2 flow control windows of bounded size, and
- * at the sender.
+ * <p>Received messages are passed to the listener on the threads of {@link GrpcTransports}.
+ * Messages that the node has not requested yet wait in bounded HTTP/2 flow control windows or at
+ * the sender.
  *
- * <p>The node's TLS certificates are read once, when the transport is created; the trusted
- * authorities can be replaced at any time. Links may be used by different threads, each link by one
- * at a time.
+ * <p>The node's TLS certificates are read once, when the transport is created, but the trusted CAs
+ * can be replaced at any time. Links may be used from different threads, but each link from only
+ * one thread at a time.
  */
 public final class GrpcComm implements Comm, TlsTrust {
 
@@ -52,26 +52,28 @@ public final class GrpcComm implements Comm, TlsTrust {
   private final Map<Long, ManagedChannel> pings = new ConcurrentSkipListMap<>();
   private final AtomicLong lastNumber = new AtomicLong();
 
-  /** Held while the server is opened, so that closing does not miss it. */
+  /** Held while the server is being started, so that a concurrent close does not miss it. */
   private final Lock binding = new ReentrantLock();
 
   private volatile @Nullable GrpcServer server;
 
   /**
-   * Creates a transport that is not started yet.
+   * Creates a transport without starting it.
    *
-   * @param transports shared by all nodes of the process; stays open when this is closed
-   * @throws CommException if a TLS file cannot be used; the message names it
+   * @param transports the resources shared by all nodes in the process; closing this transport does
+   *     not close them
+   * @throws CommException if a TLS file cannot be used; the message identifies the file
    */
   public GrpcComm(GrpcSettings settings, GrpcTransports transports) {
     this(settings, transports, "");
   }
 
   /**
-   * Creates a transport that reaches others through an HTTP proxy, which looks up their names.
+   * Creates a transport that connects to peers through an HTTP proxy, which also resolves their
+   * host names.
    *
-   * @param proxy the address as the variable {@code HTTPS_PROXY} has it, such as {@code
-   *     http://user@proxy.example:3128}; empty for none
+   * @param proxy the proxy URL in the format of the {@code HTTPS_PROXY} environment variable, such
+   *     as {@code http://user@proxy.example:3128}, or an empty string for no proxy
    */
   public GrpcComm(GrpcSettings settings, GrpcTransports transports, String proxy) {
     this.settings = settings;
@@ -95,16 +97,19 @@ public final class GrpcComm implements Comm, TlsTrust {
             new GossipStreamTracer.Factory(settings.limits().sizes().first()));
   }
 
-  /** The service to add to an embedder's server. The node's own server has it already. */
+  /**
+   * Returns the service to add to your application's gRPC server. If the node runs its own server,
+   * the service is added automatically.
+   */
   public GossipGrpcService service() {
     return service;
   }
 
   /**
-   * The port of the node's own server.
+   * Returns the port of the node's own server.
    *
-   * @throws IllegalStateException if it has none, or neither {@link #bind} nor {@link #start} was
-   *     called
+   * @throws IllegalStateException if the node has no server of its own, or if neither {@link #bind}
+   *     nor {@link #start} has been called
    */
   public int port() {
     GrpcServer own = server;
@@ -116,13 +121,14 @@ public final class GrpcComm implements Comm, TlsTrust {
   }
 
   /**
-   * Opens the node's own server before the node is started, for a node that must know its port to
-   * describe itself. Until it is started, others are told that it is unavailable. Does nothing if
-   * the server is open already.
+   * Starts the node's own server before the node itself, for a node that needs its port to build
+   * its endpoint. Until the node is started, the server tells callers that it is unavailable. Does
+   * nothing if the server is already running.
    *
    * @return the port
    * @throws CommException if the address cannot be bound
-   * @throws IllegalStateException if this node has no server of its own, or was closed
+   * @throws IllegalStateException if the node has no server of its own, or if this transport is
+   *     closed
    */
   public int bind() {
     if (!(settings.listen() instanceof Listen.OwnServer own)) {
@@ -152,7 +158,7 @@ public final class GrpcComm implements Comm, TlsTrust {
     switch (settings.listen()) {
       case Listen.OwnServer ignored -> bind();
       case Listen.EmbeddersServer ignored -> {
-        // the embedder starts it
+        // The application starts its own server.
       }
     }
   }
@@ -222,7 +228,7 @@ public final class GrpcComm implements Comm, TlsTrust {
     }
   }
 
-  /** Turns the streams that remote nodes open into links. */
+  /** An acceptor that turns streams opened by remote nodes into links. */
   private final class InboundStreams implements GossipGrpcService.StreamAcceptor {
 
     private final AtomicInteger open = new AtomicInteger();
@@ -255,13 +261,13 @@ public final class GrpcComm implements Comm, TlsTrust {
       links.put(id, link);
       ServerCall.Listener<StreamMessage> callListener =
           link.accept(tlsBinding.inbound(call.getAttributes()));
-      if (!listener.isOpen()) { // close() may have missed this link
+      if (!listener.isOpen()) { // A concurrent close() may have missed this link.
         link.abort("the node is stopping");
       }
       return callListener;
     }
 
-    /** Closes the connection of a client, unless it belongs to the embedder's server. */
+    /** Closes a client's connection, unless it belongs to the application's server. */
     private void disconnect(ServerCall<?, ?> call) {
       GrpcServer own = server;
       SocketAddress client = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
@@ -296,7 +302,7 @@ public final class GrpcComm implements Comm, TlsTrust {
     listener.report(target -> target.pinged(token, status.isOk(), detail));
   }
 
-  // ---- trusted authorities
+  // ---- trusted CAs
 
   @Override
   public void replaceTrusted(List<Bytes> certificates) {
@@ -314,7 +320,7 @@ public final class GrpcComm implements Comm, TlsTrust {
   /**
    * {@inheritDoc}
    *
-   * @throws IllegalStateException if the listener itself calls this
+   * @throws IllegalStateException if called from within the listener
    */
   @Override
   public void close() {

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a node to others. As in Fabric, each link and each ping has its own connection, and a
- * ping precedes the stream of a link.
+ * The component that opens a node's outbound connections. As in Fabric, each link and each ping
+ * uses its own connection, and a link sends a ping before opening its stream.
  */
 final class GrpcConnector {
 
@@ -47,7 +47,7 @@ final class GrpcConnector {
   }
 
   /**
-   * Creates a channel to {@code endpoint}, which does not connect yet.
+   * Creates a gRPC channel to {@code endpoint} without connecting it.
    *
    * @throws IllegalArgumentException if the endpoint is not dialable or not a valid host name
    */
@@ -55,35 +55,37 @@ final class GrpcConnector {
     return channels.newChannel(endpoint, tls == null ? null : tls.client());
   }
 
-  /** Options for each call; they limit the first message of the response. */
+  /** Returns the options for every call, which limit the size of the first response message. */
   CallOptions callOptions() {
     return CallOptions.DEFAULT.withStreamTracerFactory(
         FirstMessageLimit.forResponses(settings.limits().sizes().first()));
   }
 
   /**
-   * Connects {@code channel} and calls the remote node's ping, as soon as the process may start
-   * another dial. Shutting the channel down cancels the attempt.
+   * Connects {@code channel} and pings the remote node as soon as the process-wide dial limit
+   * allows. Shutting down the channel cancels the attempt.
    *
-   * @param result receives OK if the ping was answered, else the reason; called once, by any thread
+   * @param result receives OK if the ping was answered, or the failure status otherwise; called
+   *     once, on any thread
    */
   void connect(ManagedChannel channel, Consumer<Status> result) {
     transports.dials().submit(this, new Attempt(channel, result));
   }
 
   /**
-   * Runs {@code action} after the time that the remote node has to end a finished stream, unless
-   * the transports of the process, and thereby all connections, are closed.
+   * Runs {@code action} after the finish timeout, which is how long the remote node has to close a
+   * finished stream. Does nothing if the shared transports, and with them all connections, are
+   * closed.
    */
   void afterFinishTimeout(Runnable action) {
     try {
       var ignored = transports.schedule(settings.timeouts().finish(), action);
     } catch (RejectedExecutionException closed) {
-      // nothing to wait for
+      // All connections are closed, so there is nothing to wait for.
     }
   }
 
-  /** An attempt to connect and ping, each with its own timeout. */
+  /** An attempt to connect and then ping. Each step has its own timeout. */
   private final class Attempt implements DialLimiter.Dial {
 
     private final ManagedChannel channel;
@@ -124,13 +126,13 @@ final class GrpcConnector {
       switch (state) {
         case IDLE, CONNECTING ->
             channel.notifyWhenStateChanged(state, () -> awaitConnection(timeout));
-        // After a failure, too: gRPC tells the reason only as the status of a call.
+        // Ping even after a failure, because gRPC reveals the reason only in the status of a call.
         case READY, TRANSIENT_FAILURE -> {
           if (timeout.cancel(false)) {
             ping();
           }
         }
-        // No call: the threads of the channel may have ended.
+        // Do not make a call, because the channel's threads may have stopped.
         case SHUTDOWN -> {
           if (timeout.cancel(false)) {
             end(Status.UNAVAILABLE.withDescription("cancelled by this node"));
@@ -150,7 +152,7 @@ final class GrpcConnector {
             @Override
             public void onClose(Status status, Metadata trailers) {
               if (tls != null && tls.library().onFailure(status.getCause())) {
-                channel.enterIdle(); // the next connection uses the other library
+                channel.enterIdle(); // The next connection uses the other TLS library.
                 var ignored = transports.schedule(Duration.ZERO, Attempt.this::start);
               } else {
                 end(status);
@@ -158,7 +160,7 @@ final class GrpcConnector {
             }
           },
           new Metadata());
-      call.request(2); // the message, and the end of the response
+      call.request(2); // One for the message, one for the end of the response.
       call.sendMessage(Empty.getDefaultInstance());
       call.halfClose();
     }

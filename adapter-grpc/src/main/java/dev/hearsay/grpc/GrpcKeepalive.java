@@ -4,14 +4,15 @@ package dev.hearsay.grpc;
 import java.time.Duration;
 
 /**
- * HTTP/2 keepalive, which detects dead connections. Connections have no maximum age.
+ * The HTTP/2 keepalive settings, which are used to detect dead connections. Connections have no
+ * maximum age.
  *
- * @param clientInterval time without traffic after which a client sends a keepalive ping; Fabric's
- *     servers close connections with more than one in 60 s
+ * @param clientInterval the idle time after which a client sends a keepalive ping; Fabric servers
+ *     close connections that send more than one ping in 60 s
  * @param clientTimeout how long the client waits for the response
- * @param serverInterval time without traffic after which a server sends a keepalive ping
+ * @param serverInterval the idle time after which a server sends a keepalive ping
  * @param serverTimeout how long the server waits for the response
- * @param minInterval the shortest interval that this server permits to clients
+ * @param minInterval the shortest ping interval that this server allows clients to use
  */
 public record GrpcKeepalive(
     Duration clientInterval,
@@ -20,7 +21,10 @@ public record GrpcKeepalive(
     Duration serverTimeout,
     Duration minInterval) {
 
-  /** Fabric's: 60 s, 20 s, 7200 s, 20 s, 60 s. */
+  /**
+   * Fabric's defaults: a 60 s client interval, a 7200 s server interval, 20 s for both timeouts,
+   * and a 60 s minimum interval.
+   */
   public static final GrpcKeepalive DEFAULTS =
       new GrpcKeepalive(
           Duration.ofSeconds(60),
@@ -39,8 +43,8 @@ public record GrpcKeepalive(
   }
 
   /**
-   * {@link #minInterval} less 10 percent, so that network jitter does not close connections of
-   * clients that ping exactly that often.
+   * Returns {@link #minInterval} minus 10%, so that network jitter does not disconnect clients that
+   * ping at exactly that interval.
    */
   Duration toleratedInterval() {
     return minInterval.minus(minInterval.dividedBy(10));

@@ -5,44 +5,51 @@ import dev.hearsay.domain.id.PeerIdentity;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Limits for the resources that remote nodes can use.
+ * Limits on the resources that remote nodes can use.
  *
- * @param sizes limits of messages and buffers
- * @param counts limits of connections and streams
+ * @param sizes the limits on message and buffer sizes
+ * @param counts the limits on the number of connections and streams
  */
 public record GrpcLimits(Sizes sizes, Counts counts) {
 
   /** The default sizes and counts. */
   public static final GrpcLimits DEFAULTS = new GrpcLimits(Sizes.DEFAULTS, Counts.DEFAULTS);
 
-  /** These limits with another size of the largest received message. */
+  /** Returns a copy of these limits with the given maximum size for received messages. */
   public GrpcLimits withReceive(int bytes) {
     return new GrpcLimits(new Sizes(bytes, sizes.send(), sizes.first(), sizes.window()), counts);
   }
 
   /**
-   * These limits with a receive size that the heap can afford.
+   * Returns a copy of these limits with the receive size capped to what the heap can handle.
    *
-   * @param cap maps the configured size to the largest affordable size
+   * @param cap a function that maps the configured size to the largest size that the heap can
+   *     handle
    */
   public GrpcLimits capReceive(IntUnaryOperator cap) {
     return withReceive(cap.applyAsInt(sizes.receive()));
   }
 
   /**
-   * Sizes in bytes. Those of received messages apply before and after decompression.
+   * Size limits in bytes. The limits on received messages apply both before and after
+   * decompression.
    *
-   * @param receive the largest received message; a larger one closes the link
-   * @param send the largest sent message; a larger one closes the link instead of being sent
-   * @param first the largest first message of a stream, which arrives before the peer is
-   *     authenticated; a larger one closes the link while it is still arriving
-   * @param window the HTTP/2 flow control window with which each stream and connection begins:
-   *     received data that the node has not requested yet. It grows to 8 MiB where the throughput
-   *     requires it; all windows of the process together grow by at most a sixteenth of the heap
+   * @param receive the maximum size of a received message; a larger message closes the link
+   * @param send the maximum size of a sent message; a larger message is not sent and closes the
+   *     link
+   * @param first the maximum size of a stream's first message, which arrives before the peer is
+   *     authenticated; a larger message closes the link while it is still arriving
+   * @param window the initial HTTP/2 flow control window of each stream and connection, which
+   *     bounds the received data that the node has not requested yet. A window grows up to 8 MiB if
+   *     throughput requires it, but the total growth of all windows in the process is limited to
+   *     1/16 of the heap
    */
   public record Sizes(int receive, int send, int first, int window) {
 
-    /** 100 MiB for messages, as in Fabric; 160 KiB for first messages; 256 KiB windows. */
+    /**
+     * The defaults: 100 MiB for messages (as in Fabric), 160 KiB for first messages and 256 KiB for
+     * windows.
+     */
     public static final Sizes DEFAULTS =
         new Sizes(100 * 1024 * 1024, 100 * 1024 * 1024, PeerIdentity.MAX_MESSAGE_BYTES, 256 * 1024);
 
@@ -56,18 +63,23 @@ public record GrpcLimits(Sizes sizes, Counts counts) {
   }
 
   /**
-   * Numbers of open connections and streams.
+   * Limits on the number of open connections and streams.
    *
-   * @param connections inbound connections of the node's own server; more are closed at once
-   * @param connectionsPerAddress inbound connections from one IP address, which several nodes can
-   *     share; more are closed at once
-   * @param streams inbound links; more are rejected
-   * @param streamsPerConnection concurrent calls on one connection; more wait at the client
+   * @param connections the maximum number of inbound connections to the node's own server;
+   *     additional connections are closed immediately
+   * @param connectionsPerAddress the maximum number of inbound connections from one IP address,
+   *     which several nodes may share; additional connections are closed immediately
+   * @param streams the maximum number of inbound links; additional links are rejected
+   * @param streamsPerConnection the maximum number of concurrent calls on one connection;
+   *     additional calls wait at the client
    */
   public record Counts(
       int connections, int connectionsPerAddress, int streams, int streamsPerConnection) {
 
-    /** 1000 connections, 256 from one address, 1000 links, 16 calls per connection. */
+    /**
+     * The defaults: 1000 connections, 256 connections per address, 1000 links and 16 calls per
+     * connection.
+     */
     public static final Counts DEFAULTS = new Counts(1000, 256, 1000, 16);
 
     /** Checks that all limits are positive. */

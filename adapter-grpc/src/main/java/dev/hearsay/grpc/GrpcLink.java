@@ -9,17 +9,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A gossip stream. The node loop calls {@link #request}, {@link #write}, {@link #finish} and {@link
- * #abort}; gRPC calls the listener of the subclass on its own threads.
+ * #abort}, while gRPC calls the subclass's listener on its own threads.
  *
- * <p>gRPC's calls are not thread-safe for sending, and a link can end at any time on either side.
- * So everything sent goes through one {@link SynchronizationContext}, and everything reported
- * through another, in {@link LinkEvents}.
+ * <p>Sending on a gRPC call is not thread-safe, and either side can close a link at any time. All
+ * sends therefore go through one {@link SynchronizationContext}, and all events go through another
+ * in {@link LinkEvents}.
  */
 abstract sealed class GrpcLink permits InboundLink, OutboundLink {
 
   /**
-   * A link is writable while less than this is unsent. With gRPC's default of 32 KiB, every part of
-   * a block would make the link unwritable and cost another round trip to the node loop.
+   * A link is writable while it has fewer unsent bytes than this. With gRPC's default of 32 KiB,
+   * every part of a block would make the link unwritable and cost another round trip to the node
+   * loop.
    */
   static final int WRITABLE_BELOW_BYTES = 128 * 1024;
 
@@ -40,16 +41,19 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
   /** Sends a message, or ignores it if the stream is closed. Called within {@link #sends()}. */
   abstract void send(StreamMessage message);
 
-  /** Whether gRPC would send a message at once instead of buffering it. Any thread. */
+  /**
+   * Returns whether gRPC would send a message immediately instead of buffering it. May be called on
+   * any thread.
+   */
   abstract boolean isReady();
 
-  /** Permits {@code messages} more messages to arrive. */
+  /** Allows {@code messages} more messages to be received. */
   abstract void request(int messages);
 
-  /** Closes the stream after all sent messages. Called within {@link #sends()}. */
+  /** Closes the stream after all pending messages are sent. Called within {@link #sends()}. */
   abstract void closeAfterSending();
 
-  /** Closes the stream at once. Called within {@link #sends()}. */
+  /** Closes the stream immediately. Called within {@link #sends()}. */
   abstract void closeNow(String reason);
 
   final LinkEvents events() {
@@ -60,7 +64,7 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
     return sends;
   }
 
-  /** Whether this node is closing the link. */
+  /** Returns whether this node is closing the link. */
   final boolean isClosing() {
     return closing;
   }
@@ -80,8 +84,8 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
   }
 
   /**
-   * Arranges that {@link #onReady} reports the link writable. If the stream has become ready
-   * meanwhile, either this call or {@code onReady} says so, never both.
+   * Arranges for {@link #onReady} to report the link as writable. If the stream has become ready in
+   * the meantime, either this call or {@code onReady} reports it, but never both.
    */
   private boolean isReadyNow() {
     waitsForWritable.set(true);

@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.logging.Logger;
 
 /**
- * Suppresses log entries of gRPC about faults of remote nodes: oversized messages, failed TLS
- * handshakes, invalid HTTP/2, unknown host names. gRPC would log each with a stack trace, as often
- * as a remote node causes it. The transport reports these faults as ends of links. All other
- * entries of gRPC are logged.
+ * A filter that suppresses gRPC's log entries about errors caused by remote nodes: oversized
+ * messages, failed TLS handshakes, invalid HTTP/2 and unknown host names. gRPC would log a stack
+ * trace every time a remote node triggers one. The transport reports these errors as closed links
+ * instead. All other gRPC entries are still logged.
  */
 final class GrpcLogFilter {
 
@@ -26,7 +26,10 @@ final class GrpcLogFilter {
           "Received unexpected ping ack. No ping outstanding",
           "[{0}] Failed to resolve name. status={1}");
 
-  /** Strong references: the JDK forgets a logger, and its filter, when nothing refers to it. */
+  /**
+   * Strong references to the loggers. The JDK discards an unreferenced logger along with its
+   * filter.
+   */
   private final List<Logger> loggers =
       List.of(
           Logger.getLogger(NETTY + "NettyServerStream"),

@@ -16,12 +16,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches blocks from Fabric's orderers. Each delivery has a connection of its own, so that none
- * delays another. As Fabric's client, it connects through the proxy that the environment of the
- * process names.
+ * A client that fetches blocks from Fabric orderers. Each delivery has its own connection, so
+ * deliveries do not delay each other. Like Fabric's client, it connects through the proxy set in
+ * the process's environment variables.
  *
- * <p>Blocks are handed to the listener on the threads of {@link GrpcTransports}. Those that were
- * not requested stay in HTTP/2 flow control windows of bounded size, and at the orderer.
+ * <p>Blocks are passed to the listener on the threads of {@link GrpcTransports}. Blocks that have
+ * not been requested yet wait in bounded HTTP/2 flow control windows or at the orderer.
  */
 public final class GrpcOrdererClient implements OrdererClient {
 
@@ -36,15 +36,16 @@ public final class GrpcOrdererClient implements OrdererClient {
   private final Map<Long, DeliverCall> deliveries = new ConcurrentHashMap<>();
 
   /**
-   * Creates a client that is not started yet.
+   * Creates a client without starting it.
    *
-   * @param transports shared by all nodes of the process; stays open when this is closed
+   * @param transports the resources shared by all nodes in the process; closing this client does
+   *     not close them
    * @param self the identity of this node
-   * @param sign signs with its key; may block
-   * @param clock tells orderers how old a request is
-   * @param sizes the largest block among others
-   * @throws dev.hearsay.domain.port.CommException if a TLS file cannot be used; the message names
-   *     it
+   * @param sign a function that signs with this node's key; it may block
+   * @param clock the source of request timestamps, which orderers use to check a request's age
+   * @param sizes the size limits, including the maximum block size
+   * @throws dev.hearsay.domain.port.CommException if a TLS file cannot be used; the message
+   *     identifies the file
    */
   public GrpcOrdererClient(
       GrpcOrdererSettings settings,
@@ -56,7 +57,10 @@ public final class GrpcOrdererClient implements OrdererClient {
     this(settings, transports, self, sign, clock, sizes, System.getenv());
   }
 
-  /** With other values for {@code HTTPS_PROXY} and {@code NO_PROXY} than the process has. */
+  /**
+   * Creates a client that reads {@code HTTPS_PROXY} and {@code NO_PROXY} from the given map instead
+   * of the process environment.
+   */
   public GrpcOrdererClient(
       GrpcOrdererSettings settings,
       GrpcTransports transports,
@@ -90,7 +94,7 @@ public final class GrpcOrdererClient implements OrdererClient {
   /**
    * {@inheritDoc}
    *
-   * @throws IllegalArgumentException if a delivery with this number is running
+   * @throws IllegalArgumentException if a delivery with this number is already running
    */
   @Override
   public void deliver(long number, Orderer orderer, DeliverRequest request) {
@@ -101,7 +105,7 @@ public final class GrpcOrdererClient implements OrdererClient {
       throw new IllegalArgumentException("delivery " + number + " is not new");
     }
     delivery.start();
-    if (!listener.isOpen()) { // close() may have missed this delivery
+    if (!listener.isOpen()) { // A concurrent close() may have missed this delivery.
       cancel(number);
     }
   }
@@ -134,7 +138,7 @@ public final class GrpcOrdererClient implements OrdererClient {
   /**
    * {@inheritDoc}
    *
-   * @throws IllegalStateException if the listener itself calls this
+   * @throws IllegalStateException if called from within the listener
    */
   @Override
   public void close() {
@@ -143,7 +147,7 @@ public final class GrpcOrdererClient implements OrdererClient {
     }
   }
 
-  /** Reports what happens to one delivery. */
+  /** A relay that forwards the events of one delivery to the listener. */
   private final class Reports implements DeliverCall.Events {
 
     private final long delivery;

@@ -4,14 +4,14 @@ package dev.hearsay.grpc;
 import java.time.Duration;
 
 /**
- * How a node connects to orderers (orderer delivery §3, §6).
+ * The settings for a node's connections to orderers (orderer delivery §3, §6).
  *
- * @param security TLS or plaintext, for all orderers alike. Of the node's files, only the client's
- *     certificate and key are used: whom to trust is in the configuration of the channel
- * @param connectTimeout to connect, including the TLS and HTTP/2 handshakes
- * @param keepaliveInterval time without traffic after which a ping is sent. By default, orderers
- *     close connections with more than one in 60 s
- * @param keepaliveTimeout how long to wait for the response
+ * @param security TLS or plaintext, the same for all orderers. Only the node's client certificate
+ *     and key are used; the trusted CAs come from the channel configuration
+ * @param connectTimeout the time allowed for connecting, including the TLS and HTTP/2 handshakes
+ * @param keepaliveInterval the idle time after which a keepalive ping is sent. By default, orderers
+ *     close connections that send more than one ping in 60 s
+ * @param keepaliveTimeout how long to wait for the response to a keepalive ping
  */
 public record GrpcOrdererSettings(
     TransportSecurity security,
@@ -26,7 +26,10 @@ public record GrpcOrdererSettings(
     Checks.positive("keepalive timeout for orderers", keepaliveTimeout);
   }
 
-  /** Fabric's durations: 3 s to connect, a ping after 60 s, 20 s for its response. */
+  /**
+   * Returns Fabric's defaults: a 3 s connect timeout, a 60 s keepalive interval and a 20 s
+   * keepalive timeout.
+   */
   public static GrpcOrdererSettings defaults(TransportSecurity security) {
     return new GrpcOrdererSettings(
         security, Duration.ofSeconds(3), Duration.ofSeconds(60), Duration.ofSeconds(20));

@@ -16,12 +16,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The server of a node that does not use the embedder's. */
+/** A node's own gRPC server, used when the application does not provide one. */
 final class GrpcServer {
 
   private static final long SHUTDOWN_SECONDS = 5;
 
-  /** Streams that a client may reset within the window before its connection is closed. */
+  /**
+   * The number of streams that a client may reset within the window before its connection is
+   * closed.
+   */
   private static final int MAX_RESETS = 200;
 
   private static final int RESET_WINDOW_SECONDS = 30;
@@ -37,9 +40,10 @@ final class GrpcServer {
   }
 
   /**
-   * Binds the address and starts to serve.
+   * Binds the address and starts the server.
    *
-   * @param rejections receives connections above the limits and failed TLS handshakes
+   * @param rejections the listener for connections that exceed the limits and for failed TLS
+   *     handshakes
    * @throws CommException if the address cannot be bound
    */
   static GrpcServer start(
@@ -115,8 +119,8 @@ final class GrpcServer {
   }
 
   /**
-   * Closes the connection of the client with this address at once, without the messages that it has
-   * not read.
+   * Immediately closes the connection of the client at this address, discarding any messages that
+   * the client has not read.
    */
   void disconnect(SocketAddress client) {
     for (Channel connection : connections) {
@@ -126,7 +130,7 @@ final class GrpcServer {
     }
   }
 
-  /** Closes all connections and frees the port; waits at most five seconds. */
+  /** Closes all connections and releases the port, waiting at most five seconds. */
   void stop() {
     server.shutdownNow();
     try {
@@ -137,7 +141,7 @@ final class GrpcServer {
     }
   }
 
-  /** A listening socket that closes connections above the limits as soon as it accepts them. */
+  /** A listening socket that closes connections over the limits as soon as it accepts them. */
   private static final class ServerSocket extends NioServerSocketChannel {
 
     private final ConnectionLimiter limiter;

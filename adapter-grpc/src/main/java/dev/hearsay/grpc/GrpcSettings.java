@@ -2,13 +2,13 @@
 package dev.hearsay.grpc;
 
 /**
- * Settings of a node's gRPC transport.
+ * The settings of a node's gRPC transport.
  *
  * @param listen where the node accepts connections
- * @param security TLS or plaintext; all nodes of a network must use the same
- * @param timeouts how long the node waits for others
+ * @param security TLS or plaintext; all nodes in a network must use the same mode
+ * @param timeouts how long the node waits for remote nodes
  * @param keepalive how the node detects dead connections
- * @param limits what remote nodes can use of the node's resources
+ * @param limits the limits on the resources that remote nodes can use
  */
 public record GrpcSettings(
     Listen listen,
@@ -17,18 +17,18 @@ public record GrpcSettings(
     GrpcKeepalive keepalive,
     GrpcLimits limits) {
 
-  /** Defaults for everything but the address and TLS. */
+  /** Returns settings with defaults for everything except the listen address and TLS. */
   public static GrpcSettings defaults(Listen listen, TransportSecurity security) {
     return new GrpcSettings(
         listen, security, GrpcTimeouts.DEFAULTS, GrpcKeepalive.DEFAULTS, GrpcLimits.DEFAULTS);
   }
 
-  /** These settings with other timeouts. */
+  /** Returns a copy of these settings with the given timeouts. */
   public GrpcSettings withTimeouts(GrpcTimeouts other) {
     return new GrpcSettings(listen, security, other, keepalive, limits);
   }
 
-  /** These settings with other limits. */
+  /** Returns a copy of these settings with the given limits. */
   public GrpcSettings withLimits(GrpcLimits other) {
     return new GrpcSettings(listen, security, timeouts, keepalive, other);
   }

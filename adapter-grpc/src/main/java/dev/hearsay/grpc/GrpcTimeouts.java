@@ -4,21 +4,25 @@ package dev.hearsay.grpc;
 import java.time.Duration;
 
 /**
- * How long a node waits for remote nodes.
+ * The timeouts that limit how long a node waits for remote nodes.
  *
- * @param dial to connect, including the TLS and HTTP/2 handshakes. If a host name has several
- *     addresses, each of them has an equal part of it to accept the connection
- * @param ping for the response to the ping that follows
- * @param establishment for the TLS and HTTP/2 handshakes of a client that connected
- * @param idle for the next call on a connection without one; open streams may be silent for any
- *     time
- * @param finish for the remote node to read the last messages of a link that this node finished;
- *     then the connection is closed
+ * @param dial the time allowed for connecting, including the TLS and HTTP/2 handshakes. If a host
+ *     name has several addresses, each gets an equal share of this time to accept the connection
+ * @param ping how long to wait for the response to the ping that is sent after connecting
+ * @param establishment the time that an inbound client has to complete the TLS and HTTP/2
+ *     handshakes
+ * @param idle how long a connection may stay open without a call; an open stream may be silent
+ *     indefinitely
+ * @param finish the time that the remote node has to read the last messages on a link that this
+ *     node has finished, after which the connection is closed
  */
 public record GrpcTimeouts(
     Duration dial, Duration ping, Duration establishment, Duration idle, Duration finish) {
 
-  /** 3 s, 2 s and 5 s as in Fabric; 30 s idle; 5 s to finish. */
+  /**
+   * The defaults: 3 s for dial, 2 s for ping and 5 s for establishment, as in Fabric; 30 s for idle
+   * and 5 s for finish.
+   */
   public static final GrpcTimeouts DEFAULTS =
       new GrpcTimeouts(
           Duration.ofSeconds(3),

@@ -20,11 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Resources that all nodes of a process share: event loops, virtual threads for name lookups, and a
- * limit for concurrent dials. Create it once, and close it after the last node.
+ * The resources shared by all nodes in a process: event loops, virtual threads for name lookups,
+ * and a limit on concurrent dials. Create one instance, and close it after closing the last node.
  *
- * <p>Creating it also stops gRPC from logging the faults of remote nodes, which are reported as the
- * ends of their links.
+ * <p>Creating an instance also stops gRPC from logging errors caused by remote nodes. These errors
+ * are reported as closed links instead.
  */
 public final class GrpcTransports implements AutoCloseable {
 
@@ -35,10 +35,13 @@ public final class GrpcTransports implements AutoCloseable {
   private static final int MAX_WAITING_DIALS = 20_000;
   private static final long SHUTDOWN_MILLIS = 2_000;
 
-  /** Closed connections still have tasks, and gRPC logs an error for each that is rejected. */
+  /**
+   * The quiet period during shutdown. Closed connections still submit tasks, and gRPC logs an error
+   * for each rejected task.
+   */
   private static final long QUIET_MILLIS = 50;
 
-  /** Receive windows may grow by a sixteenth of the heap together. */
+  /** Limits the total growth of all receive windows to 1/16 of the heap. */
   private static final int HEAP_PER_WINDOWS = 16;
 
   private final EventLoopGroup eventLoops;
@@ -47,16 +50,20 @@ public final class GrpcTransports implements AutoCloseable {
   private final EndpointResolver.Hosts hosts;
   private final ReceiveWindowTuner windows;
 
-  @SuppressWarnings("unused") // keeps the filter in force
+  @SuppressWarnings("unused") // The reference keeps the filter in effect.
   private final GrpcLogFilter logFilter = new GrpcLogFilter();
 
-  /** One event loop per processor, at most four, and 16 concurrent dials per processor. */
+  /**
+   * Creates the resources with one event loop per processor (at most four) and 16 concurrent dials
+   * per processor.
+   */
   public GrpcTransports() {
     this(Math.min(MAX_DEFAULT_THREADS, Runtime.getRuntime().availableProcessors()));
   }
 
   /**
-   * A given number of event loops, and 16 concurrent dials per processor.
+   * Creates the resources with the given number of event loops and 16 concurrent dials per
+   * processor.
    *
    * @throws IllegalArgumentException if {@code threads} is not positive
    */
@@ -65,11 +72,11 @@ public final class GrpcTransports implements AutoCloseable {
   }
 
   /**
-   * A given number of event loops and of concurrent dials.
+   * Creates the resources with the given numbers of event loops and concurrent dials.
    *
-   * @param dials the number of dials and pings that run at the same time. The nodes of the process
-   *     take turns, and timeouts begin when a dial starts
-   * @throws IllegalArgumentException if a number is not positive
+   * @param dials the maximum number of concurrent dials and pings. The nodes in the process take
+   *     turns, and a dial's timeouts begin only when it starts
+   * @throws IllegalArgumentException if either number is not positive
    */
   public GrpcTransports(int threads, int dials) {
     this(
@@ -80,7 +87,7 @@ public final class GrpcTransports implements AutoCloseable {
             Runtime.getRuntime().maxMemory() / HEAP_PER_WINDOWS, System::nanoTime));
   }
 
-  /** With another way to look up host names, and other limits of receive windows. */
+  /** Creates the resources with a custom host name lookup and custom receive window limits. */
   GrpcTransports(int threads, int dials, EndpointResolver.Hosts hosts, ReceiveWindowTuner windows) {
     Checks.positive("number of transport threads", threads);
     this.dials = new DialLimiter(dials, MAX_WAITING_DIALS);
@@ -98,7 +105,7 @@ public final class GrpcTransports implements AutoCloseable {
     return eventLoops;
   }
 
-  /** For tasks that block, such as name lookups. */
+  /** Returns the executor for blocking tasks, such as name lookups. */
   Executor blocking() {
     return blocking;
   }
@@ -120,27 +127,30 @@ public final class GrpcTransports implements AutoCloseable {
   }
 
   /**
-   * Waits until each event loop has called its selector again, but at most a second. The JDK frees
-   * the port of a closed server only then.
+   * Waits up to a second for each event loop to call its selector again. The JDK does not release a
+   * closed server's port until then.
    */
   void awaitNextSelect() throws InterruptedException {
     for (EventExecutor loop : eventLoops) {
       if (!loop.isShuttingDown()) {
-        // a delayed task runs after the next select, other tasks may run before
+        // A delayed task runs after the next select, whereas other tasks may run before it.
         loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).await(1, TimeUnit.SECONDS);
       }
     }
   }
 
-  /** Runs tasks one after another. A task that throws is logged, and the next ones still run. */
+  /**
+   * Creates a context that runs tasks one at a time. If a task throws, the exception is logged and
+   * the remaining tasks still run.
+   */
   static SynchronizationContext newSynchronizationContext() {
     return new SynchronizationContext(
         (thread, failure) -> LOG.error("internal error in the gRPC transport", failure));
   }
 
   /**
-   * Removes what gRPC keeps for the calling thread; it creates that again when needed. A thread
-   * that lives longer than the classes of this program, as in a servlet container, would keep them
+   * Clears gRPC's thread-local state for the calling thread; gRPC recreates it when needed.
+   * Otherwise, a thread that outlives Hearsay's classes, as in a servlet container, would keep them
    * in memory.
    */
   static void releaseThread() {
@@ -149,7 +159,7 @@ public final class GrpcTransports implements AutoCloseable {
     }
   }
 
-  /** Stops all threads; waits at most two seconds. */
+  /** Stops all threads, waiting at most two seconds. */
   @Override
   public void close() {
     blocking.shutdownNow();

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a listener of a node, but only between start and close. Closing waits until running calls
- * have returned. Thread-safe.
+ * A wrapper that calls a node's listener only between start and close. Closing waits for calls in
+ * progress to return. Thread-safe.
  *
  * @param <L> the type of the listener
  */
@@ -18,9 +18,9 @@ final class GuardedListener<L> {
   private boolean closed;
 
   /**
-   * Starts to call {@code newListener}.
+   * Starts passing calls to {@code newListener}.
    *
-   * @throws IllegalStateException if this was opened or closed before
+   * @throws IllegalStateException if this wrapper has already been opened or closed
    */
   void open(L newListener) {
     lock.writeLock().lock();
@@ -53,7 +53,7 @@ final class GuardedListener<L> {
     }
   }
 
-  /** Makes {@code call}; does nothing unless this is open. */
+  /** Applies {@code call} to the listener if this wrapper is open, and does nothing otherwise. */
   void report(Consumer<L> call) {
     lock.readLock().lock();
     try {
@@ -67,10 +67,10 @@ final class GuardedListener<L> {
   }
 
   /**
-   * Stops all calls.
+   * Stops all further calls.
    *
-   * @return whether this was the first call of {@code close}
-   * @throws IllegalStateException if the listener itself calls this, which would wait forever
+   * @return whether this was the first call to {@code close}
+   * @throws IllegalStateException if called from within the listener, which would deadlock
    */
   boolean close() {
     if (lock.getReadHoldCount() > 0) {

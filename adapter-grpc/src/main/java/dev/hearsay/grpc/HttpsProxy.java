@@ -19,12 +19,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proxy through which a node reaches others, by the rules of Fabric's client (orderer delivery
- * §4.1). It gets the names of the hosts, and looks them up.
+ * The proxy for a node's outbound connections, following the rules of Fabric's client (orderer
+ * delivery §4.1). Host names are sent to the proxy, which resolves them.
  */
 final class HttpsProxy {
 
-  /** Any scheme, user and password, host with or without a port, and a path. */
+  /**
+   * Matches an optional scheme, optional credentials, a host with an optional port, and an optional
+   * path.
+   */
   private static final Pattern URL =
       Pattern.compile("(?:[a-zA-Z][a-zA-Z0-9+.-]*://)?(?:([^/?#]*)@)?([^/?#@]+)(?:[/?#].*)?");
 
@@ -43,10 +46,11 @@ final class HttpsProxy {
   }
 
   /**
-   * The proxy for all hosts but this machine; with an empty address, they are reached directly.
+   * Returns a proxy for all hosts except the local machine. If the URL is empty, all hosts are
+   * reached directly.
    *
-   * @throws IllegalArgumentException if the address is malformed; the message does not repeat it,
-   *     since it can contain a password
+   * @throws IllegalArgumentException if the URL is malformed; the message omits the URL, because it
+   *     may contain a password
    */
   static HttpsProxy at(String url) {
     HttpsProxy proxy = new HttpsProxy(url, "");
@@ -56,7 +60,7 @@ final class HttpsProxy {
     return proxy;
   }
 
-  /** The proxy that the environment of a process names, if any. */
+  /** Returns the proxy that the environment variables specify, if any. */
   static HttpsProxy in(Map<String, String> environment) {
     return new HttpsProxy(either(environment, "HTTPS_PROXY"), either(environment, "NO_PROXY"));
   }
@@ -66,9 +70,9 @@ final class HttpsProxy {
     return value.isEmpty() ? environment.getOrDefault(name.toLowerCase(Locale.ROOT), "") : value;
   }
 
-  // ---- which hosts
+  // ---- proxy selection
 
-  /** Whether {@code target} is reached through the proxy. This machine never is. */
+  /** Returns whether {@code target} is reached through the proxy. The local machine never is. */
   boolean isFor(Endpoint target) {
     String host = target.host().toLowerCase(Locale.ROOT);
     InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
@@ -80,7 +84,10 @@ final class HttpsProxy {
             .noneMatch(exception -> excepts(exception, Endpoint.of(host, target.port())));
   }
 
-  /** Whether an element of {@code NO_PROXY} is for this host, and for this port if it has one. */
+  /**
+   * Returns whether a {@code NO_PROXY} entry matches the target's host and, if the entry has a
+   * port, the target's port.
+   */
   private static boolean excepts(String element, Endpoint target) {
     Endpoint withPort = new Endpoint(element);
     return element.equals("*")
@@ -99,7 +106,10 @@ final class HttpsProxy {
         && (host.equals(domain) || host.endsWith(domain.startsWith(".") ? domain : "." + domain));
   }
 
-  /** Whether an address, or a network such as {@code 10.0.0.0/8}, contains this address. */
+  /**
+   * Returns whether an IP address or a network such as {@code 10.0.0.0/8} matches the given
+   * address.
+   */
   private static boolean contains(String exception, byte[] address) {
     Matcher parts = NETWORK.matcher(exception);
     byte[] network =
@@ -114,13 +124,13 @@ final class HttpsProxy {
         .equals(new BigInteger(1, network).shiftRight(free));
   }
 
-  // ---- the way through it
+  // ---- connecting through the proxy
 
   /**
-   * Where the proxy is.
+   * Returns the proxy's endpoint.
    *
-   * @throws IllegalArgumentException if the variable names none; the message does not repeat it,
-   *     since it can contain a password
+   * @throws IllegalArgumentException if the environment variable is not a valid proxy URL; the
+   *     message omits the value, because it may contain a password
    */
   Endpoint endpoint() {
     return address()
@@ -143,9 +153,9 @@ final class HttpsProxy {
   }
 
   /**
-   * The way to {@code target}.
+   * Returns the socket address that reaches {@code target} through the proxy.
    *
-   * @param proxy an address of {@link #endpoint}
+   * @param proxy a resolved address of {@link #endpoint}
    */
   SocketAddress to(Endpoint target, InetSocketAddress proxy) {
     HttpConnectProxiedSocketAddress.Builder way =

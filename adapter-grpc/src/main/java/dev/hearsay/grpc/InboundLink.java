@@ -8,7 +8,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.function.Supplier;
 
-/** A stream that a remote node opened. */
+/** A stream opened by a remote node. */
 final class InboundLink extends GrpcLink {
 
   private final ServerCall<StreamMessage, StreamMessage> call;
@@ -20,11 +20,11 @@ final class InboundLink extends GrpcLink {
   private volatile boolean ended;
 
   /**
-   * A link over {@code call}; to be created while gRPC calls the handler of the stream.
+   * Creates a link for {@code call}. This must happen while gRPC is calling the stream's handler.
    *
-   * @param onStreamEnd runs once, when gRPC has released the stream. This may be after the link was
-   *     reported down
-   * @param disconnect closes the connection of the stream
+   * @param onStreamEnd runs once when gRPC has released the stream, which may be after the link has
+   *     been reported down
+   * @param disconnect closes the stream's connection
    */
   InboundLink(
       ServerCall<StreamMessage, StreamMessage> call,
@@ -40,7 +40,7 @@ final class InboundLink extends GrpcLink {
     this.disconnect = disconnect;
   }
 
-  /** Accepts the stream, and reports the link up. */
+  /** Accepts the stream and reports the link as up. */
   ServerCall.Listener<StreamMessage> accept(LinkInfo info) {
     call.setOnReadyThreshold(WRITABLE_BELOW_BYTES);
     sends().execute(() -> call.sendHeaders(new Metadata()));
@@ -84,8 +84,8 @@ final class InboundLink extends GrpcLink {
   }
 
   /**
-   * gRPC sends the status of a closed stream after its messages, so a client that does not read
-   * would keep the stream open.
+   * Disconnects a client that has not read a closed stream to the end. gRPC sends the closing
+   * status after the pending messages, so such a client would keep the stream open.
    */
   private void endUnreadStream() {
     if (!ended) {

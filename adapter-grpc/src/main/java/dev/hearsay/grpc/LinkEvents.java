@@ -10,8 +10,8 @@ import io.grpc.SynchronizationContext;
 import java.util.function.Consumer;
 
 /**
- * Reports the events of one link to the node's listener, in the order that {@link CommListener}
- * promises: one at a time, and nothing after {@code linkDown}. Thread-safe.
+ * A dispatcher that reports one link's events to the node's listener, with the guarantees of {@link
+ * CommListener}: one event at a time, and none after {@code linkDown}. Thread-safe.
  */
 final class LinkEvents {
 
@@ -24,7 +24,7 @@ final class LinkEvents {
   private boolean down;
 
   /**
-   * Events of {@code link}.
+   * Creates the dispatcher for {@code link}.
    *
    * @param onDown runs once, before the link is reported down
    */
@@ -49,7 +49,9 @@ final class LinkEvents {
     report(target -> target.writable(link));
   }
 
-  /** This node is closing the link: from now on only {@code linkDown} is reported. */
+  /**
+   * Records that this node is closing the link. From then on, only {@code linkDown} is reported.
+   */
   void closing() {
     closing = true;
   }
@@ -58,7 +60,7 @@ final class LinkEvents {
     calls.execute(() -> reportDown(cause, detail));
   }
 
-  /** The link is down; the cause is {@link LinkEnd#DIAL_FAILED} if it was never up. */
+  /** Reports the link as down, with the cause {@link LinkEnd#DIAL_FAILED} if it was never up. */
   void downOrDialFailed(LinkEnd cause, String detail) {
     calls.execute(() -> reportDown(up ? cause : LinkEnd.DIAL_FAILED, detail));
   }

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
-/** Where a node accepts connections. */
+/** The server on which a node accepts connections. */
 public sealed interface Listen {
 
   /**
-   * On a server of its own.
+   * A server that the node runs itself.
    *
-   * @param host the address to bind; {@code 0.0.0.0} for all interfaces
-   * @param port the port; 0 for any free one, which {@link GrpcComm#bind()} returns
+   * @param host the address to bind, or {@code 0.0.0.0} for all interfaces
+   * @param port the port, or 0 to pick a free port, which {@link GrpcComm#bind()} returns
    */
   record OwnServer(String host, int port) implements Listen {
 
-    /** Checks the range of the port. */
+    /** Checks that the port is in range. */
     public OwnServer {
       if (port < 0 || port > 65_535) {
         throw new IllegalArgumentException(
@@ -27,10 +27,10 @@ public sealed interface Listen {
   }
 
   /**
-   * On a server of the embedding program, which adds {@link GrpcComm#service()} to it. With TLS,
-   * that server must present the certificate of {@link TransportSecurity.MutualTls#server()} and
-   * request client certificates. A link that the node has closed stays among the limited ones until
-   * the client has read everything, or that server closes the connection.
+   * A server run by the host application, which adds {@link GrpcComm#service()} to it. With TLS,
+   * the server must present the certificate from {@link TransportSecurity.MutualTls#server()} and
+   * request client certificates. A link that the node has closed still counts toward the link limit
+   * until the client has read everything or the server closes the connection.
    */
   record EmbeddersServer() implements Listen {}
 }

@@ -4,7 +4,10 @@ package dev.hearsay.grpc;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Creates a value when it is first asked for, and then returns the same. Thread-safe. */
+/**
+ * A supplier that creates its value on first use and then always returns the same value.
+ * Thread-safe.
+ */
 final class Memoized<T> implements Supplier<T> {
 
   private final Supplier<T> create;

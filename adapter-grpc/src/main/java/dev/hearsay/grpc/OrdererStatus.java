@@ -4,12 +4,14 @@ package dev.hearsay.grpc;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
 
-/** Explains the statuses with which orderers end deliveries (orderer delivery §11). */
+/**
+ * An interpreter for the status codes with which orderers end a delivery (orderer delivery §11).
+ */
 final class OrdererStatus {
 
   private OrdererStatus() {}
 
-  /** The end for a number of {@code common.Status}. */
+  /** Maps a {@code common.Status} code to the reason why the delivery ended. */
   static DeliveryEnd end(int code) {
     return switch (code) {
       case 200 -> DeliveryEnd.SUCCESS;
@@ -21,7 +23,7 @@ final class OrdererStatus {
     };
   }
 
-  /** One line with the likely causes. */
+  /** Returns a one-line explanation that lists the likely causes. */
   static String explain(int code, DeliverRequest request) {
     return switch (end(code)) {
       case SUCCESS -> "SUCCESS: the orderer sends no more, though it was asked for all blocks";

@@ -9,8 +9,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * TLS to orderers. This node always presents its certificate, and trusts only the authorities that
- * the channel's configuration names for the orderer.
+ * The TLS setup for connections to orderers. The node always presents its certificate, and trusts
+ * only the CAs that the channel configuration lists for the orderer.
  */
 final class OrdererTls {
 
@@ -21,7 +21,8 @@ final class OrdererTls {
   /**
    * Reads the node's certificate and key.
    *
-   * @throws dev.hearsay.domain.port.CommException if a file cannot be used; the message names it
+   * @throws dev.hearsay.domain.port.CommException if a file cannot be used; the message identifies
+   *     the file
    */
   OrdererTls(TransportSecurity.MutualTls settings) {
     this.settings = settings;
@@ -29,7 +30,7 @@ final class OrdererTls {
     library.onOwnCertificate(own.chain().getFirst());
   }
 
-  /** The hash of the certificate that this node presents. */
+  /** Returns the hash of the certificate that this node presents. */
   Bytes hash() {
     return TlsBinding.hash(own.chain().getFirst());
   }
@@ -39,9 +40,9 @@ final class OrdererTls {
   }
 
   /**
-   * Creates a context for one connection.
+   * Creates a TLS context for one connection.
    *
-   * @throws IllegalArgumentException if the configuration names no valid authority for the orderer
+   * @throws IllegalArgumentException if the configuration lists no valid CA for the orderer
    */
   SslContext contextFor(Orderer orderer) {
     List<X509Certificate> authorities = TlsFileReader.authorities(orderer.tlsRoots());

@@ -11,7 +11,10 @@ import io.grpc.Status;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A stream that this node opens, over a connection of its own that closes with the stream. */
+/**
+ * A stream opened by this node. It uses a dedicated connection, which is closed along with the
+ * stream.
+ */
 final class OutboundLink extends GrpcLink {
 
   private final ManagedChannel channel;
@@ -79,7 +82,9 @@ final class OutboundLink extends GrpcLink {
     }
   }
 
-  /** Half-closes the stream, then discards what arrives until the remote node closes it too. */
+  /**
+   * Half-closes the stream, then discards incoming messages until the remote node also closes it.
+   */
   @Override
   void closeAfterSending() {
     ClientCall<StreamMessage, StreamMessage> open = call;

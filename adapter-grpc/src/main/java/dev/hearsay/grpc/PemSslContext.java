@@ -14,8 +14,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * Creates contexts of the JDK's TLS from the same PEM files as the transport, for other servers and
- * clients of the program.
+ * A factory for JDK TLS contexts that use the same PEM files as the transport, for Hearsay's other
+ * servers and clients.
  */
 @InternalApi
 public final class PemSslContext {
@@ -24,11 +24,11 @@ public final class PemSslContext {
   private PemSslContext() {}
 
   /**
-   * Creates a context.
+   * Creates a TLS context.
    *
    * @param own the certificate and key to present
-   * @param roots files with the authorities of the other side
-   * @throws CommException with one line if a file cannot be used
+   * @param roots the files that contain the CAs to trust for the remote side
+   * @throws CommException if a file cannot be used; the message is a single line
    */
   public static SSLContext of(TransportSecurity.KeyFiles own, List<Path> roots) {
     TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(own);

@@ -16,26 +16,26 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Enlarges the HTTP/2 receive windows that limit the throughput. A sender waits once it has sent as
- * much as the window of a stream, until the receiver has told it, a round trip later, that this was
+ * A tuner that enlarges HTTP/2 receive windows when they limit throughput. Once a sender has filled
+ * a stream's window, it must wait a round trip for the receiver to confirm that the data has been
  * read.
  *
- * <p>A window doubles, up to 8 MiB, if as much as it holds arrives within a few round trips. It
- * does not while the node itself leaves data unread.
+ * <p>A window doubles, up to 8 MiB, if a full window of data arrives within a few round trips. It
+ * does not grow while the node itself leaves data unread.
  *
- * <p>Windows are memory that remote nodes can use, so what all of them have grown by is limited.
- * gRPC's own growth has no such limit, and applies to all streams of a connection. Thread-safe.
+ * <p>Windows are memory that remote nodes can fill, so their total growth is limited. gRPC's own
+ * auto-tuning has no such limit and applies to all streams of a connection. Thread-safe.
  */
 final class ReceiveWindowTuner {
 
   private static final int LARGEST = 8 * 1024 * 1024;
 
-  /** Differs from the pings of gRPC. */
+  /** The ping payload, chosen to differ from gRPC's own pings. */
   private static final long PING = 0x6865617273617931L;
 
   /**
-   * A window is large enough if it takes longer than this number of round trips to fill it. One
-   * that is too small takes two, since gRPC returns it in halves.
+   * A window is large enough if filling it takes more than this many round trips. A window that is
+   * too small fills in two, because gRPC replenishes it half at a time.
    */
   private static final int ROUND_TRIPS = 3;
 
@@ -44,9 +44,9 @@ final class ReceiveWindowTuner {
   private final AtomicLong granted = new AtomicLong();
 
   /**
-   * Windows that can grow.
+   * Creates a tuner.
    *
-   * @param limit how many bytes all windows together may grow by
+   * @param limit the maximum total growth of all windows, in bytes
    * @param nanoTime the clock, in nanoseconds
    */
   ReceiveWindowTuner(long limit, LongSupplier nanoTime) {
@@ -54,7 +54,7 @@ final class ReceiveWindowTuner {
     this.nanoTime = nanoTime;
   }
 
-  /** How many bytes all windows of open streams together have grown by. */
+  /** Returns the total growth of the windows of all open streams, in bytes. */
   long granted() {
     return granted.get();
   }
@@ -67,12 +67,15 @@ final class ReceiveWindowTuner {
     return false;
   }
 
-  /** Lets the windows of a new connection grow. */
+  /** Enables window tuning for a new connection. */
   void watch(Channel connection) {
     connection.pipeline().addFirst(new Installer());
   }
 
-  /** Waits until gRPC has added its handler of HTTP/2, which it does after the TLS handshake. */
+  /**
+   * A handler that installs the meter once gRPC has added its HTTP/2 handler, which happens after
+   * the TLS handshake.
+   */
   private final class Installer extends ChannelInboundHandlerAdapter {
 
     @Override
@@ -86,7 +89,9 @@ final class ReceiveWindowTuner {
     }
   }
 
-  /** Measures one stream of a connection at a time, on the event loop of the connection. */
+  /**
+   * A listener that measures one stream of a connection at a time, on the connection's event loop.
+   */
   private final class Meter extends Http2FrameListenerDecorator {
 
     private final Http2ConnectionHandler http2;
@@ -97,7 +102,7 @@ final class ReceiveWindowTuner {
     private boolean pinged;
     private long pingedAt;
 
-    /** The shortest one in nanoseconds; -1 before the first. */
+    /** The shortest round trip so far in nanoseconds, or -1 before the first measurement. */
     private long roundTrip = -1;
 
     Meter(Http2ConnectionHandler http2) {
@@ -150,7 +155,10 @@ final class ReceiveWindowTuner {
       }
     }
 
-    /** Fabric's servers permit any number of pings as long as they send data between them. */
+    /**
+     * Sends a ping to measure the round trip. Fabric servers allow any number of pings as long as
+     * they send data in between.
+     */
     private void ping(ChannelHandlerContext context) {
       pinged = true;
       pingedAt = nanoTime.getAsLong();
@@ -168,7 +176,10 @@ final class ReceiveWindowTuner {
       }
     }
 
-    /** Doubles a window, and lets the connection have as much, if the limits permit it. */
+    /**
+     * Doubles a stream's window if the limits allow, and makes the connection's window at least as
+     * large.
+     */
     private void enlarge(Http2Stream stream, int window) throws Http2Exception {
       if (window > 0 && window <= LARGEST / 2 && reserve(window)) {
         stream.setProperty(growth, grown(stream) + window);

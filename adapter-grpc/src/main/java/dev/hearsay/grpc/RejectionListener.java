@@ -3,7 +3,9 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.message.Rejection;
 
-/** Receives connections and streams that were rejected before they became links. Thread-safe. */
+/**
+ * A listener for connections and streams that were rejected before they became links. Thread-safe.
+ */
 @FunctionalInterface
 interface RejectionListener {
 

@@ -18,22 +18,26 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies TLS certificate chains, and host names of servers, as {@link FabricTrustManager} does.
- * The trusted authorities can be replaced at any time; a TLS handshake uses those of its moment.
- * With no authority, every chain is rejected. Thread-safe.
+ * A trust manager that verifies TLS certificate chains and server host names like {@link
+ * FabricTrustManager}, but whose trusted CAs can be replaced at any time. Each TLS handshake uses
+ * the CAs that are current at that moment. If there are no CAs, every chain is rejected.
+ * Thread-safe.
  */
 final class ReplaceableTrustManager extends X509ExtendedTrustManager {
 
   private final List<X509Certificate> fixed;
   private volatile @Nullable X509ExtendedTrustManager current;
 
-  /** Trusts {@code fixed} always, and {@code initial} until {@link #replace}. */
+  /**
+   * Creates a trust manager that always trusts {@code fixed}, and trusts {@code initial} until
+   * {@link #replace} is called.
+   */
   ReplaceableTrustManager(Collection<X509Certificate> fixed, Collection<X509Certificate> initial) {
     this.fixed = List.copyOf(fixed);
     this.current = together(initial);
   }
 
-  /** Trusts {@code authorities} from now on, instead of the previous ones. */
+  /** Replaces the previously trusted CAs with {@code authorities}. */
   void replace(Collection<X509Certificate> authorities) {
     current = together(authorities);
   }
@@ -78,8 +82,8 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
   }
 
   /**
-   * Tells the other side by the alert unknown_ca that its authority is not trusted. BoringSSL sends
-   * internal_error for exceptions without a number.
+   * Runs a verification, and makes sure that the remote side receives the unknown_ca alert if its
+   * CA is not trusted. BoringSSL sends internal_error for exceptions that have no error code.
    */
   private static void verify(@Nullable SSLEngine engine, Verification verification)
       throws CertificateException {
@@ -100,7 +104,10 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
             && path.getReason() == PKIXReason.NO_TRUST_ANCHOR);
   }
 
-  /** Whoever resumes a session is not checked again, although its authority may be removed. */
+  /**
+   * Prevents session resumption. A resumed session is not verified again, even if its CA has been
+   * removed.
+   */
   private static void forbidResumption(@Nullable SSLEngine engine) {
     if (engine != null) {
       engine.getHandshakeSession().invalidate();
@@ -130,8 +137,8 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
   }
 
   /**
-   * None, so that servers send no list of authorities: a client that does not find its own in such
-   * a list sends no certificate.
+   * Returns no issuers, so that servers do not send a CA list. A client whose CA is not on such a
+   * list sends no certificate.
    */
   @Override
   public X509Certificate[] getAcceptedIssuers() {

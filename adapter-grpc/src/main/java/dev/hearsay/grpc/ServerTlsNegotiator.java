@@ -19,16 +19,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the TLS library for each connection that a node accepts. BoringSSL is faster, but cannot
- * verify certificates of clients with Ed25519 or P-521 keys. A client that has one lists the
- * signature algorithm of its key among those that it verifies itself: such clients, among them all
- * of Fabric's peers, are served with the JDK's TLS.
+ * A negotiator that chooses the TLS library for each inbound connection. BoringSSL is faster, but
+ * cannot verify client certificates with Ed25519 or P-521 keys. A client with such a key lists that
+ * algorithm among the signature algorithms that it can verify. Any client that lists one of these
+ * algorithms, which includes every Fabric peer, is therefore served with the JDK's TLS.
  *
- * <p>Reports why a TLS handshake failed, which gRPC only logs.
+ * <p>The negotiator also reports why a TLS handshake failed, which gRPC would only log.
  */
 final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
 
-  /** How BoringSSL and the JDK report that a client sent no certificate. */
+  /** The messages with which BoringSSL and the JDK report that a client sent no certificate. */
   private static final List<String> NO_CERTIFICATE =
       List.of("PEER_DID_NOT_RETURN_A_CERTIFICATE", "Empty client certificate chain");
 
@@ -70,7 +70,9 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
     }
   }
 
-  /** Waits for the first message of the client, and then gives way to the chosen library. */
+  /**
+   * A handler that waits for the client's first message and then hands over to the chosen library.
+   */
   private final class Chooser extends SslClientHelloHandler<Boolean> {
 
     private static final int HANDSHAKE_RECORD = 22;
@@ -89,7 +91,10 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
       start = event;
     }
 
-    /** Bytes that are not TLS go to the library, too, which reports them. */
+    /**
+     * Decodes the first message. Non-TLS bytes are also passed to the library, which reports the
+     * error.
+     */
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
         throws Exception {
@@ -118,7 +123,7 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
         context.fireUserEventTriggered(start);
       }
       SslHandler tls = pipeline.get(SslHandler.class);
-      if (tls != null) { // else the connection is closed already
+      if (tls != null) { // Null if the connection is already closed.
         String host = TlsBinding.host(context.channel().remoteAddress());
         var ignored =
             tls.handshakeFuture().addListener(handshake -> report(host, handshake.cause()));
@@ -141,10 +146,10 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
     static boolean needsJdk(ByteBuf hello) {
       try {
         ByteBuf in = hello.slice().skipBytes(VERSION_AND_RANDOM_BYTES);
-        in.skipBytes(in.readUnsignedByte()); // session ID
-        in.skipBytes(in.readUnsignedShort()); // cipher suites
-        in.skipBytes(in.readUnsignedByte()); // compression methods
-        in.skipBytes(Short.BYTES); // length of the extensions
+        in.skipBytes(in.readUnsignedByte()); // Session ID.
+        in.skipBytes(in.readUnsignedShort()); // Cipher suites.
+        in.skipBytes(in.readUnsignedByte()); // Compression methods.
+        in.skipBytes(Short.BYTES); // Length of the extensions.
         while (in.isReadable()) {
           int type = in.readUnsignedShort();
           ByteBuf extension = in.readSlice(in.readUnsignedShort());
@@ -153,7 +158,7 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
           }
         }
         return false;
-      } catch (IndexOutOfBoundsException malformed) { // which the library reports
+      } catch (IndexOutOfBoundsException malformed) { // The TLS library reports it.
         return false;
       }
     }

@@ -16,8 +16,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents a node's only certificate to everybody who supports its kind of key, also to a server
- * that lists other authorities: gossip needs the certificate in any case (wire §8).
+ * A key manager that presents the node's only certificate to any remote side that supports its key
+ * type, even to a server that lists other CAs. Gossip always needs the certificate (wire §8).
  */
 final class SingleKeyManager extends X509ExtendedKeyManager {
 
@@ -61,8 +61,9 @@ final class SingleKeyManager extends X509ExtendedKeyManager {
   }
 
   /**
-   * Whether a client announced that it verifies signatures with an Ed25519 or P-521 key. The JDK
-   * notices only later, and then ends the handshake with an alert that has other causes, too.
+   * Returns whether the client can verify this node's signatures. For an Ed25519 or P-521 key, the
+   * client must have announced support. The JDK would notice a mismatch only later, and then abort
+   * the handshake with an ambiguous alert.
    */
   private boolean isVerifiedBy(SSLSession handshake) {
     String algorithm =

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats a gRPC status as one line for logs: code, description and root cause. Remote nodes
- * control parts of the text, so it is shortened and control characters are removed.
+ * A formatter that turns a gRPC status into one log line with the code, description and root cause.
+ * Remote nodes control parts of the text, so it is truncated and control characters are removed.
  */
 final class StatusText {
 
@@ -17,25 +17,28 @@ final class StatusText {
   private static final int MAX_CAUSES = 10;
   private static final String TOO_LARGE = "essage exceeds maximum size";
 
-  /** Followed by the first bytes that could not be read. */
+  /** In the full message, this text is followed by the first bytes that could not be parsed. */
   private static final String NOT_TLS = "not an SSL/TLS record";
 
-  /** The second one is for an authority with the same name as a trusted one, and another key. */
+  /**
+   * Matches errors about an untrusted CA. The second alternative occurs if a CA has the name of a
+   * trusted CA but a different key.
+   */
   private static final Pattern UNKNOWN_AUTHORITY =
       Pattern.compile(
           "unable to find valid certification path|Path does not chain with any of the trust");
 
-  /** The alerts of RFC 8446 §6.2, as the JDK and BoringSSL print them. */
+  /** Matches the certificate alerts of RFC 8446 §6.2, as the JDK and BoringSSL print them. */
   private static final Pattern CERTIFICATE_REFUSED =
       Pattern.compile(
           "unknown_ca|bad_certificate|certificate_(unknown|expired|required|revoked)",
           Pattern.CASE_INSENSITIVE);
 
-  /** The alert of a side that has failed itself, as both libraries print it. */
+  /** Matches the alert for an internal error on the remote side, as both libraries print it. */
   private static final Pattern INTERNAL_ERROR =
       Pattern.compile("alert.{0,80}internal_error", Pattern.CASE_INSENSITIVE);
 
-  /** How gRPC describes all failures of a connection; the cause says what has happened. */
+  /** gRPC's description for every connection failure. The cause has the details. */
   private static final String IO_EXCEPTION = "io exception";
 
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\u2028\\u2029]+");
@@ -44,7 +47,6 @@ final class StatusText {
 
   private StatusText() {}
 
-  /** Formats a status. */
   static String of(Status status) {
     Throwable cause = status.getCause();
     String description = status.getDescription();
@@ -60,7 +62,7 @@ final class StatusText {
     return oneLine(rootCause(failure));
   }
 
-  /** Whether gRPC closed the call because a received message exceeded the size limit. */
+  /** Returns whether gRPC closed the call because a received message exceeded the size limit. */
   static boolean saysTooLarge(Status status) {
     String description = status.getDescription();
     return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
@@ -68,7 +70,7 @@ final class StatusText {
         && description.contains(TOO_LARGE);
   }
 
-  /** Removes line breaks and other control characters, and shortens the text to 300 characters. */
+  /** Removes line breaks and other control characters, and truncates the text to 300 characters. */
   static String oneLine(String text) {
     String clean =
         CONTROL.matcher(CHANNEL_PIPELINE.matcher(text).replaceAll("")).replaceAll(" ").strip();
@@ -86,7 +88,7 @@ final class StatusText {
     return message == null ? root.getClass().getSimpleName() : explained(message);
   }
 
-  /** Says in plain words what the TLS libraries name by their own terms. */
+  /** Translates the error messages of the TLS libraries into plain language. */
   private static String explained(String message) {
     if (message.startsWith(NOT_TLS)) {
       return "the other side does not use TLS";

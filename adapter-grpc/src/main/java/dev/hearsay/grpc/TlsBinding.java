@@ -17,8 +17,8 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines the two TLS certificate hashes of a connection, to which the gossip handshake binds
- * the identities of both peers (wire §8), and the remote address.
+ * A helper that determines a connection's remote address and its two TLS certificate hashes. The
+ * gossip handshake binds the identities of both peers to these hashes (wire §8).
  */
 final class TlsBinding {
 
@@ -26,7 +26,7 @@ final class TlsBinding {
 
   private final @Nullable TlsContexts tls;
 
-  /** For connections of a node with these TLS settings; {@code null} for plaintext. */
+  /** Creates a binding for a node with the given TLS contexts, or {@code null} for plaintext. */
   TlsBinding(@Nullable TlsContexts tls) {
     this.tls = tls;
   }
@@ -42,8 +42,8 @@ final class TlsBinding {
   }
 
   /**
-   * A stream without TLS at a node with TLS, which an embedder's server can accept, gets an empty
-   * remote hash. The gossip handshake rejects it.
+   * Describes a connection. If the node uses TLS but the application's server accepted a plaintext
+   * stream, the remote hash is empty and the gossip handshake rejects the stream.
    */
   private LinkInfo linkInfo(
       Attributes attributes, Function<TlsContexts, Bytes> ownHash, String defaultAddress) {
@@ -66,7 +66,7 @@ final class TlsBinding {
     }
   }
 
-  /** SHA-256 of the DER encoding of a certificate. */
+  /** Returns the SHA-256 hash of a certificate's DER encoding. */
   static Bytes hash(Certificate certificate) {
     try {
       return Bytes.wrap(Sha256.digest().digest(certificate.getEncoded()));
@@ -75,7 +75,7 @@ final class TlsBinding {
     }
   }
 
-  /** The address without its port, as {@link LinkInfo#remoteHost()} returns it. */
+  /** Returns the address without its port, in the format of {@link LinkInfo#remoteHost()}. */
   static String host(@Nullable SocketAddress address) {
     return new LinkInfo(false, Bytes.EMPTY, Bytes.EMPTY, address(address, UNKNOWN_ADDRESS))
         .remoteHost();

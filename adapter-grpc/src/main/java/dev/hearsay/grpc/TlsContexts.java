@@ -24,20 +24,20 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * The TLS contexts of one node. Certificates and keys are read once; the trusted authorities can be
+ * The TLS contexts of one node. Certificates and keys are read once, but the trusted CAs can be
  * replaced at any time.
  *
- * <p>Each context exists for both TLS libraries; {@link TlsLibrary} chooses. Those of the JDK take
- * several megabytes, so they are created for the first connection that needs them.
+ * <p>Each context exists for both TLS libraries, and {@link TlsLibrary} chooses between them. The
+ * JDK contexts take several megabytes, so they are created only when a connection first needs them.
  *
- * @param library the choice
- * @param server requests client certificates, with BoringSSL
- * @param jdkServer the same with the JDK's TLS
- * @param client verifies the certificates and host names of servers, and presents its own
- *     certificate
- * @param serverHash hash of the certificate that the server presents
- * @param clientHash hash of the certificate that the client presents
- * @param trustManagers those of both contexts
+ * @param library the current choice of TLS library
+ * @param server the BoringSSL server context, which requests client certificates
+ * @param jdkServer the equivalent server context for the JDK's TLS
+ * @param client the client context, which verifies server certificates and host names and presents
+ *     the node's certificate
+ * @param serverHash the hash of the certificate that the server presents
+ * @param clientHash the hash of the certificate that the client presents
+ * @param trustManagers the trust managers of the server and client contexts
  */
 record TlsContexts(
     TlsLibrary library,
@@ -48,7 +48,7 @@ record TlsContexts(
     Bytes clientHash,
     List<ReplaceableTrustManager> trustManagers) {
 
-  /** The cipher suites of Fabric's servers that have forward secrecy, and those of TLS 1.3. */
+  /** The TLS 1.3 cipher suites, and the suites of Fabric servers that provide forward secrecy. */
   private static final List<String> CIPHERS =
       List.of(
           "TLS_AES_128_GCM_SHA256",
@@ -60,15 +60,15 @@ record TlsContexts(
           "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
 
   /**
-   * Netty passes the private key through a key store in memory. The default type, PKCS12, would
-   * derive its password with 10,000 hash rounds, which delays the start noticeably.
+   * Netty passes the private key through an in-memory key store. The default type, PKCS12, would
+   * run 10,000 hash rounds on the password, which noticeably delays startup.
    */
   private static final String KEY_STORE_TYPE = "JKS";
 
   /**
-   * Reads all files.
+   * Reads all TLS files and creates the contexts.
    *
-   * @throws CommException if a file cannot be used; the message names it
+   * @throws CommException if a file cannot be used; the message identifies the file
    */
   static TlsContexts load(TransportSecurity.MutualTls settings) {
     TlsFileReader.CertifiedKey server = TlsFileReader.certifiedKey(settings.server());
@@ -100,10 +100,10 @@ record TlsContexts(
   }
 
   /**
-   * The same context for both libraries.
+   * Equivalent contexts for the two TLS libraries.
    *
-   * @param preferred for the library that the node uses at its start
-   * @param jdk for the JDK's TLS, created when it is first asked for
+   * @param preferred the context for the library that the node uses at startup
+   * @param jdk the context for the JDK's TLS, created on first use
    */
   private record Contexts(SslContext preferred, Supplier<SslContext> jdk) {
 
@@ -117,7 +117,7 @@ record TlsContexts(
     }
   }
 
-  /** Trusts {@code authorities} from now on, instead of the configured or previous ones. */
+  /** Replaces the configured or previously trusted CAs with {@code authorities}. */
   void replaceTrusted(List<X509Certificate> authorities) {
     library.onAuthorities(authorities);
     trustManagers.forEach(manager -> manager.replace(authorities));
@@ -142,7 +142,7 @@ record TlsContexts(
     SslContextBuilder builder =
         SslContextBuilder.forServer(own.key(), own.chain().toArray(X509Certificate[]::new));
     switch (settings.clientAuth()) {
-      // Any certificate is accepted: the gossip handshake binds its hash to a verified identity.
+      // Accept any certificate, because the gossip handshake binds its hash to a verified identity.
       case TransportSecurity.ClientAuth.HashOnly ignored ->
           builder
               .clientAuth(ClientAuth.OPTIONAL)
@@ -153,7 +153,10 @@ record TlsContexts(
     return build(builder, settings, own, library);
   }
 
-  /** For a client that presents {@code own}, whatever authorities a server lists. */
+  /**
+   * Creates a context for a client that presents {@code own}, regardless of which CAs the server
+   * lists.
+   */
   static SslContext clientContext(
       TransportSecurity.MutualTls settings,
       TlsFileReader.CertifiedKey own,
@@ -198,13 +201,13 @@ record TlsContexts(
   }
 
   /**
-   * Issues and accepts no session tickets: whoever resumes a session is not checked against
-   * authorities that were replaced meanwhile. {@link ReplaceableTrustManager} forbids the other
-   * ways to resume one.
+   * A context that neither issues nor accepts session tickets, because a resumed session is not
+   * checked against CAs that have changed in the meantime. {@link ReplaceableTrustManager} blocks
+   * the other ways to resume a session.
    */
   private static final class WithoutTickets extends DelegatingSslContext {
 
-    /** The JDK uses no tickets if they would be valid for more than the week that TLS permits. */
+    /** The JDK does not use tickets if their lifetime exceeds the one week that TLS allows. */
     private static final int EIGHT_DAYS = (int) Duration.ofDays(8).toSeconds();
 
     WithoutTickets(SslContext context) {
@@ -216,7 +219,7 @@ record TlsContexts(
       }
     }
 
-    /** Netty enables tickets for each new connection. */
+    /** Disables tickets, which Netty enables for each new connection. */
     @Override
     protected void initEngine(SSLEngine engine) {
       if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {

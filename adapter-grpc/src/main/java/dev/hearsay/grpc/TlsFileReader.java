@@ -28,8 +28,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads TLS certificates and private keys from PEM files. A {@link CommException} has one line,
- * with the file, what is wrong, and how to correct it.
+ * A reader for TLS certificates and private keys in PEM files. Errors are thrown as a {@link
+ * CommException} whose one-line message gives the file, the problem and the fix.
  */
 final class TlsFileReader {
 
@@ -39,9 +39,9 @@ final class TlsFileReader {
   private TlsFileReader() {}
 
   /**
-   * A certificate chain with the private key of its first certificate.
+   * A certificate chain and the private key of its first certificate.
    *
-   * @param chain the leaf first
+   * @param chain the chain, leaf first
    */
   record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {}
 
@@ -86,7 +86,10 @@ final class TlsFileReader {
     }
   }
 
-  /** Identities may have such keys, so somebody may expect them here. */
+  /**
+   * Returns the error for a key type that TLS does not support. Identities may use such keys, so
+   * users may expect them to work for TLS too.
+   */
   private static CommException unsupportedKey(Path file, String kind) {
     return unusable(
         file,
@@ -95,7 +98,7 @@ final class TlsFileReader {
         null);
   }
 
-  /** Reads all certificates of a file; at least one. */
+  /** Reads all certificates in a file, which must contain at least one. */
   static List<X509Certificate> certificates(Path file) {
     Bytes content = content(file, "certificate");
     try {
@@ -112,7 +115,7 @@ final class TlsFileReader {
   }
 
   /**
-   * Parses the certificates of authorities, each in PEM or DER.
+   * Parses CA certificates, each of which may be PEM- or DER-encoded.
    *
    * @throws IllegalArgumentException if one of them is not a certificate
    */
@@ -132,7 +135,7 @@ final class TlsFileReader {
     return parsed;
   }
 
-  /** Reads the first private key of a file, in any format that Fabric accepts (wire §8). */
+  /** Reads the first private key in a file, in any format that Fabric accepts (wire §8). */
   private static PrivateKey key(Path file, PublicKey certified) {
     PemBlock block =
         PemFile.blocks(content(file, "private key")).stream()
@@ -174,7 +177,7 @@ final class TlsFileReader {
 
   static Bytes content(Path file, String kind) {
     try (InputStream in = Files.newInputStream(file)) {
-      // devices and pipes report no size
+      // Limit the bytes read, because devices and pipes do not report a size.
       byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
       if (content.length > MAX_FILE_BYTES) {
         throw unusable(file, "is larger than 4 MiB", "put a PEM file there", null);

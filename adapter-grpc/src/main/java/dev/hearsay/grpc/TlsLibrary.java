@@ -14,12 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which TLS library a node uses: BoringSSL, which gRPC includes for most platforms, or the
- * JDK's. BoringSSL needs half of the processor time, but does not verify signatures with Ed25519 or
- * P-521 keys, nor those of a certificate whose key usage has no digital signature. So a node uses
- * it until it meets such a key in its own certificate, at an authority that it trusts, or at a
- * server, or such a usage in its own certificate or that of a server, and then the JDK's TLS for
- * all new connections.
+ * The choice of TLS library for a node: either BoringSSL, which gRPC bundles for most platforms, or
+ * the JDK's TLS. BoringSSL uses half as much CPU time, but it cannot verify signatures made with
+ * Ed25519 or P-521 keys, or with a certificate whose key usage does not include digital signature.
+ *
+ * <p>A node starts with BoringSSL. It switches to the JDK for all new connections once it
+ * encounters such a key in its own certificate, a trusted CA or a server's certificate, or such a
+ * key usage in its own certificate or a server's certificate.
  */
 final class TlsLibrary {
 
@@ -27,16 +28,16 @@ final class TlsLibrary {
 
   private static final int MAX_CURVE_BITS = 384;
 
-  /** The place in {@link X509Certificate#getKeyUsage}. */
+  /** The index of the digital signature bit in {@link X509Certificate#getKeyUsage}. */
   private static final int DIGITAL_SIGNATURE = 0;
 
   /**
-   * How BoringSSL reports the alert of a server that has no certificate for it. The JDK words
-   * alerts differently.
+   * BoringSSL's name for the alert from a server that has no certificate that BoringSSL can verify.
+   * The JDK words its alerts differently.
    */
   private static final String NO_COMMON_ALGORITHM = "SSLV3_ALERT_HANDSHAKE_FAILURE";
 
-  /** How BoringSSL refuses the certificate of a server because of its key usage. */
+  /** BoringSSL's error when it rejects a server certificate because of its key usage. */
   private static final String NOT_FOR_SIGNATURES = "KEY_USAGE_BIT_INCORRECT";
 
   private final AtomicBoolean boringSsl = new AtomicBoolean(OpenSsl.isAvailable());
@@ -45,7 +46,7 @@ final class TlsLibrary {
     return boringSsl.get();
   }
 
-  /** Takes a certificate that this node presents. */
+  /** Switches to the JDK if BoringSSL does not support a certificate that this node presents. */
   void onOwnCertificate(X509Certificate own) {
     boolean[] usage = own.getKeyUsage();
     if (usage != null && !usage[DIGITAL_SIGNATURE]) {
@@ -54,7 +55,7 @@ final class TlsLibrary {
     onAuthorities(List.of(own));
   }
 
-  /** Takes the certificates of authorities that this node trusts from now on. */
+  /** Switches to the JDK if BoringSSL does not support one of the newly trusted CA certificates. */
   void onAuthorities(Collection<X509Certificate> certificates) {
     certificates.stream()
         .filter(certificate -> !boringSslVerifies(certificate.getPublicKey()))
@@ -69,9 +70,10 @@ final class TlsLibrary {
   }
 
   /**
-   * Takes the reason why a connection to a server failed.
+   * Examines why a connection to a server failed, and switches to the JDK if BoringSSL may be the
+   * cause.
    *
-   * @return whether BoringSSL can be the reason, so that another attempt may succeed
+   * @return whether BoringSSL may be the cause, in which case a retry may succeed
    */
   boolean onFailure(@Nullable Throwable failure) {
     String text = failure == null ? "" : StatusText.of(failure);

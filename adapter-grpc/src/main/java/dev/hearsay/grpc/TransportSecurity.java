@@ -4,21 +4,21 @@ package dev.hearsay.grpc;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Whether connections use TLS. */
+/** The security mode of a node's connections: plaintext or mutual TLS. */
 public sealed interface TransportSecurity {
 
-  /** No TLS. The gossip handshake is not bound to the connection. */
+  /** Plaintext without TLS. The gossip handshake is not bound to the connection. */
   record Plaintext() implements TransportSecurity {}
 
   /**
    * TLS with certificates on both sides.
    *
    * @param server the certificate that this node presents as a server
-   * @param client the certificate that it presents as a client; usually the same
-   * @param roots PEM files of the authorities that it trusts until {@link GrpcComm#replaceTrusted}
-   *     replaces them
-   * @param clientAuth how certificates of clients are verified
-   * @param versions the permitted TLS versions; at least one
+   * @param client the certificate that this node presents as a client, which is usually the same
+   * @param roots the PEM files of the CAs that this node trusts until {@link
+   *     GrpcComm#replaceTrusted} replaces them
+   * @param clientAuth how client certificates are verified
+   * @param versions the allowed TLS versions, at least one
    */
   record MutualTls(
       KeyFiles server,
@@ -28,7 +28,7 @@ public sealed interface TransportSecurity {
       List<TlsVersion> versions)
       implements TransportSecurity {
 
-    /** Copies the lists, and checks that there is a version. */
+    /** Copies the lists and checks that at least one version is allowed. */
     public MutualTls {
       roots = List.copyOf(roots);
       versions = List.copyOf(versions);
@@ -37,7 +37,10 @@ public sealed interface TransportSecurity {
       }
     }
 
-    /** One certificate for both roles, TLS 1.2 and 1.3, any client certificate. */
+    /**
+     * Returns settings that use one certificate for both roles, allow TLS 1.2 and 1.3, and accept
+     * any client certificate.
+     */
     public static MutualTls of(KeyFiles files, List<Path> roots) {
       return new MutualTls(
           files, files, roots, new ClientAuth.HashOnly(), List.of(TlsVersion.values()));
@@ -47,25 +50,26 @@ public sealed interface TransportSecurity {
   /**
    * A certificate and its private key.
    *
-   * @param certificate a PEM file with the leaf first, then intermediates
-   * @param key a PEM file with the unencrypted key, in PKCS #8, SEC 1 or PKCS #1; can be the same
-   *     file
+   * @param certificate a PEM file with the leaf certificate, followed by any intermediate
+   *     certificates
+   * @param key a PEM file with the unencrypted key in PKCS #8, SEC 1 or PKCS #1 format; it can be
+   *     the same file as the certificate
    */
   record KeyFiles(Path certificate, Path key) {}
 
-  /** How the certificates of clients are verified. */
+  /** The policy for verifying client certificates. */
   sealed interface ClientAuth {
 
     /**
-     * Any certificate is accepted, because the gossip handshake binds its hash to a verified
-     * identity. That handshake also rejects clients without a certificate.
+     * A policy that accepts any certificate, because the gossip handshake binds its hash to a
+     * verified identity. That handshake also rejects clients that have no certificate.
      */
     record HashOnly() implements ClientAuth {}
 
     /**
-     * The certificate must be issued by a trusted authority, else the TLS handshake fails.
+     * A policy that fails the TLS handshake unless the certificate was issued by a trusted CA.
      *
-     * @param clientRoots PEM files of authorities that are trusted for clients only, in addition to
+     * @param clientRoots the PEM files of CAs that are trusted for clients only, in addition to
      *     {@link MutualTls#roots()}
      */
     record Required(List<Path> clientRoots) implements ClientAuth {
@@ -90,7 +94,7 @@ public sealed interface TransportSecurity {
       this.protocol = protocol;
     }
 
-    /** The name in the Java Secure Socket Extension. */
+    /** Returns the protocol name used by the Java Secure Socket Extension (JSSE). */
     public String protocol() {
       return protocol;
     }

@@ -10,30 +10,33 @@ import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the certificates of servers whose host names contain an underscore, such as {@code
- * peer0_org1}, as Docker Compose makes them. The JDK checks all other names, and rejects these
- * whatever the certificate says.
+ * A host name verifier for servers whose names contain an underscore, such as {@code peer0_org1},
+ * which is common with Docker Compose. The JDK verifies all other names, but rejects these no
+ * matter what the certificate says.
  */
 final class UnderscoreHostName {
 
-  /** The type of DNS names in {@link X509Certificate#getSubjectAlternativeNames}. */
+  /** The type code for DNS names in {@link X509Certificate#getSubjectAlternativeNames}. */
   private static final Integer DNS_NAME = 2;
 
   private static final String ANY_LABEL = "*.";
 
   private UnderscoreHostName() {}
 
-  /** The host that a client connects to, if it is such a name, else {@code null}. */
+  /**
+   * Returns the host that a client is connecting to if its name contains an underscore, or {@code
+   * null} otherwise.
+   */
   static @Nullable String dialledBy(@Nullable SSLEngine client) {
     String host = client == null ? null : client.getPeerHost();
     return host == null || host.indexOf('_') < 0 ? null : host;
   }
 
   /**
-   * Verifies that a certificate is for {@code host}: one of its DNS names has to be equal, or have
-   * an asterisk in place of the first label. Its subject does not count.
+   * Verifies that a certificate is valid for {@code host}. One of its DNS names must match, either
+   * exactly or with a wildcard as the first label. The certificate's subject is ignored.
    *
-   * @throws CertificateException if it is for other hosts
+   * @throws CertificateException if no name matches
    */
   static void verify(String host, X509Certificate certificate) throws CertificateException {
     for (List<?> name : alternativeNames(certificate)) {

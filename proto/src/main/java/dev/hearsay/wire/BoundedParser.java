@@ -13,39 +13,45 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 
 /**
- * Parses untrusted bytes into generated protobuf classes within a memory budget. Hearsay calls
- * protobuf's parsers only through this class.
+ * A parser that turns untrusted bytes into generated protobuf classes within a memory budget.
+ * Hearsay calls protobuf's parsers only through this class.
  *
- * <p>An empty element takes two bytes on the wire and a hundred times as many on the heap. This
- * parser therefore walks the fields first, without creating them, and rejects input whose objects
+ * <p>An empty element takes two bytes on the wire but a hundred times as much on the heap. This
+ * parser therefore first walks the fields without creating objects, and rejects input whose objects
  * would need more than {@value #BUDGET_PER_BYTE} times its size plus 4 MiB. Fabric nests serialized
- * messages in byte fields; to share one budget, parse all of them with the same instance.
+ * messages in byte fields. To make them share one budget, parse all of them with the same instance.
  *
- * <p>Byte fields of a parsed message are views of the input, which must never change. Not
+ * <p>The byte fields of a parsed message are views of the input, which must never change. Not
  * thread-safe.
  */
 @InternalApi
 public final class BoundedParser {
   private static final int BUDGET_PER_BYTE = 4;
 
-  /** Admits dense but legitimate messages, such as a request for 10,000 private data entries. */
+  /**
+   * Large enough for dense but legitimate messages, such as a request for 10,000 private data
+   * entries.
+   */
   private static final long BASE_BUDGET = 4 << 20;
 
-  // Estimates in bytes. They include builders, lists, and the domain object made from a field.
+  // These estimates are in bytes. They include builders, lists and the domain object created from a
+  // field.
   private static final int MESSAGE_COST = 192;
   private static final int VALUE_COST = 96;
   private static final int UNKNOWN_FIELD_COST = 512;
   private static final int EXCEPTION_COST = 8192;
 
-  /** Long text is copied several times: while it is decoded, and into messages about it. */
+  /** Long strings are copied several times, during decoding and into messages that quote them. */
   private static final int TEXT_COST_PER_BYTE = 8;
 
   private static final int SHORT_TEXT_BYTES = 64;
 
-  /** Input up to this size cannot exceed the budget, because every field has two bytes. */
+  /**
+   * Input up to this size cannot exceed the budget, because every field takes at least two bytes.
+   */
   private static final long ALWAYS_AFFORDABLE_BYTES = 2 * BASE_BUDGET / MESSAGE_COST;
 
-  /** Protobuf's own limit. */
+  /** The same nesting limit as protobuf's. */
   private static final int MAX_DEPTH = 100;
 
   private static final int MAP_VALUE = 2;
@@ -64,16 +70,19 @@ public final class BoundedParser {
     return new BoundedParser(input, false);
   }
 
-  /** Like {@link #of}, but keeps unknown fields and charges for them. */
+  /**
+   * Creates a parser like {@link #of}, except that it keeps unknown fields and charges them to the
+   * budget.
+   */
   public static BoundedParser keepingUnknownFields(Bytes input) {
     return new BoundedParser(input, true);
   }
 
   /**
-   * Parses one message with a budget of its own, and drops unknown fields.
+   * Parses one message with its own budget, dropping unknown fields.
    *
-   * @param type the default instance of the message's class
-   * @throws InvalidProtocolBufferException as {@link #parse(Message, Bytes)} does
+   * @param type the default instance of the message class
+   * @throws InvalidProtocolBufferException in the same cases as {@link #parse(Message, Bytes)}
    */
   public static <M extends Message> M parseAlone(M type, Bytes input)
       throws InvalidProtocolBufferException {
@@ -85,16 +94,16 @@ public final class BoundedParser {
   /**
    * Parses the input or a part of it.
    *
-   * @param type the default instance of the message's class
-   * @throws TooManyFieldsException if the budget is used up
-   * @throws InvalidProtocolBufferException if the bytes are not exactly one such message
+   * @param type the default instance of the message class
+   * @throws TooManyFieldsException if the budget is exhausted
+   * @throws InvalidProtocolBufferException if the bytes are not exactly one message of this type
    */
   public <M extends Message> M parse(M type, Bytes bytes) throws InvalidProtocolBufferException {
     try {
       payFor(type, bytes);
       return build(type, bytes);
     } catch (InvalidProtocolBufferException rejected) {
-      // some callers continue after a malformed part
+      // Charge for the exception, because some callers continue after a malformed part.
       budget -= EXCEPTION_COST;
       throw rejected;
     }
@@ -107,9 +116,9 @@ public final class BoundedParser {
   }
 
   /**
-   * Charges the budget for memory that the caller allocates because of the input.
+   * Charges the budget for memory that the caller allocates as a result of the input.
    *
-   * @throws TooManyFieldsException if the budget is used up
+   * @throws TooManyFieldsException if the budget is exhausted
    */
   public void spend(long bytes) throws TooManyFieldsException {
     budget -= bytes;
@@ -131,7 +140,7 @@ public final class BoundedParser {
     int values = 0;
     while (fields.next()) {
       requireDepth(depth + fields.openGroups());
-      // protobuf copies the value of a map entry each time the entry repeats it
+      // Protobuf copies a map entry's value each time the entry repeats it.
       if (isMapEntry && fields.isLengthDelimited(MAP_VALUE) && ++values > 1) {
         throw new InvalidProtocolBufferException("a map entry has more than one value");
       }
@@ -153,7 +162,8 @@ public final class BoundedParser {
       throws InvalidProtocolBufferException {
     FieldDescriptor field = type.findFieldByNumber(current.number());
     if (field == null || field.getLiteType().getWireType() != current.wireType()) {
-      // Skipping costs nothing. Anyone who relays a message can add such fields to unsigned parts.
+      // Skipped fields are free. Anyone who relays a message can add such fields to its unsigned
+      // parts.
       spend(keepsUnknownFields ? UNKNOWN_FIELD_COST : 0);
       return;
     }
@@ -166,13 +176,13 @@ public final class BoundedParser {
           spend(
               VALUE_COST + TEXT_COST_PER_BYTE * Math.max(0L, current.length() - SHORT_TEXT_BYTES));
       case BYTE_STRING -> spend(VALUE_COST);
-      // stored in the message itself: the schema has no repeated numbers
+      // Numbers are stored in the message itself, and the schema has no repeated numeric fields.
       case INT, LONG, FLOAT, DOUBLE, BOOLEAN, ENUM -> {}
     }
   }
 
   private <M extends Message> M build(M type, Bytes bytes) throws InvalidProtocolBufferException {
-    @SuppressWarnings("unchecked") // a generated class has a parser for exactly that class
+    @SuppressWarnings("unchecked") // A generated class returns a parser for exactly that class.
     Parser<M> parser = (Parser<M>) type.getParserForType();
     CodedInputStream input = ZeroCopy.toByteString(bytes).newCodedInput();
     input.enableAliasing(true);
@@ -182,7 +192,7 @@ public final class BoundedParser {
     return message;
   }
 
-  /** The input may be valid protobuf, but parsing it would take too much memory. */
+  /** Thrown when the input may be valid protobuf, but parsing it would take too much memory. */
   public static final class TooManyFieldsException extends InvalidProtocolBufferException {
     private static final long serialVersionUID = 1L;
 

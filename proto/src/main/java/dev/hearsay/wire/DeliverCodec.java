@@ -17,10 +17,11 @@ import java.time.Instant;
 import java.util.function.UnaryOperator;
 
 /**
- * Encodes requests to orderers for blocks, and decodes their responses (orderer delivery §1, §2).
+ * A codec that encodes block requests to orderers and decodes their responses (orderer delivery §1,
+ * §2).
  *
- * <p>The few fields of {@code SeekInfo} and {@code DeliverResponse} are written and read here one
- * by one, since the bytes of a block must stay as they were received. Stateless.
+ * <p>The few fields of {@code SeekInfo} and {@code DeliverResponse} are written and read by hand,
+ * because a block's bytes must be preserved exactly as received. Stateless.
  */
 @InternalApi
 public final class DeliverCodec {
@@ -28,22 +29,27 @@ public final class DeliverCodec {
   /** The type of an envelope that contains a {@code SeekInfo}. */
   private static final int DELIVER_SEEK_INFO = 5;
 
-  /** Fields of {@code SeekInfo}. The others keep their defaults: wait for blocks, be strict. */
+  /**
+   * The field numbers of {@code SeekInfo}. The other fields keep their defaults, which are to wait
+   * for blocks and to use strict error handling.
+   */
   private static final int START = 1;
 
   private static final int STOP = 2;
   private static final int CONTENT_TYPE = 5;
   private static final long HEADER_WITH_SIG = 1;
 
-  /** The field of a {@code SeekPosition} with a number, and that of the number within. */
+  /**
+   * The {@code SeekPosition} field that specifies a block, and the block number field nested in it.
+   */
   private static final int SPECIFIED = 3;
 
   private static final int NUMBER = 1;
 
-  /** The greatest number, since numbers are unsigned. */
+  /** The largest possible block number, because block numbers are unsigned. */
   private static final long NO_END = -1;
 
-  /** Fields of {@code DeliverResponse}. */
+  /** The field numbers of {@code DeliverResponse}. */
   private static final int STATUS = 1;
 
   private static final int BLOCK = 2;
@@ -51,19 +57,19 @@ public final class DeliverCodec {
   private DeliverCodec() {}
 
   /**
-   * Who sends requests.
+   * The sender of requests.
    *
-   * @param identity of this node
-   * @param tlsHash the hash of the certificate that this node presents on connections to orderers;
-   *     empty without TLS
-   * @param sign signs with the key of the identity
+   * @param identity the identity of this node
+   * @param tlsHash the hash of the certificate that this node presents to orderers, or empty
+   *     without TLS
+   * @param sign a function that signs with the identity's key
    */
   public record Sender(PeerIdentity identity, Bytes tlsHash, UnaryOperator<Bytes> sign) {}
 
   /**
-   * Encodes and signs a request. Orderers refuse one that is 15 minutes old.
+   * Encodes and signs a request. Orderers reject requests that are more than 15 minutes old.
    *
-   * @param now the time of this node
+   * @param now the current time on this node
    * @param nonce random bytes
    */
   public static Bytes encode(DeliverRequest request, Sender sender, Instant now, Bytes nonce) {
@@ -103,25 +109,25 @@ public final class DeliverCodec {
     return Field.newBuilder().addVarint(value).build();
   }
 
-  /** What an orderer answers. */
+  /** A response from an orderer. */
   public sealed interface Response {
 
-    /** The next block, serialized; not verified. */
+    /** The next block, serialized and not yet verified. */
     record Block(Bytes block) implements Response {}
 
-    /** The end of the delivery, with one of the numbers of {@code common.Status}. */
+    /** The end of the delivery, with a {@code common.Status} code. */
     record Status(int code) implements Response {}
   }
 
   /**
-   * Decodes a response from an array that must never change afterwards.
+   * Decodes a response from an array, which must not be modified afterward.
    *
    * @return the response, or {@link DecodeFailure#MALFORMED}
    */
   public static Decoded<Response> decode(byte[] bytes) {
     Bytes response = Bytes.wrap(bytes);
     ProtobufFields fields = new ProtobufFields(response);
-    // the two fields are alternatives, and the last one wins
+    // The two fields are alternatives, and the last one wins.
     int last = 0;
     while (fields.next()) {
       if (fields.isVarint(STATUS) || fields.isLengthDelimited(BLOCK)) {

@@ -14,32 +14,35 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * Encodes and decodes envelopes for transports, without copying payloads: an envelope is written
- * from the arrays that hold its parts, and the parts of a parsed envelope are views of the received
- * array.
+ * A codec that encodes and decodes envelopes for transports without copying payloads. An envelope
+ * is written directly from the arrays that hold its parts, and the parts of a parsed envelope are
+ * views of the received array.
  *
- * <p>Stateless. Transports limit the size of a message before they call {@link #parse(byte[])}.
+ * <p>Stateless. Transports must limit the size of a message before they call {@link
+ * #parse(byte[])}.
  */
 @InternalApi
 public final class EnvelopeCodec {
 
-  /** Holds tags and lengths; byte fields larger than this are written directly. */
+  /** The size of the buffer for tags and lengths. Larger byte fields are written directly. */
   private static final int BUFFER_BYTES = 64;
 
-  /** More than the tags and lengths of an envelope without unknown or repeated fields. */
+  /**
+   * An upper bound for the tags and lengths of an envelope that has no unknown or repeated fields.
+   */
   private static final int MAX_FRAMING_BYTES = 64;
 
   private EnvelopeCodec() {}
 
-  /** The exact number of bytes that {@link #write} writes. */
+  /** Returns the exact number of bytes that {@link #write} writes. */
   public static int size(Envelope envelope) {
     return toProto(envelope).getSerializedSize();
   }
 
   /**
-   * Writes {@code envelope}. Neither flushes nor closes {@code out}.
+   * Writes {@code envelope} without flushing or closing {@code out}.
    *
-   * @throws IOException if {@code out} does
+   * @throws IOException if writing to {@code out} fails
    */
   public static void write(Envelope envelope, OutputStream out) throws IOException {
     CodedOutputStream coded = CodedOutputStream.newInstance(out, BUFFER_BYTES);
@@ -47,16 +50,16 @@ public final class EnvelopeCodec {
     coded.flush();
   }
 
-  /** The encoded envelope in a new array. */
+  /** Returns the encoded envelope in a new array. */
   public static byte[] toArray(Envelope envelope) {
     return toProto(envelope).toByteArray();
   }
 
   /**
-   * Parses an envelope from an array that must never change afterwards. An envelope without a
-   * payload is valid here; decoding its message fails.
+   * Parses an envelope from an array, which must not be modified afterward. An envelope without a
+   * payload is accepted here, but decoding its message fails.
    *
-   * @return the envelope, {@link DecodeFailure#MALFORMED}, or {@link DecodeFailure#TOO_MANY_PARTS}
+   * @return the envelope, {@link DecodeFailure#MALFORMED} or {@link DecodeFailure#TOO_MANY_PARTS}
    */
   public static Decoded<Envelope> parse(byte[] bytes) {
     return parse(Bytes.wrap(bytes));
@@ -67,7 +70,8 @@ public final class EnvelopeCodec {
       var wire =
           BoundedParser.parseAlone(dev.hearsay.wire.gossip.Envelope.getDefaultInstance(), bytes);
       Envelope envelope = fromProto(wire);
-      // Queues count an envelope's weight, so it must not keep a much larger array alive.
+      // Queues account for an envelope by its weight, so it must not keep a much larger array
+      // alive.
       boolean isPadded = bytes.length() - envelope.weight() > MAX_FRAMING_BYTES;
       return new Decoded.Value<>(isPadded ? envelope.compact() : envelope);
     } catch (InvalidProtocolBufferException e) {

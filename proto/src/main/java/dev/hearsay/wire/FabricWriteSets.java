@@ -18,17 +18,23 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The writes of transactions as Fabric's ledgers have them: those of private data in a {@code
- * KVRWSet}, and their hashes in the transaction of the block. The constants are the numbers of
- * their fields.
+ * A reader for transaction write sets in Fabric's ledger format. Private data writes are stored in
+ * a {@code KVRWSet}, and their hashes are stored in the block's transaction. The constants are
+ * protobuf field numbers.
  */
 public final class FabricWriteSets implements WriteSets {
   private static final int HASH_BYTES = 32;
 
-  /** Far longer than the name of any chaincode or collection, which Fabric uses in file names. */
+  /**
+   * Far longer than any real chaincode or collection name, because Fabric uses these names in file
+   * names.
+   */
   private static final int MAX_NAME_BYTES = 1024;
 
-  /** From the {@code Transaction} to its results, a {@code TxReadWriteSet}. */
+  /**
+   * The path of field numbers from a {@code Transaction} to its results, which are a {@code
+   * TxReadWriteSet}.
+   */
   private static final int[] TRANSACTION_TO_RESULTS = {
     1, // actions
     2, // payload, a ChaincodeActionPayload
@@ -47,10 +53,10 @@ public final class FabricWriteSets implements WriteSets {
   private static final int KEY_HASH = 1;
   private static final int IS_PURGE = 4;
 
-  /** In a {@code KVRWSet}. */
+  /** A field of {@code KVRWSet}. */
   private static final int WRITES = 3;
 
-  /** In a {@code KVWrite}. */
+  /** A field of {@code KVWrite}. */
   private static final int KEY = 1;
 
   private record Collection(Bytes namespace, Bytes name) {
@@ -80,7 +86,10 @@ public final class FabricWriteSets implements WriteSets {
     }
   }
 
-  /** Empty if this is another kind of transaction, or malformed. */
+  /**
+   * Returns the results of an endorser transaction, or empty bytes if the transaction is malformed
+   * or of another type.
+   */
   private static Bytes results(Bytes envelope) {
     Bytes found =
         Transaction.read(envelope)
@@ -130,7 +139,9 @@ public final class FabricWriteSets implements WriteSets {
         });
   }
 
-  /** Visits the values of a repeated field, except those that are too short to contain a hash. */
+  /**
+   * Visits the values of a repeated field, skipping values that are too short to contain a hash.
+   */
   private static void forEachWithHash(Bytes message, int number, Consumer<Bytes> action) {
     ProtobufFields fields = new ProtobufFields(message);
     while (fields.next(number)) {

@@ -9,13 +9,13 @@ import java.security.Provider;
 import java.util.function.Supplier;
 
 /**
- * A hash function over concatenated byte strings. PKI-IDs and blocks have SHA-256 in Fabric, and
- * another one in forks of it. Where the protocol itself hashes, such as in the MAC of a channel, it
- * is always SHA-256. Thread-safe.
+ * A hash function over concatenated byte strings. Fabric uses SHA-256 for PKI-IDs and blocks, but
+ * its forks may use another function. Hashes defined by the gossip protocol itself, such as the
+ * channel MAC, always use SHA-256. Thread-safe.
  */
 public final class HashFunction {
 
-  /** The hash function of every Fabric network. */
+  /** SHA-256, the hash function that every Fabric network uses. */
   public static final HashFunction SHA256 = of("SHA-256");
 
   private final String name;
@@ -27,10 +27,11 @@ public final class HashFunction {
   }
 
   /**
-   * A hash function of Java itself.
+   * Returns a hash function that is built into Java.
    *
-   * @param algorithm its name in the Java Cryptography Architecture, such as {@code SHA3-256}
-   * @throws IllegalArgumentException if there is none with this name
+   * @param algorithm the function's name in the Java Cryptography Architecture, such as {@code
+   *     SHA3-256}
+   * @throws IllegalArgumentException if there is no function with this name
    */
   public static HashFunction of(String algorithm) {
     return tested(
@@ -44,7 +45,7 @@ public final class HashFunction {
         });
   }
 
-  /** Likewise, but of a library. */
+  /** Returns a hash function from the given security provider. */
   public static HashFunction of(String algorithm, Provider library) {
     return tested(
         algorithm,
@@ -63,12 +64,12 @@ public final class HashFunction {
     return new HashFunction(algorithm, digests);
   }
 
-  /** The name as the configuration of a channel has it, such as {@code SHA3_256}. */
+  /** Returns the name in the form used in channel configurations, such as {@code SHA3_256}. */
   public String name() {
     return name;
   }
 
-  /** The hash of the concatenation of {@code parts}. */
+  /** Returns the hash of the concatenation of {@code parts}. */
   public Bytes hash(Bytes... parts) {
     MessageDigest digest = digests.get();
     for (Bytes part : parts) {

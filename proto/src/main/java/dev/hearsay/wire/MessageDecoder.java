@@ -39,11 +39,11 @@ import dev.hearsay.wire.gossip.RemoteStateResponse;
 import dev.hearsay.wire.gossip.StateInfo;
 
 /**
- * Converts a parsed protobuf message to the domain's {@link GossipMessage}. A message without a
- * mandatory part is a named failure.
+ * A converter from parsed protobuf messages to the domain's {@link GossipMessage}. If a required
+ * part is missing, the result is a failure that identifies the part.
  *
- * <p>Protobuf does not distinguish an empty byte field from an absent one, so an empty PKI-ID
- * counts as missing.
+ * <p>Protobuf does not distinguish an empty byte field from an absent one, so an empty PKI-ID is
+ * treated as missing.
  */
 final class MessageDecoder {
 
@@ -66,7 +66,7 @@ final class MessageDecoder {
         : new ChannelId(ZeroCopy.toBytes(message.getChannel()));
   }
 
-  /** A tag of a newer version of the protocol becomes {@link Tag#UNDEFINED}. */
+  /** Converts a tag. An unknown tag from a newer protocol version becomes {@link Tag#UNDEFINED}. */
   private static Tag tag(dev.hearsay.wire.gossip.GossipMessage.Tag tag) {
     return switch (tag) {
       case UNDEFINED, UNRECOGNIZED -> Tag.UNDEFINED;
@@ -187,7 +187,10 @@ final class MessageDecoder {
 
   // ---- pull
 
-  /** A type of a newer version of the protocol becomes {@link PullType#UNDEFINED}. */
+  /**
+   * Converts a pull type. An unknown type from a newer protocol version becomes {@link
+   * PullType#UNDEFINED}.
+   */
   private static PullType pullType(PullMsgType type) {
     return switch (type) {
       case UNDEFINED, UNRECOGNIZED -> PullType.UNDEFINED;

@@ -39,8 +39,8 @@ import dev.hearsay.wire.gossip.StateInfoPullRequest;
 import dev.hearsay.wire.gossip.StateInfoSnapshot;
 
 /**
- * Converts a {@link GossipMessage} of the domain to its protobuf message. Mandatory parts are
- * always set, even if all their fields are zero: receivers reject a message without them.
+ * A converter from the domain's {@link GossipMessage} to protobuf messages. Required parts are
+ * always set, even if all their fields are zero, because receivers reject a message without them.
  */
 final class MessageEncoder {
 
@@ -49,7 +49,7 @@ final class MessageEncoder {
   /**
    * Encodes {@code message}.
    *
-   * @throws IllegalArgumentException if it lacks a PKI-ID
+   * @throws IllegalArgumentException if a required PKI-ID is missing
    */
   static dev.hearsay.wire.gossip.GossipMessage encode(GossipMessage message) {
     var wire =
@@ -265,7 +265,7 @@ final class MessageEncoder {
         .build();
   }
 
-  // ---- acknowledgements and private data
+  // ---- acknowledgments and private data
 
   private static Acknowledgement acknowledgement(Content.Acknowledgement acknowledgement) {
     return Acknowledgement.newBuilder().setError(acknowledgement.error()).build();

@@ -13,20 +13,20 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
 
 /**
- * Encodes and decodes gossip messages as Fabric does, with the classes that protobuf generates from
- * the schema.
+ * A codec that encodes and decodes gossip messages the way Fabric does, using the protobuf classes
+ * generated from the schema.
  *
- * <p>Decoding copies no byte field: each is a view of the received bytes. Unknown fields are not
- * parsed, but remain in the bytes of the envelope. The codec rejects malformed bytes, text that is
- * not UTF-8, messages without a mandatory part, and messages that exceed the memory budget of the
- * {@link BoundedParser}.
+ * <p>Decoding does not copy byte fields; each is a view of the received bytes. Unknown fields are
+ * not parsed, but are preserved in the envelope's bytes. The codec rejects malformed bytes, strings
+ * that are not UTF-8, messages that are missing a required part, and messages that exceed the
+ * memory budget of the {@link BoundedParser}.
  */
 public final class ProtobufCodec implements MessageCodec {
 
   /**
-   * The largest number of known fields in one message, including those of nested messages. A
-   * membership response of 40,000 peers stays below it. The memory budget allows fewer in a small
-   * message.
+   * The maximum number of known fields in one message, including the fields of nested messages. A
+   * membership response that lists 40,000 peers stays below this limit. For small messages, the
+   * memory budget imposes a lower limit.
    */
   public static final int MAX_PARTS = 1 << 18;
 
@@ -86,7 +86,7 @@ public final class ProtobufCodec implements MessageCodec {
     return Bytes.wrap(EnvelopeCodec.toArray(envelope));
   }
 
-  /** Converts the exception from parsing {@code what} to a named failure. */
+  /** Converts an exception from parsing {@code what} to the corresponding decode failure. */
   static <T> Decoded<T> rejection(String what, InvalidProtocolBufferException cause) {
     return cause instanceof BoundedParser.TooManyFieldsException
         ? failed(DecodeFailure.TOO_MANY_PARTS, what + ": " + cause.getMessage())

@@ -6,13 +6,16 @@ import dev.hearsay.domain.id.Bytes;
 import java.util.Optional;
 
 /**
- * A cursor over the fields of a serialized protobuf message. Unlike a generated class, it allocates
- * nothing for the fields that it passes and throws nothing for malformed bytes, so its cost does
- * not depend on what a sender put into the message.
+ * A cursor over the fields of a serialized protobuf message. Unlike a generated class, it does not
+ * allocate memory for the fields that it skips and does not throw on malformed bytes, so its cost
+ * does not depend on what the sender put in the message.
  */
 final class ProtobufFields {
 
-  /** The number of a group and of every field inside it. No schema of Fabric uses groups. */
+  /**
+   * The field number reported for a group and every field inside it. Fabric's schemas do not use
+   * groups.
+   */
   private static final int IN_GROUP = 0;
 
   private final Bytes message;
@@ -25,7 +28,7 @@ final class ProtobufFields {
   private int number;
   private int wireType;
 
-  /** The value of the current field if it is a varint, or its length if it has one. */
+  /** The current field's value if it is a varint, or its length if it is length-delimited. */
   private long varint;
 
   /** Creates a cursor that is positioned before the first field. */
@@ -35,10 +38,10 @@ final class ProtobufFields {
   }
 
   /**
-   * Returns the value of a length-delimited field that is not repeated. As in protobuf, the last
-   * occurrence wins. Fields after a malformed one are ignored.
+   * Returns the value of a non-repeated, length-delimited field. As in protobuf, the last
+   * occurrence wins. Fields that follow a malformed field are ignored.
    *
-   * @return empty if the message has no such field
+   * @return the value, or empty bytes if the field is absent
    */
   static Bytes value(Bytes message, int number) {
     ProtobufFields fields = new ProtobufFields(message);
@@ -52,10 +55,11 @@ final class ProtobufFields {
   }
 
   /**
-   * Returns the value of a length-delimited field in a nested message, in the same way as {@link
-   * #value(Bytes, int)}. As in protobuf, several occurrences of the nested message are merged.
+   * Returns the value of a length-delimited field in a nested message, following the rules of
+   * {@link #value(Bytes, int)}. As in protobuf, multiple occurrences of the nested message are
+   * merged.
    *
-   * @return empty if the message or the nested message is malformed
+   * @return the value, or empty if the outer or the nested message is malformed
    */
   static Optional<Bytes> nestedValue(Bytes message, int outerNumber, int number) {
     ProtobufFields outer = new ProtobufFields(message);
@@ -75,7 +79,10 @@ final class ProtobufFields {
         : Optional.of(message.slice(end - length, length));
   }
 
-  /** Returns the value of a varint field, in the same way as {@link #value(Bytes, int)}; or 0. */
+  /**
+   * Returns the value of a varint field, following the rules of {@link #value(Bytes, int)}, or 0 if
+   * the field is absent.
+   */
   static long varint(Bytes message, int number) {
     ProtobufFields fields = new ProtobufFields(message);
     long last = 0;
@@ -87,11 +94,13 @@ final class ProtobufFields {
     return last;
   }
 
-  /** Whether the bytes are a sequence of complete fields. Nested messages are not examined. */
+  /**
+   * Returns whether the bytes are a sequence of complete fields. Nested messages are not examined.
+   */
   static boolean isWellFormed(Bytes message) {
     ProtobufFields fields = new ProtobufFields(message);
     while (fields.next()) {
-      // only the end matters
+      // Skip to the end; only the final state matters.
     }
     return !fields.malformed;
   }
@@ -125,7 +134,9 @@ final class ProtobufFields {
     return !malformed;
   }
 
-  /** Moves to the next length-delimited field that has this number; false if there is none. */
+  /**
+   * Moves to the next length-delimited field with the given number. Returns false if there is none.
+   */
   boolean next(int wanted) {
     while (next()) {
       if (isLengthDelimited(wanted)) {
@@ -156,57 +167,62 @@ final class ProtobufFields {
     }
   }
 
-  /** Whether {@link #next} stopped at a malformed field and not at the end of the message. */
+  /**
+   * Returns whether {@link #next} stopped at a malformed field rather than at the end of the
+   * message.
+   */
   boolean isMalformed() {
     return malformed;
   }
 
-  /** The number of the current field; 0 for a group and its contents. */
+  /** Returns the current field's number, or 0 for a group and its contents. */
   int number() {
     return number;
   }
 
-  /** The number of groups that have begun and not ended. */
+  /** Returns the number of groups that have been opened but not closed. */
   int openGroups() {
     return openGroups;
   }
 
-  /** The wire type of the current field: a constant of {@link WireFormat}. */
+  /** Returns the current field's wire type as a {@link WireFormat} constant. */
   int wireType() {
     return wireType;
   }
 
-  /** Whether the current field is a message, string, or byte string with this number. */
+  /**
+   * Returns whether the current field is a message, string or byte string with the given number.
+   */
   boolean isLengthDelimited(int wanted) {
     return number == wanted && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED;
   }
 
-  /** Whether the current field is a varint with this number. */
+  /** Returns whether the current field is a varint with the given number. */
   boolean isVarint(int wanted) {
     return number == wanted && wireType == WireFormat.WIRETYPE_VARINT;
   }
 
-  /** The value of the current field, which must be a varint. */
+  /** Returns the value of the current field, which must be a varint. */
   long varint() {
     return varint;
   }
 
-  /** The length of the current field's value, which must be length-delimited. */
+  /** Returns the length of the current field, which must be length-delimited. */
   int length() {
     return (int) varint;
   }
 
-  /** A view of the current field's value, which must be length-delimited. */
+  /** Returns a view of the value of the current field, which must be length-delimited. */
   Bytes value() {
     return message.slice(end - length(), length());
   }
 
-  /** The offset of the current field's tag in the message. */
+  /** Returns the offset of the current field's tag in the message. */
   int begin() {
     return begin;
   }
 
-  /** The offset at which the next field begins. */
+  /** Returns the offset at which the next field begins. */
   int end() {
     return end;
   }

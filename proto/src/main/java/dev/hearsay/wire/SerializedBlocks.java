@@ -11,13 +11,15 @@ import dev.hearsay.wire.common.OrdererBlockMetadata;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the outer structure of blocks. Transactions and metadata stay views of the input. */
+/**
+ * A parser for the outer structure of blocks. Transactions and metadata remain views of the input.
+ */
 @InternalApi
 public final class SerializedBlocks {
 
   /**
-   * What callers allocate to examine a transaction. A real transaction pays for this by its size,
-   * because it contains its creator's certificate.
+   * The memory that callers allocate to examine one transaction. A real transaction is large enough
+   * to cover this cost, because it contains its creator's certificate.
    */
   private static final long TRANSACTION_COST = 768;
 
@@ -39,26 +41,31 @@ public final class SerializedBlocks {
   /**
    * Returns the serialized transactions of a block.
    *
-   * @throws InvalidProtocolBufferException as {@link #parse} does
+   * @throws InvalidProtocolBufferException in the same cases as {@link #parse}
    */
   public static List<Bytes> transactions(Bytes serialized) throws InvalidProtocolBufferException {
     return ZeroCopy.toBytes(parse(serialized).getData().getDataList());
   }
 
-  /** The first transaction of a block that has one; empty if it is malformed. */
+  /**
+   * Returns the first transaction of a non-empty block, or empty if that transaction is malformed.
+   */
   public static Optional<Transaction> firstTransaction(Block block) {
     return Transaction.read(ZeroCopy.toBytes(block.getData().getData(0)));
   }
 
-  /** The first metadata entry: the signatures of the orderers, and the value that they signed. */
+  /**
+   * Returns the first metadata entry, which holds the orderers' signatures and the value that they
+   * signed.
+   */
   public static Metadata signatures(Block block) throws InvalidProtocolBufferException {
     return BoundedParser.parseAlone(
         Metadata.getDefaultInstance(), ZeroCopy.toBytes(block.getMetadata().getMetadata(0)));
   }
 
   /**
-   * The number of the last configuration block, unsigned, as the orderers signed it; 0 if the
-   * signed value is in another format, as in old networks.
+   * Returns the number of the latest configuration block (unsigned), as signed by the orderers.
+   * Returns 0 if the signed value has another format, as it does in old networks.
    */
   public static long lastConfiguration(Metadata signatures) {
     try {
@@ -72,9 +79,10 @@ public final class SerializedBlocks {
   }
 
   /**
-   * Summarizes a parsed block; empty if it has no header, metadata or readable transaction.
+   * Summarizes a parsed block, or returns empty if it has no header, no metadata or no readable
+   * transaction.
    *
-   * @throws InvalidProtocolBufferException if its signatures are malformed
+   * @throws InvalidProtocolBufferException if the block's signatures are malformed
    */
   public static Optional<BlockSummary> summarize(Block block)
       throws InvalidProtocolBufferException {

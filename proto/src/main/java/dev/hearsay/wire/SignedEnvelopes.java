@@ -12,14 +12,14 @@ import dev.hearsay.wire.common.Payload;
 import dev.hearsay.wire.common.SignatureHeader;
 import java.util.function.UnaryOperator;
 
-/** Encodes signed transactions, and requests to orderers, which have the same form. */
+/** An encoder for signed transactions and for requests to orderers, which have the same format. */
 @InternalApi
 public final class SignedEnvelopes {
 
   private SignedEnvelopes() {}
 
   /**
-   * Encodes who signs.
+   * Encodes the signature header, which identifies the signer.
    *
    * @param nonce random bytes
    */
@@ -32,10 +32,10 @@ public final class SignedEnvelopes {
   }
 
   /**
-   * Creates an envelope whose signature is over the headers and the data.
+   * Creates an envelope whose signature covers the headers and the data.
    *
-   * @param signer as {@link #signatureHeader} encodes it
-   * @param sign signs with the key of the signer
+   * @param signer the header created by {@link #signatureHeader}
+   * @param sign a function that signs with the signer's key
    */
   public static Envelope create(
       ChannelHeader channel, ByteString signer, ByteString data, UnaryOperator<Bytes> sign) {

@@ -13,13 +13,14 @@ import dev.hearsay.wire.common.Payload;
 import java.util.Optional;
 
 /**
- * A view of a transaction: an {@code Envelope} with its {@code Payload} and headers.
+ * A view of a transaction, which is an {@code Envelope} with its {@code Payload} and headers.
  *
  * <p>Any client of a channel can put any number of fields into a transaction, and orderers sign the
- * block regardless. Rejecting such a block would halt the ledger, so transactions do not go through
- * the {@link BoundedParser}. This class reads the fields in place, in constant memory.
+ * block regardless. Rejecting such a block would stall the ledger, so transactions do not go
+ * through the {@link BoundedParser}. Instead, this class reads the fields in place, in constant
+ * memory.
  *
- * @param payload the signed bytes: headers and data
+ * @param payload the signed bytes, which consist of the headers and the data
  * @param signature the creator's signature
  * @param channelHeader a serialized {@code ChannelHeader}
  * @param signatureHeader a serialized {@code SignatureHeader}
@@ -34,10 +35,13 @@ public record Transaction(
   /** The type of a transaction that requests a configuration update. */
   public static final int CONFIG_UPDATE = 2;
 
-  /** The type of a transaction that contains the results of a chaincode. */
+  /** The type of a transaction that contains the results of a chaincode invocation. */
   public static final int ENDORSER_TRANSACTION = 3;
 
-  /** Reads a serialized envelope; empty if it, its payload, or a header is malformed. */
+  /**
+   * Reads a serialized envelope, or returns empty if the envelope, its payload or a header is
+   * malformed.
+   */
   public static Optional<Transaction> read(Bytes envelope) {
     return ProtobufFields.isWellFormed(envelope)
         ? read(
@@ -46,7 +50,10 @@ public record Transaction(
         : Optional.empty();
   }
 
-  /** Reads the two fields of an envelope; empty if the payload or a header is malformed. */
+  /**
+   * Reads a transaction from the two fields of its envelope, or returns empty if the payload or a
+   * header is malformed.
+   */
   public static Optional<Transaction> read(Bytes payload, Bytes signature) {
     return header(payload, Header.CHANNEL_HEADER_FIELD_NUMBER)
         .filter(ProtobufFields::isWellFormed)
@@ -60,9 +67,9 @@ public record Transaction(
   }
 
   /**
-   * Whether an envelope has a payload and a signature, and is encoded as Fabric encodes it. The
-   * data hash of a block covers the concatenated envelopes, so only this check fixes where one
-   * transaction ends and the next begins.
+   * Returns whether an envelope has a payload and a signature, and is encoded the way Fabric
+   * encodes it. A block's data hash covers the concatenated envelopes, so this check is the only
+   * thing that pins down where one transaction ends and the next begins.
    */
   public static boolean isCanonical(Bytes envelope) {
     ProtobufFields fields = new ProtobufFields(envelope);
@@ -70,7 +77,7 @@ public record Transaction(
         || !isNextCanonical(fields, Envelope.SIGNATURE_FIELD_NUMBER)) {
       return false;
     }
-    // Fabric keeps unknown fields and writes them last
+    // Fabric keeps unknown fields and writes them last.
     while (fields.next()) {
       if (fields.isLengthDelimited(Envelope.PAYLOAD_FIELD_NUMBER)
           || fields.isLengthDelimited(Envelope.SIGNATURE_FIELD_NUMBER)) {
@@ -80,7 +87,10 @@ public record Transaction(
     return !fields.isMalformed();
   }
 
-  /** Whether the next field has this number, a value, and the shortest possible encoding. */
+  /**
+   * Returns whether the next field has the given number, a non-empty value and the shortest
+   * possible encoding.
+   */
   private static boolean isNextCanonical(ProtobufFields fields, int number) {
     return fields.next()
         && fields.isLengthDelimited(number)
@@ -89,33 +99,36 @@ public record Transaction(
             == CodedOutputStream.computeUInt32Size(number, fields.length()) + fields.length();
   }
 
-  /** The content, whose format depends on the {@link #type}. */
+  /** Returns the transaction's data, whose format depends on the {@link #type}. */
   public Bytes data() {
     return ProtobufFields.value(payload, Payload.DATA_FIELD_NUMBER);
   }
 
-  /** The type, such as {@link #CONFIG}. */
+  /** Returns the transaction type, such as {@link #CONFIG}. */
   public int type() {
     return (int) ProtobufFields.varint(channelHeader, ChannelHeader.TYPE_FIELD_NUMBER);
   }
 
-  /** The channel; not checked. */
+  /** Returns the channel, without validating it. */
   public ChannelId channel() {
     return new ChannelId(
         ProtobufFields.value(channelHeader, ChannelHeader.CHANNEL_ID_FIELD_NUMBER));
   }
 
-  /** The transaction ID in UTF-8; not checked. */
+  /** Returns the transaction ID as UTF-8 bytes, without validating it. */
   public Bytes id() {
     return ProtobufFields.value(channelHeader, ChannelHeader.TX_ID_FIELD_NUMBER);
   }
 
-  /** The epoch, which is 0 in a valid transaction. */
+  /** Returns the epoch, which is 0 in a valid transaction. */
   public long epoch() {
     return ProtobufFields.varint(channelHeader, ChannelHeader.EPOCH_FIELD_NUMBER);
   }
 
-  /** The creation time according to the creator, in Unix seconds; empty if there is none. */
+  /**
+   * Returns the creation time claimed by the creator, in Unix seconds, or empty if there is no
+   * timestamp.
+   */
   public Optional<Long> creationSeconds() {
     Bytes timestamp = ProtobufFields.value(channelHeader, ChannelHeader.TIMESTAMP_FIELD_NUMBER);
     return timestamp.isEmpty()

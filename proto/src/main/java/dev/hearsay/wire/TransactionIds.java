@@ -6,18 +6,18 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.util.List;
 
-/** Reads the IDs of the transactions in a block. */
+/** A reader for the transaction IDs in a block. */
 @InternalApi
 public final class TransactionIds {
 
-  /** The ID of a valid transaction is a hash in hexadecimal, usually of 64 characters. */
+  /** A generous limit. A valid transaction ID is a hexadecimal hash, usually 64 characters long. */
   private static final int MAX_ID_BYTES = 1024;
 
   private TransactionIds() {}
 
   /**
-   * The IDs in the order of the transactions. Empty text stands for a transaction that has none or
-   * is malformed, and the list is empty if the bytes are not a block.
+   * Returns the IDs in transaction order. A transaction that is malformed or has no ID yields an
+   * empty string. The list is empty if the bytes are not a block.
    */
   public static List<String> in(Bytes block) {
     try {

@@ -6,15 +6,15 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.util.List;
 
-/** Reads the contents of the transactions in a block. */
+/** A reader for the contents of the transactions in a block. */
 @InternalApi
 public final class TransactionPayloads {
 
   private TransactionPayloads() {}
 
   /**
-   * The data of each transaction, without its header. Empty bytes stand for a transaction that is
-   * malformed, and the list is empty if the bytes are not a block.
+   * Returns the data of each transaction, without its header. A malformed transaction yields empty
+   * bytes. The list is empty if the bytes are not a block.
    */
   public static List<Bytes> in(Bytes block) {
     try {

@@ -12,15 +12,15 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Conversions between the domain's {@link Bytes} and protobuf's {@link ByteString} that do not
- * copy: both become views of the same array, which must never change.
+ * Zero-copy conversions between the domain's {@link Bytes} and protobuf's {@link ByteString}. The
+ * argument and the result are views of the same array, which must never change.
  */
 @InternalApi
 public final class ZeroCopy {
 
   private ZeroCopy() {}
 
-  /** A view of {@code bytes}. */
+  /** Returns a view of {@code bytes}. */
   public static ByteString toByteString(Bytes bytes) {
     return bytes.isEmpty() ? ByteString.EMPTY : bytes.read(UnsafeByteOperations::unsafeWrap);
   }
@@ -30,8 +30,8 @@ public final class ZeroCopy {
   }
 
   /**
-   * A view of {@code string}. Copies if the string is not backed by one array; those from a {@link
-   * BoundedParser} always are.
+   * Returns a view of {@code string}, or a copy if the string is not backed by a single array.
+   * Strings from a {@link BoundedParser} are never copied.
    */
   public static Bytes toBytes(ByteString string) {
     if (string.isEmpty()) {
@@ -47,12 +47,13 @@ public final class ZeroCopy {
   }
 
   static List<Bytes> toBytes(List<ByteString> list) {
-    // a stream would cost more than all the rest of an element that has such an empty list
+    // For an element with an empty list, creating a stream would cost more than all the other work.
     return list.isEmpty() ? List.of() : list.stream().map(ZeroCopy::toBytes).toList();
   }
 
   /**
-   * Receives the array behind a byte string. Ignores chunks that are only valid during the call.
+   * An output that captures the array backing a byte string. It ignores chunks that are valid only
+   * during the call.
    */
   private static final class BackingArray extends ByteOutput {
     private Bytes view = Bytes.EMPTY;

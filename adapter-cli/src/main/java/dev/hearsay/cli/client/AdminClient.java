@@ -42,16 +42,18 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests to the {@link AdminServer} of a running node. */
+/** A client for the {@link AdminServer} of a running node. */
 public final class AdminClient implements AutoCloseable {
   private static final String DATA = "data: ";
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
-  /** A block waits until the node can take it. */
+  /**
+   * Longer than a query's timeout, because publishing waits until the node can accept the block.
+   */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
-  /** More than the time after which nodes end a stream of events. */
+  /** Longer than the time after which a node closes an event stream. */
   private static final Duration STREAM_TIMEOUT = Duration.ofMinutes(2);
 
   private final Duration queryTimeout;
@@ -59,17 +61,23 @@ public final class AdminClient implements AutoCloseable {
   private final String scheme;
   private final HttpClient http;
 
-  /** A client of the node with this {@code hearsay.adminAddress}. */
+  /** Creates a client for the node that has this {@code hearsay.adminAddress}. */
   public AdminClient(Endpoint node) {
     this(node, QUERY_TIMEOUT);
   }
 
-  /** A client that waits so long for a part of the state, and once more for the end of it. */
+  /**
+   * Creates a client with the given query timeout, which applies separately to the response headers
+   * and the response body.
+   */
   AdminClient(Endpoint node, Duration queryTimeout) {
     this(node, "http", HttpClient.newBuilder().sslContext(withoutAuthorities()), queryTimeout);
   }
 
-  /** For connections without TLS: otherwise, the JDK would read all authorities that it trusts. */
+  /**
+   * Returns an empty TLS context for plaintext connections. Without it, the JDK would load all of
+   * its trusted CAs.
+   */
   private static SSLContext withoutAuthorities() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
@@ -80,7 +88,7 @@ public final class AdminClient implements AutoCloseable {
     }
   }
 
-  /** A client of a node that serves its admin interface with TLS. */
+  /** Creates a client for a node that serves its admin API over TLS. */
   public AdminClient(Endpoint node, SSLContext tls) {
     this(node, "https", HttpClient.newBuilder().sslContext(tls), QUERY_TIMEOUT);
   }
@@ -94,19 +102,19 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
-   * Reads a part of the node's state.
+   * Reads part of the node's state.
    *
-   * @param path the path of the resource, with a slash before it
-   * @throws AdminException if the node does not respond, or has no such resource
+   * @param path the resource path, with a leading slash
+   * @throws AdminException if the node does not respond or the resource does not exist
    */
   public Map<String, Object> get(String path) throws InterruptedException {
     return send(request(path).timeout(queryTimeout).GET().build());
   }
 
   /**
-   * Sets the log levels of the node.
+   * Sets the node's log levels.
    *
-   * @throws AdminException if the node does not respond, or the specification is malformed
+   * @throws AdminException if the node does not respond or the log specification is malformed
    */
   public void setLogSpec(String spec) throws InterruptedException {
     var ignored = send(request("/logspec").PUT(BodyPublishers.ofString(json(spec))).build());
@@ -121,10 +129,10 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
-   * Reads the events of the node as they happen, from now on. Ends when the node closes the
-   * connection, which it does after a while, or is silent for so long.
+   * Streams the node's new events as they happen. Returns when the node closes the connection,
+   * which it does after a while, or when the stream times out.
    *
-   * @param onEvent gets each event
+   * @param onEvent called for each event
    * @throws AdminException if the node does not respond
    */
   public void follow(Consumer<Map<String, Object>> onEvent) throws InterruptedException {
@@ -147,21 +155,21 @@ public final class AdminClient implements AutoCloseable {
     }
   }
 
-  /** The next line; null after the last one. */
+  /** Returns the next line, or null at the end of the stream. */
   private @Nullable String next(ResponseBody events) {
     try {
       return events.readLine();
     } catch (ProtocolException e) {
       throw tooLong(e);
     } catch (IOException closed) {
-      return null; // the node ends each stream after some time
+      return null; // The node closes every stream after a while.
     }
   }
 
   /**
-   * The ledger of a channel.
+   * Returns information about a channel's ledger.
    *
-   * @throws AdminException if the node does not respond, or has not joined the channel
+   * @throws AdminException if the node does not respond or has not joined the channel
    */
   public LedgerInfo ledger(ChannelId channel) throws InterruptedException {
     Map<String, Object> json = get("/channels/" + channel);
@@ -185,11 +193,11 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
-   * Publishes a block through the node. Returns when the node can take another one.
+   * Publishes a block through the node. Returns when the node is ready to accept another block.
    *
-   * @throws AdminException.Overtaken if the block does not continue the channel, because somebody
-   *     else has published one
-   * @throws AdminException if the node does not respond, or rejects the block
+   * @throws AdminException.Overtaken if the block no longer extends the chain because another
+   *     client published a block first
+   * @throws AdminException if the node does not respond or rejects the block
    */
   public void publish(ChannelId channel, Bytes block) throws InterruptedException {
     var ignored =
@@ -212,7 +220,10 @@ public final class AdminClient implements AutoCloseable {
     }
   }
 
-  /** The JDK's client needs the IP address of a host whose name has an underscore. */
+  /**
+   * Returns the address to use in URLs. The JDK's HTTP client needs an IP address if the host name
+   * contains an underscore.
+   */
   private Endpoint urlAddress() {
     if (node.host().indexOf('_') < 0) {
       return node;
@@ -301,7 +312,10 @@ public final class AdminClient implements AutoCloseable {
     }
   }
 
-  /** The responses for unknown resources are no JSON. */
+  /**
+   * Returns whether this is the response for an unknown resource, which is plain text instead of
+   * JSON.
+   */
   private static boolean isPlain(HttpResponse<?> response) {
     return response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND
         && response.headers().firstValue("Content-Type").orElse("").startsWith("text/plain");
@@ -309,7 +323,7 @@ public final class AdminClient implements AutoCloseable {
 
   @Override
   public void close() {
-    http.shutdownNow(); // else it would wait for responses that nobody reads
+    http.shutdownNow(); // Otherwise, close() would wait for unread responses.
     http.close();
   }
 }

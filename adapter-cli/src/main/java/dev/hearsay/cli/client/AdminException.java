@@ -5,7 +5,9 @@ package dev.hearsay.cli.client;
 import dev.hearsay.cli.support.ExitCodes;
 import java.io.PrintWriter;
 
-/** A request to a node has failed. The message is one line for the operator. */
+/**
+ * Thrown when a request to a node fails. The message is a single line intended for the operator.
+ */
 public class AdminException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -20,14 +22,16 @@ public class AdminException extends RuntimeException {
   /**
    * Prints the message.
    *
-   * @return the exit code of the command
+   * @return the command's exit code
    */
   public int report(PrintWriter err) {
     err.println("hearsay: " + getMessage());
     return ExitCodes.GOAL_MISSED;
   }
 
-  /** A block does not continue the channel any more: somebody else has published one. */
+  /**
+   * Thrown when a block no longer extends the chain because another client published a block first.
+   */
   static final class Overtaken extends AdminException {
     private static final long serialVersionUID = 1L;
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options that name a running node. */
+/** The command-line options that specify how to reach a running node. */
 public final class AdminOptions {
   public static final String DEFAULT_ADDRESS = "127.0.0.1:" + AdminSettings.DEFAULT_PORT;
 
@@ -29,20 +29,20 @@ public final class AdminOptions {
   private CommandSpec spec = CommandSpec.create();
 
   /**
-   * A client of the node.
+   * Creates a client for the node.
    *
    * @throws ParameterException if the address is malformed
-   * @throws dev.hearsay.domain.port.CommException if a file for TLS cannot be used
+   * @throws dev.hearsay.domain.port.CommException if a TLS file cannot be used
    */
   public AdminClient connect() {
     return TlsOptions.connect(parse("--admin", address, spec), tls);
   }
 
   /**
-   * The address of a node.
+   * Parses a node's admin address.
    *
-   * @param parameter where the user has named it
-   * @throws ParameterException if it is malformed
+   * @param parameter the name of the option or parameter, used in the error message
+   * @throws ParameterException if the address is malformed
    */
   public static Endpoint parse(String parameter, String address, CommandSpec spec) {
     try {

@@ -31,12 +31,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code hearsay publish}: replaces an ordering service in development. It creates a chain of
- * blocks signed with an orderer's key and sends them to running nodes, which publish them in their
- * organizations.
+ * The {@code hearsay publish} command, which stands in for an ordering service during development.
+ * It creates a chain of blocks signed with an orderer's key and sends them to running nodes, which
+ * publish them within their organizations.
  *
- * <p>Several of them may publish at the same time: the node that comes first in the order of the
- * addresses accepts one block of each number, and the others continue after that one.
+ * <p>Several instances of the command may run concurrently. The node whose address sorts first
+ * accepts only one block for each number, and the other instances continue from that block.
  */
 @Command(
     name = "publish",
@@ -151,8 +151,8 @@ public final class PublishCommand implements Callable<Integer> {
   }
 
   /**
-   * Publishes the next block through the node that decides. If somebody else was faster, the block
-   * is made again after the other one.
+   * Publishes the next block through the first node, which acts as the arbiter. If another
+   * publisher gets there first, the block is recreated on top of that publisher's block.
    */
   private static MadeBlock publishNext(
       ChannelId channel, Workload workload, BlockMaker maker, AdminClient first)
@@ -173,7 +173,7 @@ public final class PublishCommand implements Callable<Integer> {
     }
   }
 
-  /** Waits until all nodes have the same last block, and no peer reports a newer one. */
+  /** Waits until all nodes have the same last block and no peer reports a newer one. */
   private static LedgerInfo commonLedger(ChannelId channel, List<AdminClient> clients)
       throws InterruptedException {
     long deadline = System.nanoTime() + SYNC_TIMEOUT.toNanos();

@@ -15,11 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a response, whatever its sender does: it must end in time, and none of its parts is
- * read beyond {@value #MAX_BYTES} bytes. The JDK's client limits the time for the headers only.
+ * A response body that guards against a misbehaving server. The body must be complete within the
+ * timeout, and no single read returns more than {@value #MAX_BYTES} bytes. The JDK's HTTP client
+ * applies its timeout only to the headers.
  */
 final class ResponseBody implements AutoCloseable {
-  /** More than the state of thousands of nodes. */
+  /** More than enough for the state of thousands of nodes. */
   private static final int MAX_BYTES = 16 << 20;
 
   private final InputStream in;
@@ -34,7 +35,7 @@ final class ResponseBody implements AutoCloseable {
             CompletableFuture.delayedExecutor(timeout.toMillis(), TimeUnit.MILLISECONDS));
   }
 
-  /** Ends the reading in another thread. */
+  /** Aborts a read that is blocked in another thread. */
   private void interrupt() {
     late = true;
     closeInput();
@@ -44,15 +45,15 @@ final class ResponseBody implements AutoCloseable {
     try {
       in.close();
     } catch (IOException closed) {
-      // it ends in any case
+      // Ignore the error, because the stream is being discarded anyway.
     }
   }
 
   /**
-   * Reads all of it.
+   * Reads the entire body.
    *
-   * @throws HttpTimeoutException if it does not end in time
-   * @throws ProtocolException if it is too long
+   * @throws HttpTimeoutException if the body is not complete in time
+   * @throws ProtocolException if the body is too long
    */
   byte[] readAll() throws IOException {
     try {
@@ -68,9 +69,9 @@ final class ResponseBody implements AutoCloseable {
   }
 
   /**
-   * Reads the next line; null after the last one.
+   * Reads the next line, or returns null at the end of the body.
    *
-   * @throws ProtocolException if it is too long
+   * @throws ProtocolException if the line is too long
    */
   @Nullable String readLine() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The files for admin interfaces with TLS. */
+/** The command-line options that specify the files for connecting to an admin API over TLS. */
 public final class TlsOptions {
   @Option(
       names = "--tls-cert",
@@ -34,9 +34,9 @@ public final class TlsOptions {
   private Path root = Path.of("");
 
   /**
-   * A client of a node.
+   * Creates a client for a node.
    *
-   * @param tls null for a node without TLS
+   * @param tls the TLS options, or null if the node does not use TLS
    * @throws dev.hearsay.domain.port.CommException if a file cannot be used
    */
   public static AdminClient connect(Endpoint node, @Nullable TlsOptions tls) {

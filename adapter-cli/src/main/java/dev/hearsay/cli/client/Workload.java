@@ -8,20 +8,22 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Blocks to be published at a steady rate.
+ * A series of blocks to be published at a steady rate.
  *
- * @param blocks their number, 0 or more
- * @param blockBytes the payload of each, from 0 to {@link BlockMaker#MAX_PAYLOAD_BYTES}
- * @param perSecond the rate, more than 0 and at most {@value #MAX_PER_SECOND}
+ * @param blocks the number of blocks, 0 or more
+ * @param blockBytes the payload size of each block, from 0 to {@link BlockMaker#MAX_PAYLOAD_BYTES}
+ * @param perSecond the rate in blocks per second, greater than 0 and at most {@value
+ *     #MAX_PER_SECOND}
  */
 public record Workload(int blocks, int blockBytes, double perSecond) {
-  /** The highest rate. */
+  /** The maximum rate in blocks per second. */
   public static final int MAX_PER_SECOND = 100_000;
 
   /**
-   * Checks the limits.
+   * Checks that the values are in range.
    *
-   * @throws IllegalArgumentException with one line that names the option of the command line
+   * @throws IllegalArgumentException if a value is out of range; the one-line message identifies
+   *     the command-line option
    */
   public Workload {
     if (blocks < 0) {
@@ -34,13 +36,16 @@ public record Workload(int blocks, int blockBytes, double perSecond) {
     }
   }
 
-  /** A workload with the same rate and block size that takes {@code time}. */
+  /** Returns a workload with the same rate and block size that lasts for {@code time}. */
   public Workload lasting(Duration time) {
     double count = Math.ceil(perSecond * time.toNanos() / TimeUnit.SECONDS.toNanos(1));
     return new Workload((int) Math.min(count, Integer.MAX_VALUE), blockBytes, perSecond);
   }
 
-  /** When the block with this index is due, in nanoseconds after the first one. */
+  /**
+   * Returns the time at which the block with this index is due, in nanoseconds after the first
+   * block.
+   */
   public long dueNanos(int index) {
     return Math.round(index * (TimeUnit.SECONDS.toNanos(1) / perSecond));
   }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** The client of the admin API, and {@code hearsay publish}, which sends test blocks through it. */
+/**
+ * The admin API client, and the {@code hearsay publish} command, which uses it to send test blocks.
+ */
 @InternalApi
 @NullMarked
 package dev.hearsay.cli.client;

@@ -27,8 +27,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code hearsay check}: reads a configuration as {@code hearsay node} does, and prints what the
- * node would be. It opens no port and contacts nobody.
+ * The {@code hearsay check} command, which reads a configuration the way {@code hearsay node} does
+ * and prints a summary of the resulting node. It opens no ports and makes no connections.
  */
 @Command(
     name = "check",
@@ -85,7 +85,7 @@ public final class CheckCommand implements Callable<Integer> {
     out.println("%-12s %s".formatted(subject, text));
   }
 
-  /** The name, the organization and the PKI-ID of a node. */
+  /** Returns a node's name, organization and PKI-ID as text. */
   static String name(MessageCryptoService crypto) {
     ValidatedIdentity self = crypto.self();
     return "%s of %s, %s"

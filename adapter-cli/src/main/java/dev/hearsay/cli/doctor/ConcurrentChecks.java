@@ -11,26 +11,32 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 
-/** Asks many at the same time, so that those that do not answer cost the time of one. */
+/**
+ * A helper that runs checks concurrently, so that several unresponsive targets take no longer than
+ * one.
+ */
 final class ConcurrentChecks {
-  /** How many are asked at once; the others wait. */
+  /** The maximum number of concurrent checks. Additional checks are queued. */
   static final int AT_ONCE = 32;
 
   private ConcurrentChecks() {}
 
-  /** Asks one of them, and waits for the answer. */
+  /** A blocking check of a single target. */
   @FunctionalInterface
   interface Question<T, R> {
     R ask(T one) throws InterruptedException;
   }
 
-  /** The answers of all, in their order. */
+  /** Checks all targets and returns the answers in the same order. */
   static <T, R> List<R> ask(Collection<T> all, Question<T, R> question)
       throws InterruptedException {
     return askUntil(all, question, answer -> false);
   }
 
-  /** The answers in the order of those who are asked, up to the first one that is enough. */
+  /**
+   * Returns the answers in target order, up to and including the first answer that satisfies {@code
+   * isEnough}.
+   */
   static <T, R> List<R> askUntil(Collection<T> all, Question<T, R> question, Predicate<R> isEnough)
       throws InterruptedException {
     List<R> answers = new ArrayList<>();

@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code hearsay doctor}: looks for mistakes in the configuration of a node and at the peers that
- * it names. The node may be running.
+ * The {@code hearsay doctor} command, which looks for problems in a node's configuration and with
+ * the peers that the configuration lists. It can be used while the node is running.
  */
 @Command(
     name = "doctor",
@@ -54,12 +54,12 @@ public final class DoctorCommand implements Callable<Integer> {
       description = "writes the findings as JSON to this file; - for standard output")
   private @Nullable String json;
 
-  /** The command. */
+  /** Creates the command. */
   public DoctorCommand(NodeLauncher launcher) {
     this(launcher, Clock.systemUTC(), Runtime.version());
   }
 
-  /** The command on a machine with this clock and this Java. */
+  /** Creates the command with the given clock and Java version. */
   DoctorCommand(NodeLauncher launcher, InstantSource clock, Runtime.Version java) {
     this.launcher = launcher;
     this.clock = clock;
@@ -67,9 +67,9 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   /**
-   * What the command has found.
+   * The outcome of the examination.
    *
-   * @param node the node, for people
+   * @param node a human-readable description of the node
    * @param contacts the addresses that were contacted
    */
   private record Result(String node, List<String> contacts, List<Finding> findings) {
@@ -82,7 +82,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  /** Looks for mistakes at others. */
+  /** A search for problems that involves contacting remote nodes. */
   private interface Search {
     List<Finding> find() throws InterruptedException;
   }
@@ -127,14 +127,20 @@ public final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  /** Whether the node has no valid identity, with which it could contact others. */
+  /**
+   * Returns whether the node's enrollment certificate has expired, which leaves it without an
+   * identity for contacting others.
+   */
   private boolean hasEnded(NodeProfile settings) {
     return settings.certificates().stream()
         .filter(certificate -> certificate.use() == LocalCertificate.Use.ENROLLMENT)
         .anyMatch(certificate -> certificate.isEndedAt(clock.instant()));
   }
 
-  /** A fault of Java is no mistake of the configuration, so it has no part in the exit code. */
+  /**
+   * Prints the result. JDK bugs are reported but do not affect the exit code, because they are not
+   * configuration problems.
+   */
   private static void print(Result result, Optional<String> javaFaults, PrintWriter out) {
     int count = result.findings().size();
     out.println(

@@ -25,9 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the mistakes that can be seen in the files of a node, without contacting anybody. */
+/** The checks for problems that are visible in a node's files, without any network access. */
 final class FileChecks {
-  /** How far the clocks of a network may differ. */
+  /** The tolerated clock skew between the machines of a network. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
   private final NodeProfile settings;
@@ -49,12 +49,12 @@ final class FileChecks {
         : Optional.empty();
   }
 
-  /** What was found so far. */
+  /** Returns the findings so far. */
   List<Finding> findings() {
     return List.copyOf(findings);
   }
 
-  /** Looks at the certificates, whether or not the node can use them. */
+  /** Checks the certificates, whether or not the node can use them. */
   void checkCertificates() {
     for (LocalCertificate certificate : settings.certificates()) {
       String name = "the %s certificate".formatted(certificate.use().words());
@@ -67,9 +67,9 @@ final class FileChecks {
   }
 
   /**
-   * Checks the dates of a certificate.
+   * Checks a certificate's validity period.
    *
-   * @param noticeDate from when on its end is a finding
+   * @param noticeDate the time after which its upcoming expiration is reported
    */
   private void checkDates(String name, Path file, Instant noticeDate) {
     TlsCertificate.in(file)
@@ -84,14 +84,14 @@ final class FileChecks {
         });
   }
 
-  /** Reports that something dates from the future. */
+  /** Reports a clock problem if a timestamp that should be in the past is in the future. */
   private void checkClock(Instant past, String what) {
     if (now.plus(CLOCK_TOLERANCE).isBefore(past)) {
       add(Problem.CLOCK_OFF, "this machine's clock shows %s, but %s %s".formatted(now, what, past));
     }
   }
 
-  /** Looks at the configuration of a node that would start. */
+  /** Checks the configuration of a node that is able to start. */
   void checkConfiguration(NodePreview node) {
     checkCrypto(node.crypto());
     checkKeepalive(settings.transport().keepalive());
@@ -129,7 +129,7 @@ final class FileChecks {
     }
   }
 
-  /** Reports each security check that the node's crypto adapter lacks. */
+  /** Reports each security check that the node's crypto adapter does not implement. */
   void checkCrypto(MessageCryptoService crypto) {
     SecurityCheck.missingFrom(crypto)
         .forEach(check -> add(Problem.SECURITY_CHECK_MISSING, check.warning()));

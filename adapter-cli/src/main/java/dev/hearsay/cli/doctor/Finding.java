@@ -8,10 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mistake that was found.
+ * A problem that the doctor command found.
  *
- * @param evidence what was seen, in one line. Parts of it may come from other peers, so characters
- *     that are not printable are replaced, and a long text is shortened
+ * @param evidence a one-line description of what was observed. Parts of it may come from other
+ *     peers, so unprintable characters are replaced and long text is truncated
  */
 record Finding(Problem mistake, String evidence) {
   private static final int MAX_LENGTH = 1_000;
@@ -22,7 +22,7 @@ record Finding(Problem mistake, String evidence) {
         printable.length() <= MAX_LENGTH ? printable : printable.substring(0, MAX_LENGTH) + "…";
   }
 
-  /** The fields for other programs. */
+  /** Returns the fields for JSON output. */
   Map<String, @Nullable Object> toJson() {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put("mistake", mistake.key());

@@ -37,12 +37,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Asks peers who they are, by the handshake that Fabric's peers use for bootstrap and anchor peers
- * (wire §7.1). The peer neither keeps the connection nor takes this process for a member, so a
- * running node with the same identity is not affected. Thread-safe: several can be asked at once.
+ * A probe that asks peers for their identity, using the same handshake that Fabric peers use for
+ * bootstrap and anchor peers (wire §7.1). The peer neither keeps the connection nor treats this
+ * process as a member, so a running node with the same identity is not affected. Thread-safe, so
+ * several peers can be probed concurrently.
  */
 final class GossipProbe implements AutoCloseable {
-  /** More than a dial, a ping and a handshake take at most. */
+  /** Longer than a dial, a ping and a handshake can take together. */
   private static final Duration PATIENCE = Duration.ofSeconds(8);
 
   private final MessageCryptoService crypto;
@@ -51,24 +52,24 @@ final class GossipProbe implements AutoCloseable {
   private final GrpcComm comm;
   private final AtomicLong links = new AtomicLong();
 
-  /** What has happened to each link, for the thread that asks. */
+  /** The pending events of each link, consumed by the probing thread. */
   private final Map<LinkId, BlockingQueue<Event>> events = new ConcurrentHashMap<>();
 
-  /** What a peer answers. */
+  /** The result of probing a peer. */
   sealed interface Answer {
 
-    /** No connection: nobody listens, or TLS failed. */
+    /** No connection could be made, because nothing is listening or TLS failed. */
     record NoConnection(String detail) implements Answer {}
 
-    /** The connection ended before the other side said who it is. */
+    /** The connection was closed before the remote side identified itself. */
     record NoHandshake(String detail) implements Answer {}
 
     /**
-     * The other side has said who it is.
+     * The remote side identified itself.
      *
-     * @param claim its handshake
-     * @param verdict what this node thinks of it
-     * @param refusal why the peer refuses this node; empty if it does not
+     * @param claim its handshake message
+     * @param verdict this node's verdict on the handshake
+     * @param refusal why the peer rejected this node, or an empty string if it did not
      */
     record Handshake(ConnEstablish claim, HandshakeResult verdict, String refusal)
         implements Answer {}
@@ -83,10 +84,10 @@ final class GossipProbe implements AutoCloseable {
   }
 
   /**
-   * Probes with the identity and the TLS files of a node.
+   * Creates a probe that uses a node's identity and TLS files.
    *
-   * @param settings those of the node; nothing listens at its address
-   * @param tlsRoots the authorities whose TLS certificates are accepted
+   * @param settings the node's settings; the probe does not listen on the node's address
+   * @param tlsRoots the CAs whose TLS certificates are accepted
    */
   GossipProbe(
       GrpcSettings settings,
@@ -109,12 +110,15 @@ final class GossipProbe implements AutoCloseable {
     comm.start(new Queue());
   }
 
-  /** Makes contact, and proves this node's identity, so that the peer accepts or refuses it. */
+  /**
+   * Connects to a peer and presents this node's identity, so that the peer either accepts or
+   * rejects it.
+   */
   Answer contact(Endpoint endpoint) throws InterruptedException {
     return ask(endpoint, true);
   }
 
-  /** Waits for what the other side says first, and ends the connection without an own word. */
+  /** Waits for the remote side's first message, then disconnects without sending anything. */
   Answer listen(Endpoint endpoint) throws InterruptedException {
     return ask(endpoint, false);
   }
@@ -162,14 +166,17 @@ final class GossipProbe implements AutoCloseable {
     return new HandshakeVerifier(crypto).verify(first, info, Optional.empty(), clock.instant());
   }
 
-  /** A peer that accepts a probe completes the stream; otherwise it ends it with the reason. */
+  /**
+   * Returns the peer's reason for rejecting this node, or an empty string. A peer completes the
+   * stream if it accepts a probe, and otherwise fails the stream with the reason.
+   */
   private String refusal(LinkId link) throws InterruptedException {
     return next(link) instanceof Event.Down down && down.end() == LinkEnd.FAILED
         ? down.detail()
         : "";
   }
 
-  /** The next event of a link; its end if nothing happens for too long. */
+  /** Returns the next event of a link, or a link-down event on timeout. */
   private Event next(LinkId link) throws InterruptedException {
     Event event =
         Objects.requireNonNull(events.get(link)).poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -184,7 +191,7 @@ final class GossipProbe implements AutoCloseable {
   }
 
   private final class Queue implements CommListener {
-    /** Drops what happens to a link after the answer. */
+    /** Queues an event, or drops it if the probe has already finished. */
     private void add(LinkId link, Event event) {
       BlockingQueue<Event> waiting = events.get(link);
       if (waiting != null) {
@@ -209,17 +216,17 @@ final class GossipProbe implements AutoCloseable {
 
     @Override
     public void writable(LinkId link) {
-      // one message is written at most
+      // At most one message is written.
     }
 
     @Override
     public void pinged(long token, boolean answered, String detail) {
-      // nothing is pinged
+      // The probe sends no pings.
     }
 
     @Override
     public void refused(Rejection reason, String remoteHost, String detail) {
-      // nobody connects to this process
+      // This process accepts no connections.
     }
   }
 }

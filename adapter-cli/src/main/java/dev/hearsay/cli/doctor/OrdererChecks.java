@@ -48,18 +48,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the orderers of each channel for the next block that the node needs, side by side until the
- * first of them that does not fail sends what the node accepts. For a node that runs here and never
- * leads, somebody else should bring it that block.
+ * The checks that ask each channel's orderers for the next block that the node needs. The orderers
+ * are asked concurrently, until one of them sends a block that the node accepts. If the node is
+ * running on this machine and never acts as leader, the checks also verify that another peer
+ * delivers that block to it.
  */
 final class OrdererChecks implements AutoCloseable {
-  /** For the answer after connecting. */
+  /** How long to wait for a response after connecting. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  /** For a further block of an orderer that has answered. */
+  /** How long to wait for the next block from an orderer that has already responded. */
   private static final Duration NEXT_BLOCK = Duration.ofSeconds(1);
 
-  /** For the way of a new block through peers that pull it. */
+  /** How long a new block may take to reach the node through peers that pull it. */
   private static final Duration TRANSFER = Duration.ofSeconds(15);
 
   private static final Duration POLLING = Duration.ofMillis(500);
@@ -72,17 +73,17 @@ final class OrdererChecks implements AutoCloseable {
   private final GrpcOrdererClient client;
   private final AtomicLong deliveries = new AtomicLong();
 
-  /** What has come for each delivery, for the thread that asks. */
+  /** The pending answers for each delivery, consumed by the requesting thread. */
   private final Map<Long, BlockingQueue<Answer>> answers = new ConcurrentHashMap<>();
 
-  /** The orderers of each channel whose answers count. */
+  /** The orderers of each channel whose answers were evaluated. */
   private final Map<ChannelId, Set<String>> contacts = new LinkedHashMap<>();
 
   /**
-   * What came for a delivery.
+   * A response received for a delivery.
    *
-   * @param block empty if none came
-   * @param end null if it was a block
+   * @param block the block, or empty if no block arrived
+   * @param end the failure that ended the delivery, or null if it did not fail
    */
   private record Answer(Bytes block, @Nullable Failure end) {
     static Answer failed(DeliveryEnd cause, String detail) {
@@ -93,9 +94,9 @@ final class OrdererChecks implements AutoCloseable {
   private record Failure(DeliveryEnd cause, String detail) {}
 
   /**
-   * What the node says if it runs here.
+   * The state that the node reports if it is running on this machine.
    *
-   * @param hasFile whether the configuration in the file of the channel is in force there
+   * @param hasFile whether the configuration in the channel's block file is in effect on the node
    */
   private record Running(LedgerInfo ledger, boolean hasFile) {}
 
@@ -112,12 +113,15 @@ final class OrdererChecks implements AutoCloseable {
     client.start(new Queue());
   }
 
-  /** The addresses that were contacted, in each channel up to the first orderer that answers. */
+  /**
+   * Returns the addresses that were contacted: for each channel, the orderers up to the first that
+   * responded.
+   */
   List<String> contacts() {
     return contacts.values().stream().flatMap(Set::stream).distinct().toList();
   }
 
-  /** Asks all of them, and returns what was found. */
+  /** Runs the checks for all channels and returns the findings. */
   List<Finding> find() throws InterruptedException {
     node.channels().forEach(channel -> contacts.put(channel.channel(), new LinkedHashSet<>()));
     return ConcurrentChecks.ask(node.channels(), this::find).stream()
@@ -133,7 +137,10 @@ final class OrdererChecks implements AutoCloseable {
     return running.isPresent() ? checkFollower(channel, running.get()) : Optional.empty();
   }
 
-  /** Empty if the node does not run here, or answers only certain clients. */
+  /**
+   * Returns the node's state, or empty if it is not running on this machine or its admin API
+   * requires TLS.
+   */
   private Optional<Running> running(ChannelFile channel) throws InterruptedException {
     Optional<Endpoint> admin = admin().filter(Endpoint::isDialable);
     if (admin.isEmpty()) {
@@ -161,7 +168,9 @@ final class OrdererChecks implements AutoCloseable {
                     && sequence.longValue() == channel.config().sequence());
   }
 
-  /** Where the node answers if it runs; empty if it does not, or only to certain clients. */
+  /**
+   * Returns the address of the node's admin API, or empty if the API is disabled or requires TLS.
+   */
   private Optional<Endpoint> admin() {
     if (!(node.settings().admin().security() instanceof HttpSecurity.Plaintext)) {
       return Optional.empty();
@@ -200,14 +209,17 @@ final class OrdererChecks implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Whether the first orderer that can be reached has a block. */
+  /** Returns whether the first reachable orderer has the given block. */
   private boolean isOrdered(long number, ChannelFile channel) throws InterruptedException {
     List<Answer> all =
         askUntil(channel, orderer -> ask(orderer, channel, number), answer -> answer.end() == null);
     return !all.isEmpty() && !all.getLast().block().isEmpty();
   }
 
-  /** The answers of a channel's orderers, up to the first one that is enough. */
+  /**
+   * Returns the answers of a channel's orderers, up to the first answer that satisfies {@code
+   * isEnough}.
+   */
   private <R> List<R> askUntil(
       ChannelFile channel, ConcurrentChecks.Question<Orderer, R> question, Predicate<R> isEnough)
       throws InterruptedException {
@@ -225,7 +237,7 @@ final class OrdererChecks implements AutoCloseable {
         .orderers();
   }
 
-  /** Whether a node that leads gets blocks, and accepts them. */
+  /** Checks that the node would receive and accept blocks as a leader. */
   private Optional<Finding> check(ChannelFile channel, Optional<Running> running)
       throws InterruptedException {
     LedgerInfo end = judgedByFile(channel, running);
@@ -242,7 +254,7 @@ final class OrdererChecks implements AutoCloseable {
         .map(last -> new Finding(last, "channel %s: %s".formatted(channel.channel(), evidence)));
   }
 
-  /** What is wrong with an orderer; empty if it sends blocks that the node accepts. */
+  /** Returns the problem with an orderer, or empty if it sends blocks that the node accepts. */
   private Optional<Finding> check(Orderer orderer, ChannelFile channel, LedgerInfo end)
       throws InterruptedException {
     Answer answer = ask(orderer, channel, end.height());
@@ -265,8 +277,9 @@ final class OrdererChecks implements AutoCloseable {
   }
 
   /**
-   * The end of the node's ledger if the configuration in the file of a channel judges its next
-   * block. Otherwise the end of a ledger that has come to the block in the file.
+   * Returns the ledger position to check from. This is the end of the node's ledger if the
+   * configuration in the channel's block file applies to its next block. Otherwise, it is the end
+   * of a ledger whose last block is the one in the file.
    */
   private static LedgerInfo judgedByFile(ChannelFile channel, Optional<Running> running) {
     BlockHeadline file = channel.headline();
@@ -277,9 +290,10 @@ final class OrdererChecks implements AutoCloseable {
   }
 
   /**
-   * Why the node rejects the next block of its ledger; empty if it accepts it.
+   * Returns why the node would reject the next block of its ledger, or empty if it would accept the
+   * block.
    *
-   * @param header empty if there is no such block yet
+   * @param header the block's header, or empty if the block does not exist yet
    */
   private Optional<String> rejection(ChannelFile channel, LedgerInfo end, Bytes header) {
     if (header.isEmpty()) {
@@ -296,10 +310,10 @@ final class OrdererChecks implements AutoCloseable {
   }
 
   /**
-   * Asks an orderer for a block, beginning with the one before it, which each orderer of the
-   * channel has.
+   * Asks an orderer for a block. The request starts at the preceding block, which every orderer of
+   * the channel has.
    *
-   * @return a failure, or what the orderer has of the block: nothing if it does not exist yet
+   * @return a failure, or the requested block, which is empty if it does not exist yet
    */
   private Answer ask(Orderer orderer, ChannelFile channel, long number)
       throws InterruptedException {
@@ -344,7 +358,7 @@ final class OrdererChecks implements AutoCloseable {
   }
 
   private final class Queue implements OrdererListener {
-    /** Drops what comes for a delivery after the answer. */
+    /** Queues an answer, or drops it if the request has already finished. */
     private void add(long delivery, Answer answer) {
       BlockingQueue<Answer> waiting = answers.get(delivery);
       if (waiting != null) {

@@ -37,16 +37,23 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds mistakes by contacting those whom the node would contact: its bootstrap peers and the
- * anchor peers of its channels. If the node runs here, its own endpoints are tried, too. Each
- * address is contacted once, side by side; a second time only to find out why that failed.
+ * The checks that contact the same peers as the node would: its bootstrap peers and the anchor
+ * peers of its channels. If the node is running on this machine, its own endpoints are tested too.
+ * All addresses are contacted concurrently, and an address is contacted again only to diagnose a
+ * failure.
  */
 final class PeerChecks implements AutoCloseable {
-  /** What Fabric's and Hearsay's peers say if a client presents no certificate. */
+  /**
+   * Matches the errors that Fabric peers and Hearsay nodes return if a client presents no
+   * certificate.
+   */
   private static final Pattern NO_CLIENT_CERTIFICATE =
       Pattern.compile("no.TLS.certificate", Pattern.CASE_INSENSITIVE);
 
-  /** What they say if a client presents another certificate than its handshake names. */
+  /**
+   * Matches the errors that peers return if a client's TLS certificate differs from the one in its
+   * gossip handshake.
+   */
   private static final Pattern OTHER_CLIENT_CERTIFICATE =
       Pattern.compile("in remote hash of TLS cert|TLS_BINDING_MISMATCH");
 
@@ -61,8 +68,8 @@ final class PeerChecks implements AutoCloseable {
   /**
    * The result of contacting an address.
    *
-   * @param identity of the peer that says to be there; null if none does
-   * @param findings what is wrong with the contact, unless the peer is the wrong one
+   * @param identity the identity that the peer claimed, or null if no peer identified itself
+   * @param findings the problems with the contact, which apply only if this is the expected peer
    */
   private record Contact(@Nullable ParsedIdentity identity, List<Finding> findings) {
     static Contact failed(Problem mistake, String evidence) {
@@ -73,7 +80,7 @@ final class PeerChecks implements AutoCloseable {
       return Optional.ofNullable(identity);
     }
 
-    /** The organization, if it is another one than this. */
+    /** Returns the peer's organization if it differs from the expected organization. */
     Optional<OrgId> otherThan(OrgId expected) {
       return peer().map(ParsedIdentity::org).filter(org -> !org.equals(expected));
     }
@@ -89,18 +96,18 @@ final class PeerChecks implements AutoCloseable {
     return new GossipProbe(node.settings().transport(), transports, tlsRoots, node.crypto(), clock);
   }
 
-  /** The addresses that were contacted. */
+  /** Returns the addresses that were contacted. */
   List<String> contacts() {
     return contacts.keySet().stream().map(Endpoint::text).toList();
   }
 
-  /** Why an address is contacted, and what has to be there. */
+  /** An address to contact, and the check that verifies who should be there. */
   private record Visit(Endpoint endpoint, Consumer<Contact> check) {}
 
   /**
-   * Contacts all of them.
+   * Contacts all addresses.
    *
-   * @return what was found, in this order
+   * @return the findings, in the order of the addresses
    */
   List<Finding> find() throws InterruptedException {
     List<Visit> visits = visits();
@@ -144,14 +151,17 @@ final class PeerChecks implements AutoCloseable {
     return node.crypto().self().org();
   }
 
-  /** A node without external endpoint contacts no other organization. */
+  /**
+   * Returns whether the node would contact an organization. A node without an external endpoint
+   * contacts only its own organization.
+   */
   private boolean mayContact(OrgId other) {
     return other.equals(org()) || !node.settings().endpoints().external().isNone();
   }
 
-  // ---- whom the addresses should lead to
+  // ---- checking who is at each address
 
-  /** Whether something listens where the node does. */
+  /** Returns whether something is listening on the node's listen address. */
   private boolean isRunningHere() {
     ListenAddress listen = node.settings().listen();
     try (Socket socket = new Socket()) {
@@ -192,7 +202,7 @@ final class PeerChecks implements AutoCloseable {
                 "something listens at %s, but the node is not reachable at its endpoint %s"
                     .formatted(node.settings().listen(), finding.evidence()));
         case ENDPOINT_NOT_IN_CERTIFICATE, CERTIFICATE_ENDS, CLOCK_OFF -> {
-          // seen in its files already
+          // The file checks have already reported this.
         }
         default -> findings.add(finding);
       }
@@ -225,7 +235,7 @@ final class PeerChecks implements AutoCloseable {
     }
   }
 
-  /** Adds what is wrong with a contact, once for each address. */
+  /** Records a contact's problems, only once per address. */
   private void report(Endpoint endpoint, String role, Contact contact) {
     if (reported.add(endpoint)) {
       contact
@@ -238,7 +248,7 @@ final class PeerChecks implements AutoCloseable {
     findings.add(new Finding(mistake, evidence));
   }
 
-  // ---- who answers
+  // ---- contacting peers
 
   private Contact contact(Endpoint endpoint) throws InterruptedException {
     return switch (probe.contact(endpoint)) {
@@ -288,7 +298,7 @@ final class PeerChecks implements AutoCloseable {
   }
 
   private Contact silent(Endpoint endpoint, String detail) {
-    // with TLS 1.3, the connection may be open before the other side looks at the certificate
+    // With TLS 1.3, the connection may open before the remote side checks the client certificate.
     Optional<Contact> refused = certificateRefused(endpoint, detail);
     if (refused.isPresent()) {
       return refused.get();
@@ -301,7 +311,10 @@ final class PeerChecks implements AutoCloseable {
         : Contact.failed(Problem.NO_GOSSIP_PEER, "%s: %s".formatted(endpoint, detail));
   }
 
-  /** What is wrong with the certificate that this node presents; empty if nobody complains. */
+  /**
+   * Returns the problem with this node's TLS certificate, or empty if the remote side did not
+   * reject it.
+   */
   private Optional<Contact> certificateRefused(Endpoint endpoint, String detail) {
     if (TlsCertificate.isRefusedAsClient(node.settings().transport().security(), detail)) {
       return Optional.of(
@@ -321,11 +334,11 @@ final class PeerChecks implements AutoCloseable {
     return node.settings().transport().security() instanceof MutualTls;
   }
 
-  /** Finds out why there was no connection. */
+  /** Diagnoses why a connection could not be established. */
   private Contact unconnected(Endpoint endpoint, String detail) throws InterruptedException {
     TlsCertificate server;
     try (Socket socket = new Socket()) {
-      // who has shown a certificate before will do so again, however slowly
+      // A server that has presented a certificate once will do so again, even if it is slow.
       socket.setSoTimeout(detail.contains("TLS certificate") ? 4 * dialMillis() : dialMillis());
       try {
         socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), dialMillis());
@@ -371,8 +384,8 @@ final class PeerChecks implements AutoCloseable {
   }
 
   /**
-   * Asks a server with a good certificate once more: the first handshakes of this process take
-   * long, and share the processor.
+   * Retries a server whose certificate is fine. The first attempt may have timed out, because this
+   * process's first handshakes are slow and compete for the CPU.
    */
   private Contact again(Endpoint endpoint) throws InterruptedException {
     return switch (probe.contact(endpoint)) {
@@ -390,8 +403,8 @@ final class PeerChecks implements AutoCloseable {
   }
 
   /**
-   * Listens who is behind the certificate: a peer whose authority is unknown here, or none that
-   * uses this certificate itself.
+   * Finds out who is behind an untrusted certificate: either a peer whose CA this node does not
+   * know, or something other than the peer, such as a proxy.
    */
   private Contact ofUnknownAuthority(Endpoint endpoint, TlsCertificate server)
       throws InterruptedException {

@@ -4,7 +4,7 @@ package dev.hearsay.cli.doctor;
 
 import java.util.Locale;
 
-/** The mistakes that {@code hearsay doctor} finds. */
+/** The problems that {@code hearsay doctor} can detect. */
 enum Problem {
   ENDPOINT_NOT_IN_CERTIFICATE(
       "Peers compare the host that they dial with the names in the server's TLS certificate, and"
@@ -105,17 +105,17 @@ enum Problem {
     this.remedy = remedy;
   }
 
-  /** The name in the output, such as {@code clock-off}. */
+  /** Returns the name used in the output, such as {@code clock-off}. */
   String key() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** What happens because of it. */
+  /** Returns a description of the problem's effect. */
   String consequence() {
     return consequence;
   }
 
-  /** What to do. */
+  /** Returns the suggested fix. */
   String remedy() {
     return remedy;
   }

@@ -28,9 +28,9 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * A TLS certificate in a file, or the one that a server presents.
+ * A TLS certificate that was read from a file or presented by a server.
  *
- * @param chain the certificate, and those of its authorities that came with it; not empty
+ * @param chain the certificate, followed by any CA certificates that came with it; never empty
  */
 record TlsCertificate(List<X509Certificate> chain) {
   private static final int DNS_NAME = 2;
@@ -42,7 +42,10 @@ record TlsCertificate(List<X509Certificate> chain) {
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
   private static final String ANY_USAGE = "2.5.29.37.0";
 
-  /** Some libraries report a certificate for another purpose as an error of their own. */
+  /**
+   * Matches the errors for a rejected client certificate. Some libraries report a certificate with
+   * the wrong purpose as an internal error.
+   */
   private static final Pattern REFUSED =
       Pattern.compile(
           "does not accept this node's TLS certificate|ended the handshake because of an error");
@@ -52,9 +55,11 @@ record TlsCertificate(List<X509Certificate> chain) {
     chain = List.copyOf(chain);
   }
 
-  // ---- where it is from
+  // ---- sources
 
-  /** Reads a file; empty if the node finds no certificate there. */
+  /**
+   * Reads a certificate from a file, or returns empty if the node would find no certificate in it.
+   */
   static Optional<TlsCertificate> in(Path file) {
     return Optional.of(parse(PemFile.read(file)))
         .filter(chain -> !chain.isEmpty())
@@ -70,9 +75,10 @@ record TlsCertificate(List<X509Certificate> chain) {
   }
 
   /**
-   * Shakes hands with a server as a client without certificate that accepts any server.
+   * Fetches a server's certificate by performing a TLS handshake that sends no client certificate
+   * and trusts any server.
    *
-   * @param socket is connected, and closed by the caller
+   * @param socket a connected socket, which the caller must close
    * @throws IOException if the server does not speak TLS
    */
   static TlsCertificate presentedTo(Socket socket, String host) throws IOException {
@@ -90,7 +96,7 @@ record TlsCertificate(List<X509Certificate> chain) {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has TLS", e);
     } catch (IOException e) {
-      // a server that ends the handshake for lack of a client certificate has presented its own
+      // A server that aborts for lack of a client certificate has already presented its own.
       if (presented.chain.isEmpty()) {
         throw e;
       }
@@ -98,7 +104,7 @@ record TlsCertificate(List<X509Certificate> chain) {
     return new TlsCertificate(presented.chain);
   }
 
-  /** Accepts and remembers the certificate of the server. */
+  /** A trust manager that accepts and records the server's certificate. */
   private static final class Presented implements X509TrustManager {
     private List<X509Certificate> chain = List.of();
 
@@ -119,23 +125,23 @@ record TlsCertificate(List<X509Certificate> chain) {
     }
   }
 
-  // ---- what it says
+  // ---- contents
 
   private X509Certificate leaf() {
     return chain.getFirst();
   }
 
-  /** When it begins to be valid. */
+  /** Returns the start of the validity period. */
   Instant begin() {
     return leaf().getNotBefore().toInstant();
   }
 
-  /** The last moment at which it is valid. */
+  /** Returns the end of the validity period (inclusive). */
   Instant end() {
     return leaf().getNotAfter().toInstant();
   }
 
-  /** The certificate in DER. */
+  /** Returns the DER-encoded certificate. */
   Bytes encoded() {
     try {
       return Bytes.wrap(leaf().getEncoded());
@@ -144,12 +150,15 @@ record TlsCertificate(List<X509Certificate> chain) {
     }
   }
 
-  /** The hash to which peers bind their handshakes. */
+  /** Returns the hash to which peers bind their handshakes. */
   Bytes hash() {
     return HashFunction.SHA256.hash(encoded());
   }
 
-  /** Whether one of {@code authorities}, in PEM or DER, has issued it for a server. */
+  /**
+   * Returns whether one of {@code authorities}, each in PEM or DER, issued this certificate for a
+   * server.
+   */
   boolean isIssuedBy(Collection<Bytes> authorities) {
     List<X509Certificate> roots =
         authorities.stream().flatMap(authority -> parse(authority).stream()).toList();
@@ -165,21 +174,21 @@ record TlsCertificate(List<X509Certificate> chain) {
     }
   }
 
-  /** Whether it was issued for servers. */
+  /** Returns whether this certificate is valid for server authentication. */
   boolean isForServers() {
     return hasUsage(SERVER_AUTH);
   }
 
-  /** Whether it was issued for clients. */
+  /** Returns whether this certificate is valid for client authentication. */
   boolean isForClients() {
     return hasUsage(CLIENT_AUTH);
   }
 
   /**
-   * Whether the other side has ended a TLS connection because this node presents a certificate that
-   * is for servers only.
+   * Returns whether the remote side closed a TLS connection because this node presented a
+   * server-only certificate.
    *
-   * @param detail how the transport describes the end
+   * @param detail the transport's description of the failure
    */
   static boolean isRefusedAsClient(TransportSecurity security, String detail) {
     return REFUSED.matcher(detail).find()
@@ -198,7 +207,9 @@ record TlsCertificate(List<X509Certificate> chain) {
     }
   }
 
-  /** Whether a server with it may answer at {@code host}. As for Go, its subject does not count. */
+  /**
+   * Returns whether this certificate is valid for {@code host}. As in Go, the subject is ignored.
+   */
   boolean isFor(String host) {
     return alternativeNames().stream()
         .anyMatch(name ->
@@ -227,7 +238,10 @@ record TlsCertificate(List<X509Certificate> chain) {
     }
   }
 
-  /** Such text needs no look-up, and nobody finds it among the DNS names of a certificate. */
+  /**
+   * Returns whether a host looks like an IP address, which needs no lookup and never matches a
+   * certificate's DNS names.
+   */
   private static boolean looksLikeAddress(String host) {
     return host.contains(":") || host.matches("[0-9.]+");
   }
@@ -241,7 +255,7 @@ record TlsCertificate(List<X509Certificate> chain) {
     }
   }
 
-  /** The hosts that it is for. */
+  /** Returns a description of the hosts for which this certificate is valid. */
   String hosts() {
     List<String> hosts =
         alternativeNames().stream()
@@ -257,7 +271,7 @@ record TlsCertificate(List<X509Certificate> chain) {
         : name;
   }
 
-  /** Its subject and issuer. */
+  /** Returns the subject and the issuer. */
   @Override
   public String toString() {
     return "'%s', issued by '%s'"

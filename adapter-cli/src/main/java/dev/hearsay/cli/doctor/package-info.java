@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * {@code hearsay check} reads a configuration without starting a node. {@code hearsay doctor} looks
- * for mistakes in it and at the peers that it names.
+ * The diagnostic commands. {@code hearsay check} reads a configuration without starting a node.
+ * {@code hearsay doctor} looks for problems in the configuration and with the peers that it lists.
  */
 @InternalApi
 @NullMarked

@@ -5,7 +5,7 @@ package dev.hearsay.cli.generate;
 import dev.hearsay.cli.support.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** {@code hearsay channel}. */
+/** The {@code hearsay channel} command group. */
 @Command(
     name = "channel",
     description = "Creates channels.",

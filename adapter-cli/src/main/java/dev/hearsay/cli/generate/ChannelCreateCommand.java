@@ -33,8 +33,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code hearsay channel create}: writes the genesis block of a new channel. Nodes of this program
- * join the channel from it, as do Fabric's peers and orderers. It never overwrites anything.
+ * The {@code hearsay channel create} command, which writes the genesis block of a new channel.
+ * Hearsay nodes, Fabric peers and Fabric orderers can all join the channel with this block. The
+ * command never overwrites existing files.
  */
 @Command(
     name = "create",
@@ -78,7 +79,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
   private final SignatureAlgorithms algorithms;
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  /** The newest capability that the channel requires. */
+  /** The highest capability that the channel requires. */
   enum Capability {
     V2_0(ChannelLevel.V1_4_3),
     V3_0(ChannelLevel.V3_0);
@@ -91,8 +92,9 @@ public final class ChannelCreateCommand implements Callable<Integer> {
   }
 
   /**
-   * An organization whose peers join the channel. The addresses are an array, since all groups
-   * after the first would share, and fill, the list that a field begins with.
+   * The options for an organization whose peers join the channel. The addresses are stored in an
+   * array, because with a list, all option groups after the first would share and modify the
+   * field's initial value.
    */
   static final class Member {
     @Option(
@@ -113,7 +115,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
     private String[] anchors = {};
   }
 
-  /** An organization of the ordering service. */
+  /** The options for an orderer organization. */
   static final class Ordering {
     @Option(
         names = "--orderer-org",
@@ -179,7 +181,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     } catch (SetupException e) {
       if (ifMissing && Files.exists(out)) {
-        // another process was faster
+        // Another process created the file first.
         return nothingWritten();
       }
       throw e;
@@ -187,8 +189,8 @@ public final class ChannelCreateCommand implements Callable<Integer> {
   }
 
   /**
-   * An address before the first of several organizations would go to that one, and so would the
-   * address of the second.
+   * Rejects an address option that precedes the first of several organizations. Both that address
+   * and the address meant for the second organization would be assigned to the first.
    */
   private void requireOrder(String organization, int organizations, String address) {
     List<String> given =
@@ -246,7 +248,10 @@ public final class ChannelCreateCommand implements Callable<Integer> {
     return Arrays.stream(texts).map(Endpoint::parse).toList();
   }
 
-  /** An anchor before the wrong organization shows here, not only when peers do not meet. */
+  /**
+   * Describes an organization's anchor peers, so that a misplaced option is noticed now instead of
+   * when peers fail to find each other.
+   */
   private static String anchors(Organization member) {
     String addresses =
         member.anchors().stream().map(Endpoint::text).collect(Collectors.joining(", "));

@@ -5,7 +5,7 @@ package dev.hearsay.cli.generate;
 import dev.hearsay.cli.support.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** {@code hearsay crypto}. */
+/** The {@code hearsay crypto} command group. */
 @Command(
     name = "crypto",
     description = "Keys and certificates for development.",

@@ -29,8 +29,8 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * {@code hearsay crypto generate}: writes keys and certificates in the folder layout of Fabric's
- * {@code cryptogen}. It never overwrites anything.
+ * The {@code hearsay crypto generate} command, which writes keys and certificates in the directory
+ * layout of Fabric's {@code cryptogen}. It never overwrites existing files.
  */
 @Command(
     name = "generate",
@@ -84,7 +84,7 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
   private final SignatureAlgorithms algorithms;
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  /** Parses {@code Org1MSP:3}. */
+  /** A converter for values such as {@code Org1MSP:3}. */
   static final class OrganizationConverter implements ITypeConverter<OrganizationPlan> {
     private static final Pattern FORMAT = Pattern.compile("([^:]+):(\\d{1,6})");
 
@@ -121,7 +121,7 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
       if (!ifMissing || !CryptoGenerator.isFilled(out)) {
         throw e;
       }
-      // another process was faster
+      // Another process filled the directory first.
     }
     terminal.println(out + ": not empty, nothing written");
     return ExitCodes.GOAL_MET;

@@ -30,26 +30,27 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The keys and certificates of an organization, in the folder layout of Fabric's {@code cryptogen}
- * and of {@code hearsay crypto generate}.
+ * An organization's keys and certificates, in the directory layout used by Fabric's {@code
+ * cryptogen} and by {@code hearsay crypto generate}.
  *
- * @param mspId the MSP identifier
- * @param folder the folder of the organization, of one of its nodes, or an MSP folder
+ * @param mspId the MSP ID
+ * @param folder the directory of the organization or of one of its nodes, or an MSP directory
  */
 public record OrganizationFiles(String mspId, Path folder) {
   private static final int DEFAULT_PORT = 7050;
 
-  /** More than an identifier or a certificate has. */
+  /** Larger than any MSP ID or certificate. */
   private static final int MAX_BYTES = 1 << 20;
 
-  /** How far above an MSP folder the file with the identifier may be. */
+  /** How many levels above an MSP directory to look for the MSP ID file. */
   private static final int LEVELS_ABOVE_MSP = 3;
 
   /**
-   * Parses the argument of an option: {@code Org1MSP=DIR}, or {@code DIR} alone if {@code hearsay
-   * crypto generate} created the folder.
+   * Parses an option argument of the form {@code Org1MSP=DIR}, or just {@code DIR} if {@code
+   * hearsay crypto generate} created the directory.
    *
-   * @throws SetupException if there is no such folder, or the identifier is missing in both
+   * @throws SetupException if the directory does not exist, or if neither the argument nor the
+   *     directory provides the MSP ID
    */
   public static OrganizationFiles named(String option, String text) {
     int equals = text.indexOf('=');
@@ -82,17 +83,17 @@ public record OrganizationFiles(String mspId, Path folder) {
     return Files.exists(folder.resolve(GeneratedNetwork.MSP_ID_FILE));
   }
 
-  /** The MSP folder. */
+  /** Returns the MSP directory. */
   private Path msp() {
     Path below = folder.resolve("msp");
     return Files.isDirectory(below) ? below : folder;
   }
 
   /**
-   * The level that a channel needs for the keys of the organization and of the members whose
-   * folders are there.
+   * Returns the capability level that a channel needs to support the keys of the organization and
+   * of all members found in its directory.
    *
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a folder cannot be read
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a directory cannot be read
    */
   ChannelLevel requiredLevel() {
     return Stream.concat(
@@ -106,20 +107,20 @@ public record OrganizationFiles(String mspId, Path folder) {
   }
 
   /**
-   * The algorithm that nodes need for the keys of an organization, if Fabric does not have it.
+   * Returns the non-Fabric algorithm, if any, that nodes need for this organization's keys.
    *
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a folder cannot be read
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a directory cannot be read
    */
   Optional<SignatureAlgorithm> neededAlgorithm(SignatureAlgorithms algorithms) {
     return algorithms.neededFor(ChannelOrganizations.roots(msp()));
   }
 
   /**
-   * Verifies the MSP as every node of a channel does.
+   * Validates the MSP the way every node in a channel will.
    *
-   * @return this
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if it is invalid; the message
-   *     names the file
+   * @return this object
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP is invalid; the message
+   *     identifies the file
    */
   OrganizationFiles verified(ChannelLevel level, SignatureProvider provider) {
     var ignored = Msp.of(MspFolder.organization(msp(), mspId), level, provider);
@@ -127,24 +128,23 @@ public record OrganizationFiles(String mspId, Path folder) {
   }
 
   /**
-   * The organization for the configuration of a channel.
+   * Returns this organization as an entry for a channel configuration.
    *
-   * @param anchors its anchor peers
+   * @param anchors the organization's anchor peers
    * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a file cannot be read; the
-   *     message names the file
+   *     message identifies the file
    */
   public Organization inChannel(List<Endpoint> anchors) {
     return ChannelOrganizations.read(msp(), mspId, anchors);
   }
 
   /**
-   * The orderer organization for the configuration of a channel.
+   * Returns this organization as an orderer organization for a channel configuration.
    *
-   * @param endpoints the addresses of its orderers in the order of their names; if empty, each has
-   *     its own name and port {@value #DEFAULT_PORT}
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a file of the MSP cannot be
-   *     read
-   * @throws SetupException if there is no orderer, or the number of endpoints is wrong
+   * @param endpoints the addresses of its orderers, in orderer name order; if empty, each orderer's
+   *     address is its name with port {@value #DEFAULT_PORT}
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if an MSP file cannot be read
+   * @throws SetupException if there are no orderers or the number of endpoints is wrong
    */
   public Ordering ordering(List<Endpoint> endpoints) {
     Organization organization = inChannel(List.of());
@@ -166,12 +166,12 @@ public record OrganizationFiles(String mspId, Path folder) {
   }
 
   /**
-   * The identity that signs blocks: the first orderer of the organization, or the node whose folder
-   * this is.
+   * Returns the identity that signs blocks. This is the organization's first orderer or, if the
+   * directory belongs to a node, that node.
    *
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if its key or certificate cannot
-   *     be used; the message names the file
-   * @throws SetupException if there is no orderer
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the key or certificate cannot
+   *     be used; the message identifies the file
+   * @throws SetupException if there are no orderers
    */
   public SigningIdentity firstOrderer(SignatureAlgorithms algorithms) {
     boolean isNode = Files.isDirectory(msp().resolve("keystore"));
@@ -194,7 +194,7 @@ public record OrganizationFiles(String mspId, Path folder) {
     return found;
   }
 
-  /** The folders in a folder, in the order of their names; none if it cannot be read. */
+  /** Returns a directory's subdirectories sorted by name, or an empty list if it cannot be read. */
   private static List<Path> folders(Path parent) {
     try (Stream<Path> all = Files.list(parent)) {
       return all.filter(Files::isDirectory).sorted().toList();

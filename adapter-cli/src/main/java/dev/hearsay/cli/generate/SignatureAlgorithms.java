@@ -11,28 +11,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The algorithms of identity keys that commands can use: Fabric's, and those of plugins. Iterating
- * yields their names, for the help of an option.
+ * The identity key algorithms available to commands, both Fabric's and those added by plugins.
+ * Iterating yields their names, for use in help text.
  */
 public interface SignatureAlgorithms extends Iterable<String> {
 
   /**
-   * Finds an algorithm.
+   * Looks up an algorithm by name.
    *
-   * @param option the option with the name, for error messages
-   * @throws dev.hearsay.application.base.SetupException if there is none with this name
+   * @param option the option that specified the name, used in error messages
+   * @throws dev.hearsay.application.base.SetupException if there is no algorithm with this name
    */
   SignatureAlgorithm named(String option, String name);
 
-  /** The algorithms that plugins add. */
+  /** Returns the algorithms that plugins add. */
   List<SignatureAlgorithm> ofPlugins();
 
   /**
-   * The algorithm that nodes need beside those of Fabric: for commands that get keys, but no
-   * configuration that names their algorithm.
+   * Detects which algorithm nodes need in addition to Fabric's. This is for commands that are given
+   * keys but no configuration that specifies their algorithm.
    *
    * @param authorities the root certificates of a network
-   * @return empty if they need none, or nobody has it
+   * @return the algorithm, or empty if none is needed or no plugin provides it
    */
   default Optional<SignatureAlgorithm> neededFor(Collection<Certificate> authorities) {
     SignatureProvider ofFabric = SignatureProvider.select(ProviderPreference.AUTO);
@@ -45,13 +45,16 @@ public interface SignatureAlgorithms extends Iterable<String> {
                 .findFirst());
   }
 
-  /** Algorithms with the same keys can differ in their parameters. */
+  /**
+   * Returns whether the provider can verify a CA's self-signature. Checking the key type is not
+   * enough, because algorithms with the same keys can differ in their parameters.
+   */
   private static boolean hasSigned(SignatureProvider provider, Certificate authority) {
     return provider.supports(authority.publicKey())
         && new CertificateSignatureVerifier(provider).isSelfSigned(authority);
   }
 
-  /** Creates keys of Fabric's algorithms, and of this one if there is any. */
+  /** Returns a provider for Fabric's algorithms and the {@code needed} algorithm, if present. */
   static SignatureProvider provider(Optional<SignatureAlgorithm> needed) {
     SignatureProvider ofFabric = SignatureProvider.select(ProviderPreference.AUTO);
     return needed.map(ofFabric::with).orElse(ofFabric);

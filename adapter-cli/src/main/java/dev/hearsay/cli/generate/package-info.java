@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * {@code hearsay crypto generate} and {@code hearsay channel create}, which write the files of a
- * network.
+ * The {@code hearsay crypto generate} and {@code hearsay channel create} commands, which write the
+ * files for a network.
  */
 @InternalApi
 @NullMarked

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
-/** {@code hearsay channels}. */
+/** The {@code hearsay channels} command, which lists a running node's channels. */
 @Command(
     name = "channels",
     description = "Lists the channels of a running node: heights, leaders, orderers and ledgers.",
@@ -54,7 +54,7 @@ public final class ChannelsCommand extends StateCommand {
     return isLeader ? "leader" : "";
   }
 
-  /** Adds a sentence about a fact, unless the node does not state it. */
+  /** Adds a sentence about a fact, unless the node did not report that fact. */
   private static void add(List<String> sentences, String form, String channel, String fact) {
     if (!fact.isEmpty()) {
       sentences.add(PrintableText.of(form.formatted(channel, fact)));

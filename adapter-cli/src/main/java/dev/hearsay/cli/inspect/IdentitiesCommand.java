@@ -6,7 +6,10 @@ import dev.hearsay.cli.support.TextTable;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** {@code hearsay identities}. */
+/**
+ * The {@code hearsay identities} command, which lists the identities that a running node knows
+ * about.
+ */
 @Command(
     name = "identities",
     description =

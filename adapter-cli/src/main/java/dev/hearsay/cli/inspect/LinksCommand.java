@@ -6,7 +6,7 @@ import dev.hearsay.cli.support.TextTable;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** {@code hearsay links}. */
+/** The {@code hearsay links} command, which lists a running node's connections to its peers. */
 @Command(
     name = "links",
     description = "Lists the connections of a running node to its peers.",

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code hearsay log}. */
+/** The {@code hearsay log} command, which shows or changes a running node's log levels. */
 @Command(
     name = "log",
     description = "Shows or changes how much a running node logs, until it ends.",

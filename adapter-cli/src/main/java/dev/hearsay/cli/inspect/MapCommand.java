@@ -29,7 +29,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code hearsay map}. */
+/**
+ * The {@code hearsay map} command, which serves a live map of how several running nodes see their
+ * network.
+ */
 @Command(
     name = "map",
     description =
@@ -94,7 +97,9 @@ public final class MapCommand implements Callable<Integer> {
     }
   }
 
-  /** Nodes that do not respond appear on the map once they do. */
+  /**
+   * Fails unless at least one node responds. The other nodes appear on the map once they respond.
+   */
   private void requireResponse(List<RemoteNode> nodes) throws InterruptedException {
     int silent = 0;
     for (RemoteNode node : nodes) {
@@ -110,7 +115,10 @@ public final class MapCommand implements Callable<Integer> {
     }
   }
 
-  /** What each node knows; a node that several know is described by the first of them. */
+  /**
+   * Merges the views of all nodes. If several nodes report the same peer, the first description is
+   * used.
+   */
   private static NetworkReport merge(List<RemoteNode> remotes) {
     Map<String, Map<String, Object>> nodes = new LinkedHashMap<>();
     List<Map<String, Object>> views = new ArrayList<>();
@@ -126,7 +134,7 @@ public final class MapCommand implements Callable<Integer> {
     try {
       remote.refresh();
     } catch (AdminException gone) {
-      // its last state stays, and it is tried again
+      // Keep the node's last known state and try again later.
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }

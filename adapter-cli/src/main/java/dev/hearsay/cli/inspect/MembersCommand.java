@@ -6,7 +6,10 @@ import dev.hearsay.cli.support.TextTable;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** {@code hearsay members}. */
+/**
+ * The {@code hearsay members} command, which lists the live and dead members that a running node
+ * knows about.
+ */
 @Command(
     name = "members",
     description = "Lists the members that a running node knows, alive and dead.",

@@ -7,7 +7,10 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hearsay rejections}. */
+/**
+ * The {@code hearsay rejections} command, which lists what a running node has recently rejected and
+ * why.
+ */
 @Command(
     name = "rejections",
     description = "Lists what a running node has rejected lately, and why.",

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A running node in another process, whose state and events the live map shows. Follows its events
- * in a thread of its own until it is closed, and tries again while the node does not respond.
+ * A node in another process whose state and events appear on the live map. A dedicated thread
+ * streams the node's events until this object is closed, and keeps retrying while the node is
+ * unresponsive.
  */
 final class RemoteNode implements AutoCloseable {
   private static final Set<String> OWN_FIELDS = Set.of("number", "millis");
@@ -25,16 +26,16 @@ final class RemoteNode implements AutoCloseable {
   private final EventFeed feed;
   private final Thread reader = Thread.ofVirtual().name("remote-node").unstarted(this::follow);
 
-  /** The last state; empty before the first response. */
+  /** The last known state, which is empty until the first response. */
   private volatile JsonObject network = new JsonObject(Map.of());
 
   private volatile boolean responds;
 
   /**
-   * Begins to follow a node.
+   * Starts following a node.
    *
-   * @param client closed with this
-   * @param feed gets the events
+   * @param client the client for the node, which is closed along with this object
+   * @param feed the feed that receives the events
    */
   RemoteNode(AdminClient client, EventFeed feed) {
     this.client = client;
@@ -54,7 +55,7 @@ final class RemoteNode implements AutoCloseable {
         }
       }
     } catch (InterruptedException closed) {
-      // ends the thread
+      // Let the thread exit.
     }
   }
 
@@ -63,18 +64,18 @@ final class RemoteNode implements AutoCloseable {
     feed.add(PkiId.NONE, new Observation.Forwarded(event));
   }
 
-  /** Reads the state of the node again. */
+  /** Fetches the node's current state. */
   void refresh() throws InterruptedException {
     network = new JsonObject(client.get("/network"));
     responds = true;
   }
 
-  /** The nodes that it knows. */
+  /** Returns the nodes that this node knows about. */
   List<JsonObject> nodes() {
     return network.objects("nodes");
   }
 
-  /** What it knows; nothing while it does not respond. */
+  /** Returns this node's views of the network, or an empty list while it is unresponsive. */
   List<JsonObject> views() {
     return responds ? network.objects("views") : List.of();
   }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Reads a part of a node's state and prints it for people or for programs. */
+/** The base class for commands that read part of a node's state and print it as text or JSON. */
 abstract class StateCommand implements Callable<Integer> {
   @Mixin private AdminOptions node = new AdminOptions();
 
@@ -31,10 +31,10 @@ abstract class StateCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  /** The resource of the admin interface. */
+  /** Returns the path of the admin API resource to read. */
   abstract String path();
 
-  /** The text for people. */
+  /** Formats the state as human-readable lines. */
   abstract List<String> lines(JsonObject state);
 
   @Override

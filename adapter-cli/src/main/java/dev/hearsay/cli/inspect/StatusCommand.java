@@ -6,7 +6,7 @@ import dev.hearsay.application.log.PrintableText;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** {@code hearsay status}. */
+/** The {@code hearsay status} command, which shows a running node's identity and member counts. */
 @Command(
     name = "status",
     description = "Shows who a running node is, and how many others it knows.",

@@ -18,7 +18,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code hearsay tail}. */
+/**
+ * The {@code hearsay tail} command, which prints a channel's blocks as a running node receives
+ * them.
+ */
 @Command(
     name = "tail",
     description =
@@ -39,7 +42,7 @@ public final class TailCommand implements Callable<Integer> {
     Thread reader = Thread.currentThread();
     try (Termination termination = Termination.listen(reader::interrupt);
         AdminClient client = node.connect()) {
-      // a channel that the node has not joined is an error
+      // Fail early if the node has not joined the channel.
       var ignored = client.get("/channels/" + channel);
       termination.exitWith(ExitCodes.GOAL_MET);
       while (true) {

@@ -11,7 +11,9 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code hearsay why}. */
+/**
+ * The {@code hearsay why} command, which shows why a running node considers a member alive or dead.
+ */
 @Command(
     name = "why",
     description =

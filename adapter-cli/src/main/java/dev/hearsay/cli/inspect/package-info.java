@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Commands that show the state of a running node, which they read from its admin interface: {@link
- * dev.hearsay.cli.inspect.StateCommand} is what they have in common.
+ * Commands that show the state of a running node, which they read from its admin API. Most of them
+ * extend {@link dev.hearsay.cli.inspect.StateCommand}.
  */
 @InternalApi
 @NullMarked

@@ -18,8 +18,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Prints one line for each block of the node's channels, in order. Who sent a block is known from
- * the events of the node, which are kept until the ledger reaches the block. Thread-safe.
+ * A listener that prints one line for each block in the node's channels, in order. A block's sender
+ * comes from the node's events, which are kept until the ledger reaches that block. Thread-safe.
  *
  * <pre>mychannel #7 3f6b0475691109af 1 transaction, 2101 bytes, pushed by 5ed1bd12fe4a in 1.9 ms
  * </pre>
@@ -35,7 +35,7 @@ public final class BlockTail implements GossipMetrics, CommitListener {
 
   private record BlockId(ChannelId channel, long number) {}
 
-  /** Prints to {@code lines}. */
+  /** Creates a listener that prints to {@code lines}. */
   public BlockTail(Consumer<String> lines) {
     this.lines = lines;
   }
@@ -78,7 +78,10 @@ public final class BlockTail implements GossipMetrics, CommitListener {
                 origin));
   }
 
-  /** A dash if the crypto of the node knows no hashes. */
+  /**
+   * Returns the first bytes of a hash, or a dash if the node's crypto adapter does not compute
+   * hashes.
+   */
   private static String start(Bytes hash) {
     return hash.isEmpty() ? "-" : hash.slice(0, HASH_BYTES).toHex();
   }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
-/** The options of {@code hearsay node} that say what the node is, also for commands about it. */
+/**
+ * The options that define a node, shared by {@code hearsay node} and the commands that examine a
+ * node's configuration.
+ */
 public final class ConfigurationOptions {
   @Option(
       names = "--config",
@@ -29,7 +32,7 @@ public final class ConfigurationOptions {
   /**
    * Reads the configuration.
    *
-   * @param err gets a line about keys that are not used, and one about an endpoint that is in doubt
+   * @param err receives a warning line about unused keys, and another about a questionable endpoint
    */
   public NodeLauncher.Definition read(NodeLauncher launcher, Consumer<String> err) {
     NodeLauncher.Definition settings = launcher.read(config);
@@ -37,7 +40,7 @@ public final class ConfigurationOptions {
     return settings;
   }
 
-  /** Reads the blocks of the channels. */
+  /** Reads the block file of each channel. */
   public List<ChannelFile> channels() {
     return channels.stream().map(ConfigurationOptions::channel).toList();
   }
@@ -48,7 +51,7 @@ public final class ConfigurationOptions {
         "--channel", argument.substring(0, file) + HomeDirectory.expand(argument.substring(file)));
   }
 
-  /** Whether a channel is named. */
+  /** Returns whether at least one channel was specified. */
   boolean hasChannels() {
     return !channels.isEmpty();
   }

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles SIGHUP, by which operators ask a server to read its files again. Without this it would
- * end the process, and it still does when the terminal of the process is closed: that sends the
- * same signal.
+ * A handler for SIGHUP, which operators send to make a server reload its files. By default, the
+ * signal would terminate the process. Closing the process's terminal also sends SIGHUP, and in that
+ * case the process still exits.
  */
 final class HangUpSignal implements AutoCloseable {
   private static final Path TERMINAL = Path.of("/dev/tty");
@@ -27,8 +27,9 @@ final class HangUpSignal implements AutoCloseable {
   }
 
   /**
-   * Runs {@code action} at each SIGHUP until this is closed. Without effect where there is no such
-   * signal, or if the process was started to ignore it, as by {@code nohup}.
+   * Runs {@code action} on every SIGHUP until the returned handler is closed. This has no effect on
+   * platforms without SIGHUP, or if the process was started with the signal ignored, as {@code
+   * nohup} does.
    */
   static HangUpSignal on(Runnable action) {
     return new HangUpSignal(action);
@@ -57,8 +58,8 @@ final class HangUpSignal implements AutoCloseable {
     }
   }
 
-  // ---- The JDK has no other types for signals than these, and javac no way to switch its warning
-  // about them off.
+  // ---- Reflection is used because the JDK's only signal API is in sun.misc, and javac's warning
+  // about it cannot be suppressed.
 
   private @Nullable Object register() {
     try {
@@ -76,7 +77,7 @@ final class HangUpSignal implements AutoCloseable {
     }
   }
 
-  /** Sets the handler, and returns the former one; null if the signal cannot be handled. */
+  /** Installs the handler and returns the previous one, or null if the signal cannot be handled. */
   private static @Nullable Object handle(Object handler) {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");

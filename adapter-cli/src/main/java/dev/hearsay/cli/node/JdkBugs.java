@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Faults of Java itself that stop or mislead a node. Both came with Java 24. */
+/** Known JDK bugs that can hang a node or make it misbehave. Both were introduced in Java 24. */
 public enum JdkBugs {
-  /** A thread waits for a lock that is free. */
+  /** A thread waits for a lock that is already free. */
   STUCK_THREAD("threads of the node can stop for ever", "JDK-8373120", "25.0.4", "26.0.1"),
 
-  /** The other side of a TLS connection cannot read what this one has encrypted. */
+  /** The remote side of a TLS connection cannot decrypt what this side has encrypted. */
   WRONG_ENCRYPTION(
       "AES-GCM encrypts data of certain sizes wrongly on x86-64", "JDK-8371864", "25.0.3");
 
@@ -22,14 +22,14 @@ public enum JdkBugs {
   private final String effect;
   private final String issue;
 
-  @SuppressWarnings("ImmutableEnumChecker") // nobody can change this list
+  @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
   private final List<Runtime.Version> corrected;
 
   /**
-   * A fault.
+   * Describes a bug.
    *
-   * @param corrected the first updates without it, the oldest first. Later versions have been
-   *     released without it
+   * @param corrected the first update of each Java release that fixes the bug, oldest first. Later
+   *     Java releases never had the bug
    */
   JdkBugs(String effect, String issue, String... corrected) {
     this.effect = effect;
@@ -37,7 +37,7 @@ public enum JdkBugs {
     this.corrected = Stream.of(corrected).map(Runtime.Version::parse).toList();
   }
 
-  /** The next version without the fault; empty if {@code java} does not have it. */
+  /** Returns the next version that fixes this bug, or empty if {@code java} is not affected. */
   private Optional<Runtime.Version> correctionFor(Runtime.Version java) {
     return java.feature() < FIRST_FEATURE
         ? Optional.empty()
@@ -48,9 +48,10 @@ public enum JdkBugs {
   }
 
   /**
-   * Describes the faults of a Java version in one line, with the update that has none of them.
+   * Describes the known bugs of a Java version in one line, including the update that fixes all of
+   * them.
    *
-   * @return empty if it has none
+   * @return the description, or empty if the version is not affected
    */
   public static Optional<String> describe(Runtime.Version java) {
     List<JdkBugs> faults =

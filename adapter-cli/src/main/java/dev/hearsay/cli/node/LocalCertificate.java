@@ -7,24 +7,29 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A certificate of the node itself.
+ * One of the node's own certificates.
  *
- * @param use what the node proves with it
- * @param file where it is
- * @param end the end of its validity, inclusive
+ * @param use what the node uses the certificate for
+ * @param file the certificate's path
+ * @param end the end of its validity period (inclusive)
  */
 public record LocalCertificate(Use use, Path file, Instant end) {
   private static final Duration NOTICE = Duration.ofDays(7);
 
-  /** What a node proves with a certificate. */
+  /** The purpose of a certificate. */
   public enum Use {
-    /** Who it is, to everybody who gets a message of it. */
+    /** The node's identity, which authenticates it to every recipient of its messages. */
     ENROLLMENT("enrollment", "other peers reject this node, and it takes them for dead"),
 
-    /** Whose server it is, to those who connect to it; often also what {@link #CLIENT_TLS} is. */
+    /**
+     * The TLS server certificate, which authenticates the node to its clients. It often doubles as
+     * the {@link #CLIENT_TLS} certificate.
+     */
     SERVER_TLS("server TLS", "other peers cannot connect to this node"),
 
-    /** Who connects, if there is a certificate for this purpose alone. */
+    /**
+     * The TLS client certificate, if the node has a separate certificate for outbound connections.
+     */
     CLIENT_TLS("client TLS", "peers that check it close the connections of this node");
 
     private final String words;
@@ -35,23 +40,26 @@ public record LocalCertificate(Use use, Path file, Instant end) {
       this.effectOfItsEnd = effectOfItsEnd;
     }
 
-    /** The use in a sentence: "the … certificate". */
+    /** Returns the words that describe this use in the phrase "the … certificate". */
     public String words() {
       return words;
     }
 
-    /** What happens once such a certificate has ended. */
+    /** Returns a description of what happens when a certificate with this use expires. */
     public String effectOfItsEnd() {
       return effectOfItsEnd;
     }
   }
 
-  /** When its owner should know that it ends: a week before. */
+  /** Returns the time at which to start warning about expiration, which is one week in advance. */
   public Instant noticeDate() {
     return end.minus(NOTICE);
   }
 
-  /** Whether others no longer accept it. */
+  /**
+   * Returns whether the certificate has expired at the given time, so that others no longer accept
+   * it.
+   */
   public boolean isEndedAt(Instant now) {
     return now.isAfter(end);
   }

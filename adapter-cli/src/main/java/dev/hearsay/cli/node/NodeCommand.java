@@ -26,8 +26,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code hearsay node}: runs a node until the process is stopped. If the node ends because of a
- * bug, the process ends with {@link ExitCodes#GOAL_MISSED}, so that a supervisor can restart it.
+ * The {@code hearsay node} command, which runs a node until the process is stopped. If a bug stops
+ * the node, the process exits with {@link ExitCodes#GOAL_MISSED} so that a supervisor can restart
+ * it.
  */
 @Command(
     name = "node",
@@ -63,7 +64,7 @@ public final class NodeCommand implements Callable<Integer> {
               + " may read; it contains internal endpoints and blocks")
   private @Nullable Path recording;
 
-  /** Completes when nobody reads the lines of {@code --tail} any more. */
+  /** Completes when the reader of the {@code --tail} output has gone away. */
   private final CompletableFuture<Void> unread = new CompletableFuture<>();
 
   /** Creates the command. */
@@ -81,7 +82,7 @@ public final class NodeCommand implements Callable<Integer> {
     }
   }
 
-  @SuppressWarnings("try") // the signal handler is only to be closed
+  @SuppressWarnings("try") // The signal handler is declared only so that it is closed.
   private int runUntil(CompletableFuture<Void> end, Termination termination) {
     CompletableFuture<Launched> running = new CompletableFuture<>();
     Runnable renewal =
@@ -102,14 +103,14 @@ public final class NodeCommand implements Callable<Integer> {
       LOG.info("stops after a signal");
       return ExitCodes.GOAL_MET;
     } catch (InterruptedException stopped) {
-      // a program that runs this command in a thread stops it like this
+      // An application that runs this command in a thread stops it by interrupting it.
       return ExitCodes.GOAL_MET;
     } catch (ExecutionException failure) {
       printError("hearsay: the node has stopped: " + reason(failure));
       return ExitCodes.GOAL_MISSED;
     } catch (RuntimeException failure) {
       if (end.isDone()) {
-        // libraries that are loaded while the process ends may refuse to work
+        // Libraries that are loaded during JVM shutdown may refuse to work.
         return ExitCodes.GOAL_MET;
       }
       throw failure;
@@ -119,7 +120,8 @@ public final class NodeCommand implements Callable<Integer> {
   /**
    * Starts the node.
    *
-   * @throws CancellationException if a signal came while the configuration or the key was read
+   * @throws CancellationException if a signal arrived while the configuration or the key was being
+   *     read
    */
   private Launched start(CompletableFuture<Void> end) {
     NodeLauncher.Definition node = configuration.read(launcher, this::printError);
@@ -162,9 +164,9 @@ public final class NodeCommand implements Callable<Integer> {
   }
 
   /**
-   * Prints a line. A node serves on if that fails.
+   * Prints a line. The node keeps running if printing fails.
    *
-   * @return false if nobody reads any more
+   * @return false if the reader has gone away
    */
   private static boolean print(PrintWriter where, String line) {
     try {

@@ -7,37 +7,40 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** What {@code node}, {@code check} and {@code doctor} need from the composition root. */
+/**
+ * The services that the {@code node}, {@code check} and {@code doctor} commands need from the
+ * composition root.
+ */
 public interface NodeLauncher {
 
   /**
-   * Reads a configuration file, with the environment variables that override it.
+   * Reads a configuration file and applies the environment variables that override it.
    *
    * @throws SetupException if the configuration is invalid
    */
   Definition read(Path configuration);
 
-  /** Waits briefly for log lines that are not written yet, before the process halts. */
+  /** Waits briefly for pending log lines to be written before the process halts. */
   void flushLog();
 
-  /** A node as its configuration describes it. */
+  /** A node as described by its configuration. */
   interface Definition {
-    /** Warnings about the configuration, one line each. */
+    /** Returns warnings about the configuration, one line each. */
     List<String> notices();
 
-    /** The settings and certificates that {@code check} and {@code doctor} examine. */
+    /** Returns the settings and certificates that {@code check} and {@code doctor} examine. */
     NodeProfile profile();
 
     /**
-     * Reads everything that {@link #start} reads, without opening a port or contacting a peer. The
-     * node may be running meanwhile.
+     * Reads everything that {@link #start} reads, without opening a port or contacting a peer. This
+     * is safe while the node is running.
      *
-     * @throws RuntimeException as {@link #start}
+     * @throws RuntimeException in the same cases as {@link #start}
      */
     NodePreview preview(List<ChannelFile> channels);
 
     /**
-     * Starts the node. When this method returns, the node serves and has joined its channels.
+     * Starts the node. When this method returns, the node is serving and has joined its channels.
      *
      * @throws SetupException if an adapter, a channel, a block log or a recording cannot be used
      * @throws dev.hearsay.crypto.base.CryptoConfigurationException if the MSP cannot be used
@@ -48,20 +51,29 @@ public interface NodeLauncher {
 
   /** A node that has been started. */
   interface Launched extends AutoCloseable {
-    /** One line with the address, PKI-ID and organization of the node. Programs parse it. */
+    /**
+     * Returns one line with the node's address, PKI-ID and organization. Other programs parse this
+     * line.
+     */
     String introduction();
 
     /**
-     * Switches to renewed keys and certificates immediately, if there are any.
+     * Immediately switches to renewed keys and certificates, if there are any.
      *
-     * @return completes when the node uses them, or has found that it cannot
+     * @return a stage that completes when the node is using them or has determined that it cannot
      */
     CompletionStage<Void> renew();
 
-    /** Completes when the node is closed. Fails with the exception that stopped it or a ledger. */
+    /**
+     * Returns a stage that completes when the node is closed. If an exception stops the node or one
+     * of its ledgers, the stage fails with that exception.
+     */
     CompletionStage<Object> termination();
 
-    /** Whether {@link #termination()} has failed or is about to. Neither blocks nor allocates. */
+    /**
+     * Returns whether {@link #termination()} has failed or is about to fail. This method neither
+     * blocks nor allocates memory.
+     */
     boolean hasFailed();
 
     @Override

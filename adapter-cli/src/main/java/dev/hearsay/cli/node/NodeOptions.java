@@ -13,14 +13,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the command line adds to the configuration of a node.
+ * The command-line settings that supplement a node's configuration.
  *
- * @param channels the channels that it joins at start
- * @param blockLog the file to which the blocks of its only channel are appended; null: the node
- *     chooses the file, unless {@code hearsay.ledger} is off
- * @param recording the new file to which the node's inputs are recorded; null for none
- * @param tails print the blocks of the channels
- * @param stop completes when the process is told to stop, so that it no longer waits for an HSM
+ * @param channels the channels to join at startup
+ * @param blockLog the file to which the blocks of the node's only channel are appended; if null,
+ *     the node chooses a file, unless {@code hearsay.ledger} is off
+ * @param recording the new file in which to record the node's inputs, or null for no recording
+ * @param tails the listeners that print the channels' blocks
+ * @param stop a future that completes when the process is told to stop, so that startup stops
+ *     waiting for an HSM
  */
 public record NodeOptions(
     List<ChannelFile> channels,
@@ -30,10 +31,10 @@ public record NodeOptions(
     CompletableFuture<?> stop) {
 
   /**
-   * Copies the lists.
+   * Copies the lists and validates the options.
    *
-   * @throws SetupException if a channel is named twice, or there is a block log for other than one
-   *     channel
+   * @throws SetupException if a channel is listed twice, or if a block log is given and there is
+   *     not exactly one channel
    */
   public NodeOptions {
     channels = List.copyOf(channels);
@@ -52,7 +53,7 @@ public record NodeOptions(
     }
   }
 
-  /** Options for a process that is never told to stop. */
+  /** Creates options for a process that is never told to stop. */
   public NodeOptions(
       List<ChannelFile> channels,
       @Nullable Path blockLog,
@@ -61,7 +62,7 @@ public record NodeOptions(
     this(channels, blockLog, recording, tails, new CompletableFuture<>());
   }
 
-  /** Options to join channels, without block log, recording and output. */
+  /** Returns options that only join the given channels, with no block log, recording or output. */
   public static NodeOptions joining(List<ChannelFile> channels) {
     return new NodeOptions(channels, null, null, List.of());
   }

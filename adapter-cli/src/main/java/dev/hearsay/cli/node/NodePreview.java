@@ -8,14 +8,14 @@ import dev.hearsay.ledger.ChannelFile;
 import java.util.List;
 
 /**
- * A node that has read all its files and is never started. It trusts the organizations of its
+ * A node that has read all its files but is never started. It trusts the organizations of its
  * channels as if it had joined them.
  *
- * @param settings its configuration
- * @param channels the channels that it would join
- * @param crypto its identity, and its view of other identities
- * @param tlsRoots the CAs, in PEM format, whose TLS certificates it accepts
- * @param adapters closed with this preview
+ * @param settings the node's configuration
+ * @param channels the channels that the node would join
+ * @param crypto the node's identity and its view of other identities
+ * @param tlsRoots the PEM-encoded CAs whose TLS certificates the node accepts
+ * @param adapters the adapters to close along with this preview
  */
 public record NodePreview(
     NodeProfile settings,

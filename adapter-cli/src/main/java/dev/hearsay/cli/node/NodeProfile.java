@@ -14,16 +14,16 @@ import java.util.List;
 /**
  * The part of a node's configuration that {@code check} and {@code doctor} examine.
  *
- * @param org its organization
- * @param mspFolder its MSP directory
- * @param certificates its own certificates; unreadable ones are left out
- * @param listen where it listens for peers
- * @param endpoints where others reach it, and whom it contacts first
- * @param transportName the name of its transport adapter
- * @param transport its connections to peers
- * @param delivery whether and how it fetches blocks from orderers
- * @param ordererTransport its connections to orderers
- * @param admin where it serves the admin API
+ * @param org the node's organization
+ * @param mspFolder the node's MSP directory
+ * @param certificates the node's own certificates, excluding any that are unreadable
+ * @param listen the address on which the node listens for peers
+ * @param endpoints the node's own endpoints and its bootstrap peers
+ * @param transportName the name of the transport adapter
+ * @param transport the settings for connections to peers
+ * @param delivery whether and how the node fetches blocks from orderers
+ * @param ordererTransport the settings for connections to orderers
+ * @param admin the settings of the admin API
  */
 public record NodeProfile(
     OrgId org,
@@ -36,7 +36,7 @@ public record NodeProfile(
     DeliveryClientSettings delivery,
     GrpcOrdererSettings ordererTransport,
     AdminSettings admin) {
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the list. */
   public NodeProfile {
     certificates = List.copyOf(certificates);
   }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * {@code hearsay node}. The command does not know how a node is configured or wired: {@code
- * bootstrap} passes in a {@link dev.hearsay.cli.node.NodeLauncher}.
+ * The {@code hearsay node} command. It does not know how a node is configured or wired; instead,
+ * {@code bootstrap} passes in a {@link dev.hearsay.cli.node.NodeLauncher}.
  */
 @InternalApi
 @NullMarked

@@ -4,7 +4,10 @@ package dev.hearsay.cli.support;
 
 import picocli.CommandLine.Option;
 
-/** The option {@code --block-size} of commands that create blocks. Each has its own limits. */
+/**
+ * The {@code --block-size} option of commands that create blocks. Each command enforces its own
+ * limits.
+ */
 public final class BlockSizeOption {
 
   @Option(
@@ -15,7 +18,7 @@ public final class BlockSizeOption {
           "the payload of each block, such as 1024, 100KB or 2MiB (default: ${DEFAULT-VALUE})")
   private int bytes = 1024;
 
-  /** The size in bytes; its range is not checked. */
+  /** Returns the size in bytes, without checking its range. */
   public int bytes() {
     return bytes;
   }

@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses a size such as {@code 1024}, {@code 100KB} or {@code 2MiB}. Commands check the range. */
+/**
+ * A converter for sizes such as {@code 1024}, {@code 100KB} or {@code 2MiB}. Each command checks
+ * the range itself.
+ */
 public final class ByteSizeConverter implements ITypeConverter<Integer> {
   private static final Pattern SIZE =
       Pattern.compile("([+-]?\\d{1,12}(?:\\.\\d{1,6})?)([A-Za-z]{0,3})");

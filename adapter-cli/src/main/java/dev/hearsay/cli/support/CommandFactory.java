@@ -9,13 +9,13 @@ import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
 /**
- * Creates commands for picocli, and passes them the services that their public constructors ask
- * for. Guice could do this, but loading it takes longer than most commands do.
+ * A picocli factory that creates commands and injects the services that their public constructors
+ * require. Guice could do this, but loading Guice takes longer than most commands take to run.
  */
 public final class CommandFactory implements IFactory {
   private final List<Object> services;
 
-  /** Creates a factory that finds each service by an interface that it implements. */
+  /** Creates a factory that looks up each service by an interface that it implements. */
   public CommandFactory(Object... services) {
     this.services = List.of(services);
   }

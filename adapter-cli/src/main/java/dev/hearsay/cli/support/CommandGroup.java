@@ -6,7 +6,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command that consists of subcommands. Without one of them it prints its usage as an error. */
+/**
+ * A command that only groups subcommands. If invoked without a subcommand, it prints its usage as
+ * an error.
+ */
 public abstract class CommandGroup implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses durations on the command line in the format of configuration files. */
+/** A converter for command-line durations, which use the same format as configuration files. */
 public final class DurationConverter implements ITypeConverter<Duration> {
 
   @Override

@@ -2,18 +2,21 @@
 
 package dev.hearsay.cli.support;
 
-/** The exit codes of all commands. */
+/** The exit codes shared by all commands. */
 public final class ExitCodes {
-  /** The command has met its goal. */
+  /** The command achieved its goal. */
   public static final int GOAL_MET = 0;
 
-  /** The command has run, but missed its goal. */
+  /** The command ran but did not achieve its goal. */
   public static final int GOAL_MISSED = 1;
 
-  /** The usage or the configuration is wrong. */
+  /** The command line or the configuration is invalid. */
   public static final int WRONG_USAGE = 2;
 
-  /** Nobody reads the output any more: what shells report for programs that SIGPIPE has ended. */
+  /**
+   * The reader of the output has gone away. Shells report this code for programs that are killed by
+   * SIGPIPE.
+   */
   public static final int READER_GONE = 141;
 
   private ExitCodes() {}

@@ -10,8 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses durations as Go writes them, which Fabric's files use: numbers with units, such as {@code
- * 4s}, {@code 1500ms}, {@code 1.5s} or {@code 1h30m}. Only {@code 0} needs no unit.
+ * A parser for durations in Go syntax, which Fabric's files use. A duration consists of numbers
+ * with units, such as {@code 4s}, {@code 1500ms}, {@code 1.5s} or {@code 1h30m}. Only {@code 0} may
+ * omit the unit.
  */
 public final class GoDuration {
   private static final Pattern PART =
@@ -31,7 +32,10 @@ public final class GoDuration {
 
   private GoDuration() {}
 
-  /** Parses {@code text}; empty if it is not a duration, is negative or exceeds 292 years. */
+  /**
+   * Parses {@code text}, or returns empty if it is not a duration, is negative or exceeds 292
+   * years.
+   */
   public static Optional<Duration> parse(String text) {
     if (text.equals("0")) {
       return Optional.of(Duration.ZERO);

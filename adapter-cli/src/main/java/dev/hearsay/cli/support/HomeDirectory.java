@@ -8,25 +8,28 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Expands a leading {@code ~} in a path from an option, a configuration file, or an environment
- * variable. Shells do not expand it in {@code --out=~/x} or {@code NAME=~/x}.
+ * A helper that expands a leading {@code ~} in a path from an option, a configuration file or an
+ * environment variable. Shells do not expand it in {@code --out=~/x} or {@code NAME=~/x}.
  *
- * <p>An existing directory that is really named {@code ~} takes precedence, unless the file exists
- * only in the home directory. {@code ./~} is never expanded.
+ * <p>An existing directory that is literally named {@code ~} takes precedence, unless the file
+ * exists only in the home directory. {@code ./~} is never expanded.
  */
 public final class HomeDirectory {
   private final String home;
 
-  /** Prefers {@code HOME}, as shells do; Java's {@code user.home} ignores that variable. */
+  /**
+   * Creates a helper that prefers the {@code HOME} environment variable, as shells do. Java's
+   * {@code user.home} ignores that variable.
+   */
   public HomeDirectory(Map<String, String> environment) {
     String variable = environment.getOrDefault("HOME", "");
     this.home = variable.isEmpty() ? System.getProperty("user.home", "") : variable;
   }
 
   /**
-   * Converts a path that is relative to the working directory.
+   * Expands a path, treating a relative path as relative to the working directory.
    *
-   * @throws SetupException if it begins with a {@code ~} that cannot be expanded
+   * @throws SetupException if the path begins with a {@code ~} that cannot be expanded
    */
   public static Path expand(String path) {
     return new HomeDirectory(System.getenv()).resolve(Path.of(""), path);
@@ -35,13 +38,13 @@ public final class HomeDirectory {
   /**
    * Resolves a path against {@code base} or the home directory.
    *
-   * @throws SetupException if it begins with a {@code ~} that cannot be expanded
+   * @throws SetupException if the path begins with a {@code ~} that cannot be expanded
    */
   public Path resolve(Path base, String path) {
     Path literal = base.resolve(path);
     int slash = path.indexOf('/');
     String first = slash < 0 ? path : path.substring(0, slash);
-    // a file name such as ~backup is not a home directory
+    // A file name such as ~backup does not refer to a home directory.
     boolean namesHome = first.equals("~") || (first.startsWith("~") && slash >= 0);
     if (!namesHome || Files.exists(literal)) {
       return literal;

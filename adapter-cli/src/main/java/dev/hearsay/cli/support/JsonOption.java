@@ -5,7 +5,7 @@ package dev.hearsay.cli.support;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option {@code --json} of commands that have a result for other programs. */
+/** The {@code --json} option of commands that produce a machine-readable result. */
 public final class JsonOption {
   @Option(
       names = "--json",
@@ -13,7 +13,7 @@ public final class JsonOption {
       description = "writes the result as JSON; - for standard output")
   private @Nullable String file;
 
-  /** Where the result is written. */
+  /** Returns the destination for the result. */
   public OutputTarget target() {
     return OutputTarget.fileOrStandardOutput("--json", file);
   }

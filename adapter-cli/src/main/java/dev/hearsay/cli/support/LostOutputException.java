@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/** Standard output cannot be written: its reader has ended, or the disk is full. */
+/**
+ * Thrown when standard output cannot be written, because its reader has exited or the disk is full.
+ */
 public final class LostOutputException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -14,15 +16,17 @@ public final class LostOutputException extends RuntimeException {
     super("standard output cannot be written: " + cause.getMessage(), cause);
   }
 
-  /** Whether nobody reads any more, as when {@code | head} has seen enough. */
+  /**
+   * Returns whether the reader has closed the pipe, as {@code | head} does when it has read enough.
+   */
   public boolean isReaderGone() {
     return String.valueOf(getMessage()).toLowerCase(Locale.ROOT).contains("pipe");
   }
 
   /**
-   * Prints the reason in one line, but nothing if the reader is gone.
+   * Prints the reason in one line, unless the reader has gone away.
    *
-   * @return the exit code of the command
+   * @return the command's exit code
    */
   public int report(PrintWriter err) {
     if (isReaderGone()) {

@@ -9,18 +9,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the candidate that is most similar to a misspelt word. */
+/** A helper that finds the candidate most similar to a misspelled word. */
 public final class Nearest {
-  /** Only the beginning of a longer word is compared, which bounds the work. */
+  /** Longer words are truncated to this length before comparison, which bounds the work. */
   private static final int MAX_LENGTH = 100;
 
   private Nearest() {}
 
   /**
-   * The candidate with the smallest Levenshtein distance to {@code word}, ignoring case; the first
-   * of several.
+   * Returns the candidate with the smallest case-insensitive Levenshtein distance to {@code word}.
+   * In a tie, the first candidate wins.
    *
-   * @throws IllegalArgumentException if there is no candidate
+   * @throws IllegalArgumentException if there are no candidates
    */
   public static String to(String word, Collection<String> candidates) {
     String start = word.substring(0, Math.min(word.length(), MAX_LENGTH));
@@ -31,7 +31,10 @@ public final class Nearest {
         .orElseThrow(() -> new IllegalArgumentException("no candidate for '" + word + "'"));
   }
 
-  /** Like {@link #to}, but empty if every candidate is more than {@code edits} away. */
+  /**
+   * Works like {@link #to}, but returns empty if every candidate is more than {@code edits} edits
+   * away.
+   */
   public static Optional<String> within(int edits, String word, Collection<String> candidates) {
     List<String> close =
         candidates.stream()
@@ -41,7 +44,7 @@ public final class Nearest {
     return close.isEmpty() ? Optional.empty() : Optional.of(to(word, close));
   }
 
-  /** The Levenshtein distance, ignoring case. */
+  /** Returns the case-insensitive Levenshtein distance. */
   static int distance(String left, String right) {
     String from = left.toLowerCase(Locale.ROOT);
     String to = right.toLowerCase(Locale.ROOT);

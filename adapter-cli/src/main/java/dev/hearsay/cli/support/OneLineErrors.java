@@ -19,10 +19,11 @@ import picocli.CommandLine.RunLast;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Prints errors of the user in one line on standard error, with exit code 2. An unavailable HSM
- * gets one line and exit code 1, because a later attempt may succeed. Any other exception is a bug:
- * it keeps its stack trace and leads to exit code 1. So does an {@link Error}, or else the threads
- * that the command has left would keep the process.
+ * The CLI's error handler. A user error is printed as one line on standard error, with exit code 2.
+ * An unavailable HSM is also printed as one line, but with exit code 1, because a retry may
+ * succeed. Any other exception is a bug, and is printed with its stack trace and exit code 1. An
+ * {@link Error} is handled the same way, because threads left behind by the command would otherwise
+ * keep the process alive.
  */
 public final class OneLineErrors
     implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
@@ -31,20 +32,20 @@ public final class OneLineErrors
   /**
    * Creates the handler.
    *
-   * @param isTransient recognizes failures that a later attempt may not have, such as those of an
-   *     HSM
+   * @param isTransient a predicate that recognizes failures that may go away on retry, such as HSM
+   *     failures
    */
   public OneLineErrors(Predicate<Throwable> isTransient) {
     this.isTransient = isTransient;
   }
 
-  /** Runs the command, or prints its help. */
+  /** Runs the command or prints its help. */
   @Override
   public int execute(ParseResult parsed) {
     try {
       return new RunLast().execute(parsed);
     } catch (LostOutputException help) {
-      // those of commands get to the handler below
+      // This happened while printing help. Exceptions from commands go to the handler below.
       return help.report(errorsOf(parsed));
     } catch (OutOfMemoryError failed) {
       errorsOf(parsed)
@@ -108,9 +109,9 @@ public final class OneLineErrors
     return ExitCodes.WRONG_USAGE;
   }
 
-  /** Replaces line breaks by spaces. */
+  /** Replaces line breaks with spaces. */
   public static String oneLine(String text) {
-    // the lookbehind scans each run of spaces only once
+    // The lookbehind ensures that each run of spaces is scanned only once.
     return text.strip().replaceAll("(?:(?<!\\s)\\s+)?\\R\\s*", " ");
   }
 }

@@ -19,19 +19,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
-/** Where a command writes a result for other programs: nowhere, to standard output or to a file. */
+/** The destination of a command's machine-readable result: nowhere, standard output or a file. */
 public sealed interface OutputTarget {
 
-  /** The option is absent. */
+  /** No destination, because the option was not given. */
   record Nowhere() implements OutputTarget {}
 
-  /** To standard output. */
+  /** Standard output. */
   record StandardOutput() implements OutputTarget {}
 
   /**
-   * To a file, which is replaced.
+   * A file, which is overwritten.
    *
-   * @param option the option that names the file, for error messages
+   * @param option the option that specified the file, used in error messages
    */
   record File(String option, Path path) implements OutputTarget {
 
@@ -49,7 +49,7 @@ public sealed interface OutputTarget {
         }
         return;
       }
-      // something, since a full disk still takes empty files
+      // Write some content, because an empty file can be created even on a full disk.
       write("test");
       remove();
     }
@@ -63,14 +63,14 @@ public sealed interface OutputTarget {
       }
     }
 
-    /** Removes what was written, but no device. */
+    /** Deletes what was written, unless the path is not a regular file, such as a device. */
     private void remove() {
       try {
         if (Files.isRegularFile(path)) {
           Files.delete(path.toRealPath());
         }
       } catch (IOException ignored) {
-        // it stays, and the next result replaces it
+        // The file stays until the next result overwrites it.
       }
     }
 
@@ -91,10 +91,10 @@ public sealed interface OutputTarget {
   }
 
   /**
-   * The target of an option whose argument is a file, or {@code -} for standard output.
+   * Returns the target for an option whose argument is a file, or {@code -} for standard output.
    *
-   * @param argument null if the option is absent
-   * @throws SetupException if no file can have this name
+   * @param argument the argument, or null if the option was not given
+   * @throws SetupException if the argument is not a valid path
    */
   static OutputTarget fileOrStandardOutput(String option, @Nullable String argument) {
     if (argument == null) {
@@ -112,14 +112,17 @@ public sealed interface OutputTarget {
   }
 
   /**
-   * Where a command reports to people: to standard output, or to standard error if one of its
-   * results goes to standard output, which then holds nothing else.
+   * Returns the writer for human-readable output. This is normally standard output. If one of the
+   * results goes to standard output, it is standard error instead, so that the two are not mixed.
    */
   static PrintWriter report(CommandLine command, OutputTarget... results) {
     return List.of(results).contains(new StandardOutput()) ? command.getErr() : command.getOut();
   }
 
-  /** Whether one result would replace the other, or be mixed with it. */
+  /**
+   * Returns whether both targets are the same destination, so that one result would overwrite or
+   * mix with the other.
+   */
   default boolean isSameAs(OutputTarget other) {
     if (this instanceof File(var ignored, Path path)
         && other instanceof File(var ignored2, Path second)) {
@@ -129,10 +132,10 @@ public sealed interface OutputTarget {
   }
 
   /**
-   * Checks that the file can be written, as far as that can be known. To be called before the work
-   * that leads to the result.
+   * Checks that the file is writable, as far as this can be determined in advance. Call this before
+   * doing the work that produces the result.
    *
-   * @throws SetupException if it cannot
+   * @throws SetupException if the file is not writable
    */
   default void check() {
     if (this instanceof File file) {
@@ -141,7 +144,7 @@ public sealed interface OutputTarget {
   }
 
   /**
-   * Writes {@code text}, which is not computed if there is no target.
+   * Writes {@code text}, which is not computed if there is no destination.
    *
    * @param out standard output
    * @throws SetupException if the file cannot be written
@@ -157,7 +160,7 @@ public sealed interface OutputTarget {
     }
   }
 
-  /** Writes one JSON object on one line, with the fields in the order of the map. */
+  /** Writes a JSON object on a single line, with its fields in map order. */
   default void writeJson(Map<String, @Nullable Object> fields, PrintWriter out) {
     write(() -> json(fields), out);
   }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Converts every option of type {@link Path}, expanding the {@link HomeDirectory}. */
+/** The converter for all options of type {@link Path}. It expands the {@link HomeDirectory}. */
 public final class PathConverter implements ITypeConverter<Path> {
 
   @Override

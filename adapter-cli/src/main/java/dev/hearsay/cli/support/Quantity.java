@@ -2,11 +2,11 @@
 
 package dev.hearsay.cli.support;
 
-/** Numbers of things in messages. */
+/** A formatter for counts in messages. */
 public final class Quantity {
   private Quantity() {}
 
-  /** Such as {@code 1 block} or {@code 20 blocks}. */
+  /** Formats a count with its noun, such as {@code 1 block} or {@code 20 blocks}. */
   public static String of(long count, String thing) {
     return count + " " + thing + (count == 1 ? "" : "s");
   }

@@ -8,8 +8,9 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 
 /**
- * Standard output as commands write to it. {@link System#out} hides errors, so a command would work
- * on for nobody; this stream ends it with a {@link LostOutputException}.
+ * The stream through which commands write to standard output. {@link System#out} swallows errors,
+ * so a command would keep running after its reader has gone. This stream stops the command with a
+ * {@link LostOutputException} instead.
  */
 public final class ResultStream extends OutputStream {
   private final OutputStream out;
@@ -18,7 +19,7 @@ public final class ResultStream extends OutputStream {
     this.out = out;
   }
 
-  /** A writer to {@code out} that is flushed after each line. */
+  /** Returns a writer for {@code out} that flushes after each line. */
   public static PrintWriter writer(OutputStream out, Charset charset) {
     return new PrintWriter(new ResultStream(out), true, charset);
   }

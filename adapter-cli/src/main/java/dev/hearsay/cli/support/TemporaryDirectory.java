@@ -11,15 +11,15 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * A new folder that is deleted on close, with its content.
+ * A temporary directory that is deleted, along with its content, when it is closed.
  *
- * @param path where it is
+ * @param path the directory's path
  */
 public record TemporaryDirectory(Path path) implements AutoCloseable {
   /**
-   * Creates one.
+   * Creates a temporary directory.
    *
-   * @throws SetupException if it cannot be created
+   * @throws SetupException if the directory cannot be created
    */
   public static TemporaryDirectory create() {
     try {

@@ -13,16 +13,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets a long-running command shut down in good order on Ctrl-C or SIGTERM, and end the process
- * with an exit code of its choice instead of the JVM's.
+ * A shutdown hook that lets a long-running command shut down gracefully on Ctrl-C or SIGTERM, and
+ * exit with its own exit code instead of the JVM's.
  *
- * <p>Create it before the resources of the command, and close it after them.
+ * <p>Create it before the command's other resources, and close it after them.
  */
 public final class Termination implements AutoCloseable {
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
-  /** How long a command that has failed may take to clean up. */
+  /** How long a failed command may take to clean up. */
   private static final int FAILURE_TIMEOUT_SECONDS = 10;
 
   private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -40,19 +40,20 @@ public final class Termination implements AutoCloseable {
   }
 
   /**
-   * Registers a shutdown hook. If the process is ending already, the command is told at once, and
-   * the exit code is the JVM's.
+   * Registers a shutdown hook. If the process is already shutting down, the command is notified
+   * immediately and the JVM's exit code is used.
    *
-   * @param onSignal makes the command end soon; called at most once, usually on another thread
+   * @param onSignal an action that makes the command stop soon; called at most once, usually on
+   *     another thread
    */
   public static Termination listen(Runnable onSignal) {
     return listen(onSignal, () -> {});
   }
 
   /**
-   * Like {@link #listen(Runnable)}, for a command that logs.
+   * Works like {@link #listen(Runnable)}, but for a command that writes a log.
    *
-   * @param flushLog writes pending log lines before the process halts
+   * @param flushLog an action that writes pending log lines before the process halts
    */
   public static Termination listen(Runnable onSignal, Runnable flushLog) {
     Termination termination = new Termination(onSignal, flushLog);
@@ -65,8 +66,8 @@ public final class Termination implements AutoCloseable {
   }
 
   /**
-   * Sets the exit code that the process ends with after a signal; {@link ExitCodes#GOAL_MISSED}
-   * unless it is set.
+   * Sets the code with which the process exits after a signal. The default is {@link
+   * ExitCodes#GOAL_MISSED}.
    *
    * @return {@code code}
    */
@@ -77,11 +78,11 @@ public final class Termination implements AutoCloseable {
   }
 
   /**
-   * Halts the process with {@link ExitCodes#GOAL_MISSED} if the command has failed and does not
-   * reach {@link #exitWith} within ten seconds, because cleanup or logging hangs or throws. This
-   * works with an exhausted heap, because everything is allocated now.
+   * Halts the process with {@link ExitCodes#GOAL_MISSED} if the command fails and does not reach
+   * {@link #exitWith} within ten seconds, because cleanup or logging hangs or throws. This works
+   * even if the heap is exhausted, because everything is allocated up front.
    *
-   * @param hasFailed polled every second; must neither block nor allocate
+   * @param hasFailed polled every second; must neither block nor allocate memory
    */
   public void haltIfStuckAfter(BooleanSupplier hasFailed) {
     PrintStream err = System.err;
@@ -90,7 +91,7 @@ public final class Termination implements AutoCloseable {
             .formatted()
             .getBytes(StandardCharsets.US_ASCII);
     Runtime runtime = Runtime.getRuntime();
-    // separate threads, because writing blocks while no process reads the stream
+    // Use separate threads, because writing blocks if no process is reading the stream.
     watch(hasFailed, FAILURE_TIMEOUT_SECONDS - 1, () -> err.write(message, 0, message.length));
     watch(hasFailed, FAILURE_TIMEOUT_SECONDS, () -> runtime.halt(ExitCodes.GOAL_MISSED));
   }
@@ -106,7 +107,10 @@ public final class Termination implements AutoCloseable {
         });
   }
 
-  /** Waits until the command has finished, or has been failing for a number of seconds. */
+  /**
+   * Waits until the command has finished or has been in a failed state for the given number of
+   * seconds, and returns whether it is stuck.
+   */
   private boolean isStuck(BooleanSupplier hasFailed, int seconds) {
     int failing = 0;
     while (!hasReturned && failing < seconds) {
@@ -127,11 +131,14 @@ public final class Termination implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException shuttingDown) {
-      // the hook is running, and waits for the outcome
+      // The hook is already running and waiting for the outcome.
     }
   }
 
-  /** Halts, since that is the only way to change the exit code during a shutdown. */
+  /**
+   * Stops the command and halts the JVM. Halting is the only way to change the exit code during
+   * shutdown.
+   */
   private void shutDown() {
     onSignal.run();
     int code = awaitOutcome();
@@ -140,8 +147,8 @@ public final class Termination implements AutoCloseable {
   }
 
   /**
-   * Writes what is left on another thread, and waits a second for it: while nobody reads a stream,
-   * whoever writes to it keeps its lock.
+   * Flushes pending output on another thread and waits at most a second. If nothing is reading a
+   * stream, a thread that writes to it holds the stream's lock indefinitely.
    */
   private void flush() {
     Thread flush =

@@ -8,15 +8,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A table of text whose columns are as wide as their content. Cells may have text of others: what
- * is not printable is replaced.
+ * A text table whose columns are as wide as their content. Cells may contain untrusted text, so
+ * unprintable characters are replaced.
  */
 public final class TextTable {
   private static final String GAP = "  ";
 
   private final List<List<String>> rows = new ArrayList<>();
 
-  /** This column and those behind it end at the right; the others begin at the left. */
+  /** The index of the first right-aligned column. Earlier columns are left-aligned. */
   private final int firstNumber;
 
   private TextTable(List<String> titles, int firstNumber) {
@@ -24,17 +24,17 @@ public final class TextTable {
     addRow(titles);
   }
 
-  /** A table with only its first row. */
+  /** Creates a table that contains only the header row. */
   public TextTable(String... titles) {
     this(List.of(titles));
   }
 
-  /** A table with only its first row. */
+  /** Creates a table that contains only the header row. */
   public TextTable(List<String> titles) {
     this(titles, titles.size());
   }
 
-  /** Likewise, but all columns except the first one have numbers, which end at the right. */
+  /** Creates a table in which every column except the first holds right-aligned numbers. */
   public static TextTable ofNumbers(List<String> titles) {
     return new TextTable(titles, 1);
   }
@@ -44,12 +44,12 @@ public final class TextTable {
     addRow(Arrays.asList(cells));
   }
 
-  /** Like {@link #add}. */
+  /** Adds a row like {@link #add}, taking the cells from a list. */
   public void addRow(List<?> cells) {
     rows.add(cells.stream().map(cell -> PrintableText.of(String.valueOf(cell))).toList());
   }
 
-  /** The lines of the table, without spaces at their ends. */
+  /** Returns the lines of the table, without trailing spaces. */
   public List<String> lines() {
     int[] widths = new int[rows.getFirst().size()];
     for (List<String> row : rows) {
@@ -69,12 +69,12 @@ public final class TextTable {
     return line.toString().stripTrailing();
   }
 
-  /** Text at the left of a column of this width; longer text is not cut. */
+  /** Left-aligns text in a column of the given width. Longer text is not truncated. */
   public static String left(String text, int width) {
     return text + padding(text, width);
   }
 
-  /** Text at the right of a column of this width; longer text is not cut. */
+  /** Right-aligns text in a column of the given width. Longer text is not truncated. */
   public static String right(String text, int width) {
     return padding(text, width) + text;
   }

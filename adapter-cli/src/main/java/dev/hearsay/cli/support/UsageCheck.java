@@ -8,17 +8,18 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Checks of options that the parser cannot make, such as limits that depend on other options. What
- * they complain about is reported like the complaints of the parser.
+ * Option checks that the parser cannot perform, such as limits that depend on other options.
+ * Violations are reported the same way as parser errors.
  */
 public final class UsageCheck {
   private UsageCheck() {}
 
   /**
-   * Returns a value that checks itself when it is created: it throws an {@link
-   * IllegalArgumentException} or a {@link SetupException} with one line that names the option.
+   * Returns a value that validates itself on construction. The supplier must report an invalid
+   * value by throwing an {@link IllegalArgumentException} or a {@link SetupException} whose
+   * one-line message identifies the option.
    *
-   * @throws ParameterException with this line
+   * @throws ParameterException with that message if the value is invalid
    */
   public static <T> T get(CommandLine command, Supplier<T> value) {
     try {
@@ -28,7 +29,7 @@ public final class UsageCheck {
     }
   }
 
-  /** Like {@link #get}, for checks without a result. */
+  /** Works like {@link #get}, but for checks that have no result. */
   public static void run(CommandLine command, Runnable checks) {
     var ignored =
         get(
@@ -42,8 +43,8 @@ public final class UsageCheck {
   /**
    * Checks a condition on options.
    *
-   * @param complaint one line that names them
-   * @throws IllegalArgumentException with this line
+   * @param complaint a one-line error message that identifies the options
+   * @throws IllegalArgumentException with that message if the condition is false
    */
   public static void require(boolean condition, String complaint) {
     if (!condition) {
@@ -52,9 +53,10 @@ public final class UsageCheck {
   }
 
   /**
-   * Checks that the value of an option is from {@code least} to {@code most}.
+   * Checks that an option's value is between {@code least} and {@code most}, inclusive.
    *
-   * @throws IllegalArgumentException with one line that names the option
+   * @throws IllegalArgumentException if it is out of range; the one-line message identifies the
+   *     option
    */
   public static void requireRange(String option, int value, int least, int most) {
     if (value < least || value > most) {

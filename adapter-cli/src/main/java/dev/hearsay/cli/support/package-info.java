@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** What all commands share: exit codes, error messages, output, and shutdown on a signal. */
+/**
+ * Support code shared by all commands: exit codes, error messages, output and shutdown on a signal.
+ */
 @InternalApi
 @NullMarked
 package dev.hearsay.cli.support;

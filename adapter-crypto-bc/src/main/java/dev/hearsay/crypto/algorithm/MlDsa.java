@@ -5,7 +5,7 @@ package dev.hearsay.crypto.algorithm;
 import dev.hearsay.crypto.SignatureAlgorithmProvider;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 
-/** ML-DSA-65, signatures that quantum computers cannot forge (FIPS 204). */
+/** The ML-DSA-65 post-quantum signature algorithm (FIPS 204). */
 public final class MlDsa implements SignatureAlgorithmProvider {
 
   @Override

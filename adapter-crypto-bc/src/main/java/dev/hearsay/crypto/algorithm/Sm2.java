@@ -8,11 +8,12 @@ import dev.hearsay.domain.id.Bytes;
 import org.bouncycastle.jcajce.spec.SM2ParameterSpec;
 
 /**
- * SM2 with SM3, the Chinese national standard. All members of a network need the same user ID: the
- * default, or the value of the environment variable {@code SM2_USER_ID}.
+ * The SM2 signature algorithm with the SM3 hash, a Chinese national standard. All members of a
+ * network must use the same user ID: either the default or the value of the environment variable
+ * {@code SM2_USER_ID}.
  *
- * <p>SM2 works among Hearsay nodes only. The SM2 forks of Fabric differ from Hearsay and from each
- * other in what they sign, how they hash PKI-IDs and blocks, and whether they use GM TLS.
+ * <p>SM2 works only between Hearsay nodes. The SM2 forks of Fabric differ from Hearsay and from
+ * each other in what they sign, how they hash PKI-IDs and blocks, and whether they use GM TLS.
  */
 public final class Sm2 implements SignatureAlgorithmProvider {
 
@@ -23,7 +24,7 @@ public final class Sm2 implements SignatureAlgorithmProvider {
     return withUserId(System.getenv().getOrDefault("SM2_USER_ID", USUAL_ID));
   }
 
-  /** SM2 with another user ID, which may be empty. */
+  /** Returns the SM2 algorithm with the given user ID, which may be empty. */
   public static SignatureAlgorithm withUserId(String id) {
     return SignatureAlgorithm.named("sm2")
         .curve("sm2p256v1")

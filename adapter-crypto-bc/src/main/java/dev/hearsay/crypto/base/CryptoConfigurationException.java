@@ -2,8 +2,8 @@
 package dev.hearsay.crypto.base;
 
 /**
- * The certificates, keys or settings of a node cannot be used. The message has one line for
- * operators: where, why, and how to correct it.
+ * Thrown when a node's certificates, keys or settings cannot be used. The message is a single line
+ * that tells the operator where the problem is, what is wrong and how to fix it.
  */
 public final class CryptoConfigurationException extends RuntimeException {
 
@@ -12,11 +12,11 @@ public final class CryptoConfigurationException extends RuntimeException {
   private final String wayOut;
 
   /**
-   * An error that an operator must correct.
+   * Creates an exception for a problem that an operator must fix.
    *
-   * @param where the file, folder, setting or part of a configuration
+   * @param where the file, directory, setting or configuration section that has the problem
    * @param reason what is wrong
-   * @param wayOut how to correct it
+   * @param wayOut how to fix it
    */
   public CryptoConfigurationException(String where, String reason, String wayOut) {
     super(oneLine(where + ": " + reason + "; " + wayOut));
@@ -29,17 +29,17 @@ public final class CryptoConfigurationException extends RuntimeException {
     return text.replaceAll("(?:(?<!\\s)\\s+)?[\\r\\n]\\s*", " ");
   }
 
-  /** The file, folder, setting or part of a configuration. */
+  /** Returns the file, directory, setting or configuration section that has the problem. */
   public String where() {
     return where;
   }
 
-  /** What is wrong. */
+  /** Returns a description of what is wrong. */
   public String reason() {
     return reason;
   }
 
-  /** How to correct it. */
+  /** Returns the suggested fix. */
   public String wayOut() {
     return wayOut;
   }

@@ -3,7 +3,7 @@ package dev.hearsay.crypto.base;
 
 import dev.hearsay.domain.InternalApi;
 
-/** Makes names from untrusted input safe to print. */
+/** A utility that makes names from untrusted input safe to print. */
 @InternalApi
 public final class LogText {
 
@@ -11,7 +11,10 @@ public final class LogText {
 
   private LogText() {}
 
-  /** The first 64 characters of {@code name}, with a question mark for each control character. */
+  /**
+   * Returns the first 64 characters of {@code name}, with each control character replaced by a
+   * question mark.
+   */
   public static String of(String name) {
     String start = name.length() <= MAX_LENGTH ? name : name.substring(0, MAX_LENGTH) + "…";
     return start.replaceAll("\\p{Cntrl}", "?");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Hashes, and the exception for invalid settings. */
+/** Hash functions and the exception that reports invalid crypto settings. */
 @NullMarked
 package dev.hearsay.crypto.base;
 

@@ -14,16 +14,17 @@ import dev.hearsay.wire.der.Der;
 import java.math.BigInteger;
 import java.util.List;
 
-/** The hashes that link the blocks of a channel. */
+/** The hash computations that link a channel's blocks into a chain. */
 @InternalApi
 public final class BlockHashes {
 
   private BlockHashes() {}
 
   /**
-   * The bytes of a header that are hashed and signed: a DER SEQUENCE of the number and both hashes.
+   * Returns the header bytes that are hashed and signed: a DER SEQUENCE of the block number and
+   * both hashes.
    *
-   * @param number unsigned
+   * @param number the block number (unsigned)
    */
   public static Bytes headerBytes(long number, Bytes previousHash, Bytes dataHash) {
     BigInteger unsigned = new BigInteger(Long.toUnsignedString(number));
@@ -36,17 +37,23 @@ public final class BlockHashes {
                 Der.octetString(dataHash.toArray()))));
   }
 
-  /** The hash of a header in a Fabric network, which the next block contains. */
+  /**
+   * Returns the hash of a block header in a Fabric network. The next block stores it as its
+   * previous hash.
+   */
   public static Bytes headerHash(long number, Bytes previousHash, Bytes dataHash) {
     return HashFunction.SHA256.hash(headerBytes(number, previousHash, dataHash));
   }
 
-  /** The hashes that link a block of a Fabric network with its neighbours. */
+  /** Returns the hashes that link a block of a Fabric network to its neighbors. */
   public static BlockLink linkOf(Bytes serialized) {
     return linkOf(serialized, HashFunction.SHA256);
   }
 
-  /** The hashes that link a block with its neighbours; unknown for malformed bytes. */
+  /**
+   * Returns the hashes that link a block to its neighbors, or {@link BlockLink#UNKNOWN} if the
+   * block is malformed.
+   */
   public static BlockLink linkOf(Bytes serialized, HashFunction function) {
     try {
       Block block = SerializedBlocks.parse(serialized);
@@ -60,12 +67,12 @@ public final class BlockHashes {
     }
   }
 
-  /** The hash of a block's transactions in a Fabric network. */
+  /** Returns the hash of a block's transactions in a Fabric network. */
   public static Bytes dataHash(List<Bytes> transactions) {
     return HashFunction.SHA256.hash(transactions.toArray(Bytes[]::new));
   }
 
-  /** Whether the hash in the header is that of the block's transactions. */
+  /** Returns whether the data hash in the header matches the block's transactions. */
   static boolean hasValidDataHash(Block block, HashFunction function) {
     Bytes[] transactions =
         block.getData().getDataList().stream().map(ZeroCopy::toBytes).toArray(Bytes[]::new);

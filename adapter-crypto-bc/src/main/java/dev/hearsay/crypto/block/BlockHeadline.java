@@ -15,15 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A summary of a block. Its signatures are not verified: see {@link FabricBlockVerifier}.
+ * A summary of a block. The block's signatures are not verified; use {@link FabricBlockVerifier}
+ * for that.
  *
- * @param channel the channel of its first transaction
- * @param number the number, unsigned
- * @param hash the hash of the header, which the next block contains
+ * @param channel the channel of the block's first transaction
+ * @param number the block number (unsigned)
+ * @param hash the header hash, which the next block stores as its previous hash
  * @param transactions the number of transactions
- * @param signatures the number of orderers' signatures; a genesis block has none
- * @param lastConfiguration the number of the last configuration block, unsigned, as the orderers
- *     signed it; that of this block if it contains a configuration
+ * @param signatures the number of orderer signatures; a genesis block has none
+ * @param lastConfiguration the number of the latest configuration block (unsigned), as signed by
+ *     the orderers; for a configuration block, this is its own number
  */
 public record BlockHeadline(
     ChannelId channel,
@@ -33,12 +34,15 @@ public record BlockHeadline(
     int signatures,
     long lastConfiguration) {
 
-  /** Names of a channel's hash function with which Fabric hashes by SHA-256 nevertheless. */
+  /**
+   * The hashing algorithm names for which Fabric uses SHA-256, even though one of them says SHA3.
+   */
   private static final Set<String> OF_FABRIC = Set.of("SHA256", "SHA3_256");
 
   /**
-   * Summarizes a block; empty if the bytes are malformed, or the data hash is wrong. That is made
-   * with SHA-256, unless a configuration in the block names another function.
+   * Summarizes a block, or returns empty if the block is malformed or its data hash is wrong. The
+   * data hash is checked with SHA-256 unless the block contains a configuration that specifies
+   * another hash function.
    */
   public static Optional<BlockHeadline> of(Bytes serialized) {
     return of(serialized, HashFunction.SHA256).or(() -> ofOtherNetwork(serialized));
@@ -57,7 +61,7 @@ public record BlockHeadline(
     }
   }
 
-  /** Likewise, for a network with this hash function. */
+  /** Summarizes a block of a network that uses the given hash function. */
   static Optional<BlockHeadline> of(Bytes serialized, HashFunction function) {
     try {
       Block block = SerializedBlocks.parse(serialized);
@@ -70,12 +74,12 @@ public record BlockHeadline(
   }
 
   /**
-   * Summarizes a block of a network that may have another hash function. The data hash is not
+   * Summarizes a block of a network that may use a different hash function. The data hash is not
    * checked.
    *
-   * @param link the hashes as the crypto of the node tells them; the summary has no hash if they
-   *     are not known
-   * @return empty if the bytes are malformed
+   * @param link the block's hashes, as computed by the node's crypto adapter; if they are unknown,
+   *     the summary has no hash
+   * @return the summary, or empty if the block is malformed
    */
   public static Optional<BlockHeadline> of(Bytes serialized, BlockLink link) {
     try {

@@ -33,15 +33,18 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates signed blocks as an orderer does, for demonstrations and measurements without an ordering
- * service. Each contains one transaction, with random bytes unless others are given.
+ * A factory that creates signed blocks the way an orderer does, for demos and benchmarks that have
+ * no ordering service. Each block contains one transaction, whose payload is random unless you
+ * supply one.
  *
- * <p>The first block has number 1, unless {@link #after} is called: block 0 is the genesis block,
- * which is not sent by gossip. Not thread-safe.
+ * <p>The first block has number 1 unless {@link #after} is called, because block 0 is the genesis
+ * block, which is not gossiped. Not thread-safe.
  */
 public final class BlockMaker {
 
-  /** The maximum size of a transaction in bytes; peers reject much larger messages. */
+  /**
+   * The maximum size of a transaction payload in bytes. Peers reject messages that are much larger.
+   */
   public static final int MAX_PAYLOAD_BYTES = 64 << 20;
 
   private static final long FIRST = 1;
@@ -49,7 +52,10 @@ public final class BlockMaker {
   private static final int TRANSACTION = 3;
   private static final int NONCE_BYTES = 24;
 
-  /** Last configuration, transaction filter, orderer, commit hash: empty when a block is sent. */
+  /**
+   * The last configuration, transaction filter, orderer and commit hash entries, which are empty
+   * when a block is sent.
+   */
   private static final List<ByteString> OTHER_METADATA =
       List.of(ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY);
 
@@ -62,20 +68,20 @@ public final class BlockMaker {
   private long lastConfiguration;
 
   /**
-   * Creates blocks of one channel.
+   * Creates a block maker for one channel.
    *
    * @param channel the channel
-   * @param orderer signs the transactions and blocks
-   * @param random the source of transactions and nonces
+   * @param orderer the identity that signs the transactions and blocks
+   * @param random the source of random payloads and nonces
    */
   public BlockMaker(ChannelId channel, SigningIdentity orderer, RandomGenerator random) {
     this(channel, Signer.of(orderer), orderer.key().hash(), random);
   }
 
   /**
-   * Likewise, with the cryptography of a node, which may be any adapter.
+   * Creates a block maker that signs with a node's crypto service, which can come from any adapter.
    *
-   * @param hash the hash function of the network's blocks
+   * @param hash the hash function that the network uses for blocks
    */
   public BlockMaker(
       ChannelId channel, MessageCryptoService orderer, HashFunction hash, RandomGenerator random) {
@@ -90,19 +96,24 @@ public final class BlockMaker {
   }
 
   /**
-   * Creates the blocks that follow one of a channel, with the keys of one of its orderers.
+   * Creates a block maker that continues a channel after an existing block, signing with the key of
+   * one of the channel's orderers.
    *
    * @param mspId the MSP ID of the orderer's organization, such as {@code OrdererMSP}
-   * @param member the folder of the orderer, which contains its {@code msp}
-   * @param block a file with the last block of the channel: at first its genesis block
-   * @throws CryptoConfigurationException if a folder or file cannot be used; the message has one
-   *     line
+   * @param member the orderer's directory, which contains its {@code msp} directory
+   * @param block a file that contains the channel's latest block, which is initially the genesis
+   *     block
+   * @throws CryptoConfigurationException if a directory or file cannot be used; the message is a
+   *     single line
    */
   public static BlockMaker open(String mspId, Path member, Path block) {
     return open(mspId, member, block, SignatureProvider.select(ProviderPreference.AUTO));
   }
 
-  /** Likewise, with keys that Fabric does not have. */
+  /**
+   * Works like {@link #open(String, Path, Path)}, but takes a provider for key types that Fabric
+   * does not support.
+   */
   public static BlockMaker open(String mspId, Path member, Path block, SignatureProvider provider) {
     SigningIdentity orderer =
         SigningIdentity.open(member.resolve("msp"), mspId, provider, Instant.now());
@@ -112,7 +123,8 @@ public final class BlockMaker {
   }
 
   private static BlockHeadline read(Path file, HashFunction function) {
-    // reading takes twice the size, and a device such as /dev/zero has no end
+    // Limit the size, because reading needs twice as much memory and a device such as /dev/zero is
+    // endless.
     int limit = (int) Math.min(2L * MAX_PAYLOAD_BYTES, Runtime.getRuntime().maxMemory() / 4);
     try (InputStream in = Files.newInputStream(file)) {
       byte[] content = in.readNBytes(limit + 1);
@@ -132,12 +144,12 @@ public final class BlockMaker {
   }
 
   /**
-   * Continues after an existing block.
+   * Makes the next block follow an existing block.
    *
-   * @param number its number, unsigned
+   * @param number the number of the existing block (unsigned)
    * @param hash the hash of its header
-   * @param configuration the number of the last configuration block, unsigned
-   * @return this maker
+   * @param configuration the number of the latest configuration block (unsigned)
+   * @return this block maker
    */
   public BlockMaker after(long number, Bytes hash, long configuration) {
     nextNumber = number + 1;
@@ -147,7 +159,7 @@ public final class BlockMaker {
   }
 
   /**
-   * Creates the next block.
+   * Creates the next block with a random payload.
    *
    * @param payloadBytes the size of the transaction's payload, from 0 to {@value
    *     #MAX_PAYLOAD_BYTES}; the block is about 2 KiB larger
@@ -168,23 +180,23 @@ public final class BlockMaker {
   /**
    * Creates the next block with one transaction.
    *
-   * @param payload the content of the transaction, of at most {@value #MAX_PAYLOAD_BYTES} bytes.
-   *     {@link TransactionPayloads} reads it
+   * @param payload the transaction's payload, at most {@value #MAX_PAYLOAD_BYTES} bytes; use {@link
+   *     TransactionPayloads} to read it back
    */
   public MadeBlock next(Bytes payload) {
     requireSize(payload.length());
     return create(transaction(TRANSACTION, string(payload)));
   }
 
-  /** Like {@link #next(Bytes)}, with text in UTF-8. */
+  /** Creates the next block like {@link #next(Bytes)}, with UTF-8 text as the payload. */
   public MadeBlock next(String payload) {
     return next(Bytes.utf8(payload));
   }
 
   /**
-   * Creates a transaction without a block, for an orderer of the channel.
+   * Creates a standalone transaction that can be submitted to one of the channel's orderers.
    *
-   * @param payload its content, as in {@link #next(Bytes)}
+   * @param payload the payload, as in {@link #next(Bytes)}
    * @return the serialized envelope
    */
   public Bytes transaction(Bytes payload) {
@@ -193,9 +205,9 @@ public final class BlockMaker {
   }
 
   /**
-   * Creates the next block with a new configuration of the channel.
+   * Creates the next block as a configuration block.
    *
-   * @param transaction the serialized envelope with the configuration
+   * @param transaction the serialized envelope that contains the new channel configuration
    */
   public MadeBlock configuring(Bytes transaction) {
     lastConfiguration = nextNumber;
@@ -203,10 +215,11 @@ public final class BlockMaker {
   }
 
   /**
-   * Creates the next block with a new configuration of the channel, in a transaction that the
-   * orderer signs.
+   * Creates the next block as a configuration block, wrapping the configuration in a transaction
+   * signed by the orderer.
    *
-   * @param configuration for example the result of an update by {@link ConfigUpdateMaker}
+   * @param configuration the new configuration, for example the result of an update from {@link
+   *     ConfigUpdateMaker}
    */
   public MadeBlock configuring(ConfigEnvelope configuration) {
     return configuring(bytes(transaction(CONFIG, configuration.toByteString())));

@@ -19,10 +19,10 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * Changes the configuration of a channel as its administrators do. An orderer accepts the result.
- * Without one, {@link ConfigUpdates#apply} and {@link BlockMaker#configuring(
- * dev.hearsay.wire.common.ConfigEnvelope)} make the block with the new configuration. Not
- * thread-safe.
+ * A factory for channel configuration updates, signed by the channel's administrators. An update
+ * can be submitted to an orderer. If there is no orderer, use {@link ConfigUpdates#apply} and
+ * {@link BlockMaker#configuring(dev.hearsay.wire.common.ConfigEnvelope)} to create the
+ * configuration block. Not thread-safe.
  */
 public final class ConfigUpdateMaker {
 
@@ -33,16 +33,20 @@ public final class ConfigUpdateMaker {
   private final RandomGenerator random;
 
   /**
-   * Creates updates.
+   * Creates an update maker.
    *
-   * @param administrators sign them; the first one sends them. At least one
+   * @param administrators the identities that sign the updates, at least one; the first is also the
+   *     submitter
    * @param random the source of nonces
    */
   public ConfigUpdateMaker(List<SigningIdentity> administrators, RandomGenerator random) {
     this(random, administrators.stream().map(Signer::of).toList());
   }
 
-  /** Likewise, with the cryptography of nodes, which may be any adapter. */
+  /**
+   * Creates an update maker that signs with the crypto services of nodes, which can come from any
+   * adapter.
+   */
   public static ConfigUpdateMaker of(
       List<? extends MessageCryptoService> administrators, RandomGenerator random) {
     return new ConfigUpdateMaker(random, administrators.stream().map(Signer::of).toList());
@@ -57,17 +61,18 @@ public final class ConfigUpdateMaker {
   }
 
   /**
-   * Creates the transaction that makes a change.
+   * Creates the transaction that applies a change to the configuration.
    *
-   * @param current the block with the current configuration
-   * @param change receives and returns the root group; versions need not be changed
+   * @param current the block that contains the current configuration
+   * @param change a function that receives the root group and returns the modified group; it does
+   *     not need to update versions
    * @throws IllegalArgumentException if the block contains no configuration
    */
   public Envelope update(Bytes current, UnaryOperator<ConfigGroup.Builder> change) {
     return sign(ConfigUpdates.compute(current, change));
   }
 
-  /** Creates the transaction for an update. */
+  /** Signs an update and wraps it in a transaction. */
   public Envelope sign(ConfigUpdate update) {
     ConfigUpdateEnvelope.Builder signed =
         ConfigUpdateEnvelope.newBuilder().setConfigUpdate(update.toByteString());

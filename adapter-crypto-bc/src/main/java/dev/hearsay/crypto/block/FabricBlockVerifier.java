@@ -28,10 +28,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Verifies blocks of one channel: number, channel, data hash, and the signatures of the orderers.
+ * A verifier for the blocks of one channel. It checks the block number, the channel, the data hash
+ * and the orderers' signatures.
  *
- * <p>It does not check that a block follows the previous one, whose hash it does not know.
- * Stateless.
+ * <p>It does not check that a block follows the previous block, because it does not know that
+ * block's hash. Stateless.
  */
 @InternalApi
 public final class FabricBlockVerifier {
@@ -40,8 +41,9 @@ public final class FabricBlockVerifier {
   static final int MAX_SIGNATURES = 256;
 
   /**
-   * The maximum size of the header and the metadata value, which every signature covers. Orderers
-   * sign about 100 bytes; without a limit, a sender could have megabytes hashed per signature.
+   * The maximum combined size of the header and the metadata value, which every signature covers.
+   * Orderers sign about 100 bytes. Without a limit, a sender could force the node to hash megabytes
+   * per signature.
    */
   static final int MAX_SIGNED_BYTES = 16 << 10;
 
@@ -49,15 +51,16 @@ public final class FabricBlockVerifier {
   private final SigningPolicy policy;
   private final HashFunction hash;
 
-  /** Verifies blocks of a Fabric network. */
+  /** Creates a verifier for the blocks of a Fabric network, which are hashed with SHA-256. */
   public FabricBlockVerifier(ChannelId channel, SigningPolicy policy) {
     this(channel, policy, HashFunction.SHA256);
   }
 
   /**
-   * Verifies blocks of {@code channel}, which must be signed as {@code policy} requires.
+   * Creates a verifier for the blocks of {@code channel}, which must be signed as {@code policy}
+   * requires.
    *
-   * @param hash the hash function of their data
+   * @param hash the hash function for the block data
    */
   public FabricBlockVerifier(ChannelId channel, SigningPolicy policy, HashFunction hash) {
     this.channel = channel;
@@ -66,22 +69,25 @@ public final class FabricBlockVerifier {
   }
 
   /**
-   * Who signs the blocks of a channel. {@code ChannelMspManager} implements it, by {@link
-   * dev.hearsay.domain.config.ChannelRules}.
+   * The rules for who must sign a channel's blocks. {@code ChannelMspManager} implements them using
+   * {@link dev.hearsay.domain.config.ChannelRules}.
    */
   public interface SigningPolicy {
 
     /** Validates the identity of a signer in the channel. */
     MspValidation validate(PeerIdentity identity);
 
-    /** Whether signatures may name the signer by its consenter number instead of its identity. */
+    /**
+     * Returns whether a signature may identify its signer by consenter number instead of by
+     * identity.
+     */
     boolean acceptsConsenterNumbers();
 
-    /** The identity of a consenter; empty if there is no such number. */
+    /** Returns the identity of a consenter, or empty if no consenter has that number. */
     Optional<PeerIdentity> consenter(int number);
 
     /**
-     * Whether these signatures are sufficient.
+     * Returns whether these signers satisfy the policy.
      *
      * @param signers the members with valid signatures, without duplicates
      */
@@ -91,19 +97,19 @@ public final class FabricBlockVerifier {
   /**
    * Verifies a block.
    *
-   * @param claimedNumber the number that the sender of the block gave; unsigned
-   * @param serialized the block
+   * @param claimedNumber the block number that the sender claims (unsigned)
+   * @param serialized the serialized block
    */
   public BlockVerdict verify(long claimedNumber, Bytes serialized) {
     return verify(claimedNumber, serialized, this::problemWithData);
   }
 
   /**
-   * The ledger height from which on a block can be verified, since the configuration that it needs
-   * is below; unsigned.
+   * Returns the minimum ledger height (unsigned) at which a block can be verified. At that height,
+   * the ledger contains the configuration that the block needs.
    *
-   * @param claimedNumber as for {@link #verify}
-   * @return 0 if the block is invalid, whoever signs the blocks of the channel
+   * @param claimedNumber the claimed block number, as in {@link #verify}
+   * @return the height, or 0 if the block is invalid under any signing policy
    */
   public long verifiableFrom(long claimedNumber, Bytes serialized) {
     try {
@@ -111,7 +117,7 @@ public final class FabricBlockVerifier {
       if (problemWithContent(claimedNumber, block, this::problemWithData).isPresent()) {
         return 0;
       }
-      // a new configuration applies from the next block on
+      // A new configuration takes effect with the next block.
       long configuration = SerializedBlocks.lastConfiguration(SerializedBlocks.signatures(block));
       return BlockNumbers.lower(configuration + 1, claimedNumber);
     } catch (InvalidProtocolBufferException malformed) {
@@ -119,7 +125,7 @@ public final class FabricBlockVerifier {
     }
   }
 
-  /** Verifies a block that comes without its transactions. */
+  /** Verifies a block that was sent without its transactions. */
   public BlockVerdict verifyHeader(long claimedNumber, Bytes serialized) {
     return verify(claimedNumber, serialized, block -> Optional.empty());
   }
@@ -145,7 +151,10 @@ public final class FabricBlockVerifier {
     return problemWithContent.isPresent() ? problemWithContent : problemWithSigners(block);
   }
 
-  /** Why a block is invalid, whoever has signed it. */
+  /**
+   * Returns the reason why a block is invalid regardless of who signed it, or empty if there is
+   * none.
+   */
   private static Optional<String> problemWithContent(
       long claimedNumber, Block block, Function<Block, Optional<String>> checkOfData)
       throws InvalidProtocolBufferException {
@@ -230,7 +239,7 @@ public final class FabricBlockVerifier {
                     Long.toUnsignedString(SerializedBlocks.lastConfiguration(signatures))));
   }
 
-  /** The identity of the signer; empty for an unknown consenter number. */
+  /** Returns the signer's identity, or empty if the consenter number is unknown. */
   private Optional<PeerIdentity> signer(MetadataSignature signature, BoundedParser parser)
       throws InvalidProtocolBufferException {
     if (namesConsenter(signature)) {

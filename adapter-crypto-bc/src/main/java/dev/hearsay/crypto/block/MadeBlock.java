@@ -4,9 +4,9 @@ package dev.hearsay.crypto.block;
 import dev.hearsay.domain.id.Bytes;
 
 /**
- * A block that {@link BlockMaker} created.
+ * A block created by {@link BlockMaker}.
  *
- * @param number the number, unsigned
- * @param serialized the block as peers send it
+ * @param number the block number (unsigned)
+ * @param serialized the serialized block, as peers send it
  */
 public record MadeBlock(long number, Bytes serialized) {}

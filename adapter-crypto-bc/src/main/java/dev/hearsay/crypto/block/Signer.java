@@ -8,7 +8,7 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.function.UnaryOperator;
 
-/** Who signs a block or a change of a channel, with a key that may be anywhere. */
+/** The signer of a block or configuration update. The private key can be stored anywhere. */
 record Signer(PeerIdentity identity, UnaryOperator<Bytes> key) {
 
   static Signer of(SigningIdentity member) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Blocks of Fabric channels. {@link dev.hearsay.crypto.block.FabricBlockVerifier} verifies them;
- * {@link dev.hearsay.crypto.block.BlockMaker} creates them where there is no ordering service, and
- * {@link dev.hearsay.crypto.block.ConfigUpdateMaker} signs changes of the configuration.
+ * Support for Fabric blocks. {@link dev.hearsay.crypto.block.FabricBlockVerifier} verifies blocks,
+ * {@link dev.hearsay.crypto.block.BlockMaker} creates them when there is no ordering service, and
+ * {@link dev.hearsay.crypto.block.ConfigUpdateMaker} signs configuration updates.
  */
 @NullMarked
 package dev.hearsay.crypto.block;

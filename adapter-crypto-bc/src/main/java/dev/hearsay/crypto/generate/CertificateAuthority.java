@@ -34,8 +34,8 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.operator.ContentSigner;
 
 /**
- * A certificate authority with its private key. It issues certificates, with low S and random
- * serial numbers, and revocation lists.
+ * A certificate authority (CA) with its private key. It issues certificate revocation lists (CRLs)
+ * and certificates, which have low-S signatures and random serial numbers.
  */
 public final class CertificateAuthority {
 
@@ -71,20 +71,20 @@ public final class CertificateAuthority {
   }
 
   /**
-   * What the authorities of an organization have in common.
+   * The settings shared by all CAs of an organization.
    *
-   * @param organization the organization (O) in the names of all certificates
-   * @param provider signs with the keys of the authorities
+   * @param organization the organization attribute (O) in the names of all certificates
+   * @param provider the provider that signs with the CA keys
    * @param random the source of serial numbers
    */
   public record Owner(String organization, Provider provider, SecureRandom random) {}
 
   /**
-   * Creates a root authority.
+   * Creates a root CA.
    *
    * @param owner the organization
-   * @param self the content of its own certificate, with the public key of {@code keys}
-   * @param keys its key pair
+   * @param self the request for the CA's own certificate, with the public key from {@code keys}
+   * @param keys the CA's key pair
    * @param algorithm the algorithm of {@code keys}
    */
   public static CertificateAuthority root(
@@ -92,16 +92,16 @@ public final class CertificateAuthority {
     return root(owner, self, keys, algorithm.ofAuthorities());
   }
 
-  /** Likewise, with any algorithm that the provider of the owner has. */
+  /** Creates a root CA that uses any algorithm supported by the owner's provider. */
   public static CertificateAuthority root(
       Owner owner, CertificateRequest self, KeyPair keys, SignatureAlgorithm algorithm) {
     return new CertificateAuthority(owner, self, keys, algorithm);
   }
 
   /**
-   * Opens an authority whose certificate and private key were written to PEM files.
+   * Loads a CA from the PEM files that contain its certificate and private key.
    *
-   * @throws CryptoConfigurationException if one cannot be read
+   * @throws CryptoConfigurationException if either file cannot be read
    */
   static CertificateAuthority open(
       Owner owner, Path certificateFile, Path keyFile, SignatureAlgorithm algorithm) {
@@ -127,23 +127,23 @@ public final class CertificateAuthority {
     }
   }
 
-  /** Creates an intermediate authority of the same owner, with the same key algorithm. */
+  /** Creates an intermediate CA with the same owner and key algorithm. */
   public CertificateAuthority intermediate(CertificateRequest self, KeyPair subordinateKeys) {
     return new CertificateAuthority(
         owner, issue(self), name(owner, self), subordinateKeys, algorithm);
   }
 
-  /** The certificate of the authority. */
+  /** Returns the CA's certificate. */
   public Certificate certificate() {
     return certificate;
   }
 
-  /** The key pair of the authority. */
+  /** Returns the CA's key pair. */
   public KeyPair keys() {
     return keys;
   }
 
-  /** Issues a certificate; the request is not checked. */
+  /** Issues a certificate without validating the request. */
   public Certificate issue(CertificateRequest request) {
     return sign(request.with(authorityKeyId()), name(owner, request)).withLowS(certificate);
   }
@@ -175,10 +175,10 @@ public final class CertificateAuthority {
   }
 
   /**
-   * Issues a revocation list in PEM.
+   * Issues a PEM-encoded CRL.
    *
    * @param serials the serial numbers of the revoked certificates
-   * @param at the date of the list
+   * @param at the issue date of the CRL
    */
   public Bytes revocationList(Collection<BigInteger> serials, Instant at) {
     X509v2CRLBuilder builder = new X509v2CRLBuilder(name, Date.from(at));

@@ -33,7 +33,7 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
  * @param key the public key
  * @param notBefore the start of the validity period, in whole seconds
  * @param notAfter the end of the validity period, in whole seconds
- * @param extensions the extensions; the authority adds the authority key identifier
+ * @param extensions the extensions; the CA adds the authority key identifier
  */
 @InternalApi
 public record CertificateRequest(
@@ -55,7 +55,7 @@ public record CertificateRequest(
     extensions = List.copyOf(extensions);
   }
 
-  /** The certificate of a root or intermediate authority. */
+  /** Returns a request for the certificate of a root or intermediate CA. */
   public static CertificateRequest authority(
       String commonName, SubjectPublicKeyInfo key, Instant notBefore, Instant notAfter) {
     List<Extension> extensions =
@@ -69,7 +69,7 @@ public record CertificateRequest(
     return new CertificateRequest(commonName, List.of(), key, notBefore, notAfter, extensions);
   }
 
-  /** The certificate of a member with one role. */
+  /** Returns a request for the certificate of a member with one role. */
   public static CertificateRequest member(
       String commonName, Role role, SubjectPublicKeyInfo key, Instant notBefore, Instant notAfter) {
     List<Extension> extensions =
@@ -80,12 +80,12 @@ public record CertificateRequest(
         commonName, List.of(unitOf(role)), key, notBefore, notAfter, extensions);
   }
 
-  /** The organizational unit of a role, as in Fabric's tools. */
+  /** Returns the organizational unit that Fabric's tools use for a role. */
   static String unitOf(Role role) {
     return role.name().toLowerCase(Locale.ROOT);
   }
 
-  /** A TLS certificate for servers and clients. */
+  /** Returns a request for a TLS certificate that is valid for both servers and clients. */
   public static CertificateRequest tls(
       String commonName,
       List<String> hosts,
@@ -102,8 +102,8 @@ public record CertificateRequest(
   }
 
   /**
-   * Only RSA keys can encipher keys. That usage is forbidden for elliptic curves (RFC 8813),
-   * Ed25519 (RFC 8410), and ML-DSA (RFC 9881).
+   * Returns the key usage for a TLS certificate. Only RSA keys get key encipherment, which is
+   * forbidden for elliptic curves (RFC 8813), Ed25519 (RFC 8410) and ML-DSA (RFC 9881).
    */
   private static KeyUsage tlsUsage(SubjectPublicKeyInfo key) {
     boolean isRsa = key.getAlgorithm().getAlgorithm().equals(PKCSObjectIdentifiers.rsaEncryption);
@@ -123,17 +123,20 @@ public record CertificateRequest(
     return IP.matcher(host).matches();
   }
 
-  /** This request with other organizational units. */
+  /** Returns a copy of this request with the given organizational units. */
   public CertificateRequest withUnits(List<String> others) {
     return new CertificateRequest(commonName, others, key, notBefore, notAfter, extensions);
   }
 
-  /** This request with another validity period. */
+  /** Returns a copy of this request with the given validity period. */
   public CertificateRequest during(Instant from, Instant to) {
     return new CertificateRequest(commonName, units, key, from, to, extensions);
   }
 
-  /** This request with an extension, which replaces one of the same type. */
+  /**
+   * Returns a copy of this request with the given extension, which replaces any extension of the
+   * same type.
+   */
   public CertificateRequest with(Extension extension) {
     List<Extension> more = new ArrayList<>(extensions);
     more.removeIf(other -> other.getExtnId().equals(extension.getExtnId()));

@@ -12,7 +12,7 @@ import java.security.Signature;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.operator.ContentSigner;
 
-/** Signs one certificate or revocation list. */
+/** A signer for a single certificate or CRL. */
 final class CertificateSigner implements ContentSigner {
 
   private final SignatureAlgorithm algorithm;

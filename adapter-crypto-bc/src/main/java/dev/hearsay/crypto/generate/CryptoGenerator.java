@@ -29,12 +29,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Generates the keys and certificates of a network for development and tests, in the folder layout
- * of Fabric's {@code cryptogen}: for each organization its certificate authorities, its MSP folder,
- * its nodes and an administrator, with NodeOUs.
+ * A generator for the keys and certificates of a development or test network, in the directory
+ * layout of Fabric's {@code cryptogen}. For each organization, it creates the CAs, the MSP
+ * directory (with NodeOUs enabled), the nodes and an administrator.
  *
- * <p>The private keys of the authorities are written, too. A network of a few nodes takes less than
- * a second.
+ * <p>The private keys of the CAs are written too. Generating a network of a few nodes takes less
+ * than a second.
  */
 public final class CryptoGenerator {
 
@@ -45,30 +45,35 @@ public final class CryptoGenerator {
   private final SignatureProvider libraries = SignatureProvider.select(ProviderPreference.AUTO);
   private final SecureRandom random = new SecureRandom();
 
-  /** A generator whose certificates are valid from five minutes before {@code clock}'s time. */
+  /**
+   * Creates a generator whose certificates become valid five minutes before the current time of
+   * {@code clock}.
+   */
   public CryptoGenerator(Clock clock) {
     this.clock = clock;
   }
 
-  /** Whether a folder contains a generated network, or anything else. */
+  /** Returns whether a directory already has content, such as a generated network. */
   public static boolean isFilled(Path folder) {
     return StagedDirectory.hasContent(folder);
   }
 
   /**
-   * Generates and writes a network. Its files appear in the folder when all are written.
+   * Generates a network and writes it to disk. The files appear in the directory only after all of
+   * them have been written.
    *
-   * @throws CryptoConfigurationException if the folder is not empty or cannot be written
+   * @throws CryptoConfigurationException if the directory is not empty or not writable
    */
   public GeneratedNetwork generate(GeneratorSettings settings) {
     return generate(settings, settings.algorithm().algorithm());
   }
 
   /**
-   * Likewise, with any algorithm.
+   * Generates a network whose identity keys use the given algorithm.
    *
-   * @param identities the algorithm of identity keys, in place of that in the settings
-   * @throws CryptoConfigurationException likewise, or if no library has the algorithm
+   * @param identities the algorithm for identity keys, which overrides the one in the settings
+   * @throws CryptoConfigurationException if the directory is not empty or not writable, or if no
+   *     library supports the algorithm
    */
   public GeneratedNetwork generate(GeneratorSettings settings, SignatureAlgorithm identities) {
     Keys keys = keysOfIdentities(identities);
@@ -86,7 +91,7 @@ public final class CryptoGenerator {
   /**
    * Opens a network that was generated with these settings and this algorithm.
    *
-   * @throws CryptoConfigurationException if the files of an authority cannot be read
+   * @throws CryptoConfigurationException if the files of a CA cannot be read
    */
   public GeneratedNetwork open(GeneratorSettings settings, SignatureAlgorithm identities) {
     Keys keys = keysOfIdentities(identities);
@@ -135,15 +140,15 @@ public final class CryptoGenerator {
   }
 
   private Keys keys(SignatureAlgorithm algorithm) {
-    var ignored = libraries.with(algorithm); // tests it
+    var ignored = libraries.with(algorithm); // Tests the algorithm.
     return new Keys(algorithm, algorithm, libraries.generatorFor(algorithm));
   }
 
   /**
-   * How keys are generated.
+   * The algorithms and provider used to generate keys.
    *
    * @param signatures the algorithm of the keys
-   * @param certificates the algorithm with which authorities sign
+   * @param certificates the algorithm that CAs use to sign certificates
    */
   private record Keys(
       SignatureAlgorithm signatures, SignatureAlgorithm certificates, Provider provider) {
@@ -152,7 +157,7 @@ public final class CryptoGenerator {
     }
   }
 
-  /** Generates one organization. */
+  /** The generator for a single organization. */
   private final class OrganizationGenerator {
 
     private final OrganizationFolder folder;

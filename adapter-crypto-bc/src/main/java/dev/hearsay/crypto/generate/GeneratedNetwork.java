@@ -7,16 +7,16 @@ import java.util.List;
 /**
  * A generated network.
  *
- * @param folder the folder of the network
- * @param peerOrganizations the organizations with peers, in the order of the settings
- * @param ordererOrganizations the organizations with orderers, in the order of the settings
+ * @param folder the network's directory
+ * @param peerOrganizations the peer organizations, in the same order as in the settings
+ * @param ordererOrganizations the orderer organizations, in the same order as in the settings
  */
 public record GeneratedNetwork(
     Path folder, List<Organization> peerOrganizations, List<Organization> ordererOrganizations) {
 
   /**
-   * The file in an organization's folder that contains its MSP ID, which Fabric's layout does not
-   * include.
+   * The name of the file in an organization's directory that holds its MSP ID. Fabric's layout does
+   * not store the MSP ID.
    */
   public static final String MSP_ID_FILE = "mspid";
 
@@ -27,13 +27,13 @@ public record GeneratedNetwork(
   }
 
   /**
-   * An organization.
+   * A generated organization.
    *
-   * @param plan its settings
-   * @param mspFolder the MSP folder of the organization itself
-   * @param nodes its peers or orderers, by number
+   * @param plan the settings that it was generated from
+   * @param mspFolder the MSP directory of the organization itself
+   * @param nodes its peers or orderers, in numerical order
    * @param admin its administrator
-   * @param authorities its certificate authorities, which can issue more certificates
+   * @param authorities its CAs, which can issue additional certificates
    */
   public record Organization(
       OrganizationPlan plan,
@@ -51,18 +51,18 @@ public record GeneratedNetwork(
   /**
    * A member of an organization.
    *
-   * @param name the name, for example {@code peer0.org1}
-   * @param mspFolder its MSP folder, with certificate and private key
-   * @param tlsFolder {@code ca.crt} with {@code server.crt} and {@code server.key}, or {@code
-   *     client.crt} and {@code client.key} for an administrator
+   * @param name the member's name, for example {@code peer0.org1}
+   * @param mspFolder the member's MSP directory, including its certificate and private key
+   * @param tlsFolder the directory that contains {@code ca.crt}, plus {@code server.crt} and {@code
+   *     server.key} for a node or {@code client.crt} and {@code client.key} for an administrator
    */
   public record Member(String name, Path mspFolder, Path tlsFolder) {}
 
   /**
-   * The certificate authorities of an organization.
+   * The CAs of an organization.
    *
-   * @param identities issues the certificates of members
-   * @param tls issues TLS certificates
+   * @param identities the CA that issues member certificates
+   * @param tls the CA that issues TLS certificates
    */
   public record Authorities(CertificateAuthority identities, CertificateAuthority tls) {}
 }

@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * The network to generate.
+ * A description of the network to generate.
  *
- * @param folder the target folder; it must be empty or not exist
- * @param peerOrganizations the organizations with peers
- * @param ordererOrganizations the organizations with orderers
- * @param algorithm the algorithm of identity keys
- * @param hosts host names and IP addresses for the TLS certificates of nodes, in addition to the
- *     node's name, {@code localhost} and the loopback addresses; international names are kept in
- *     their ASCII form
+ * @param folder the target directory, which must be empty or not exist yet
+ * @param peerOrganizations the peer organizations
+ * @param ordererOrganizations the orderer organizations
+ * @param algorithm the algorithm for identity keys
+ * @param hosts host names and IP addresses to include in each node's TLS certificate, in addition
+ *     to the node's name, {@code localhost} and the loopback addresses; internationalized names are
+ *     stored in their ASCII form
  */
 public record GeneratorSettings(
     Path folder,
@@ -28,20 +28,20 @@ public record GeneratorSettings(
     KeyAlgorithm algorithm,
     List<String> hosts) {
 
-  /** Labels as host names have them, with the underscores of container networks. */
+  /** Matches host names, also allowing the underscores that are common in container networks. */
   private static final Pattern NAME =
       Pattern.compile("(\\*\\.)?(?!-)[\\w-]{1,63}(?<!-)(\\.(?!-)[\\w-]{1,63}(?<!-))*+");
 
-  /** An address, or what is left of one: no top-level domain is a number. */
+  /** Matches a complete or truncated IP address. A top-level domain is never numeric. */
   private static final Pattern NUMERIC = Pattern.compile("(.*\\.)?\\d+");
 
   private static final int MAX_NAME_LENGTH = 253;
 
   /**
-   * Copies the lists.
+   * Copies the lists and validates the settings.
    *
-   * @throws IllegalArgumentException if there is no organization, two have the same name, or a host
-   *     is neither a name nor an address
+   * @throws IllegalArgumentException if there are no organizations, two organizations have the same
+   *     name, or a host is neither a host name nor an IP address
    */
   public GeneratorSettings {
     peerOrganizations = List.copyOf(peerOrganizations);
@@ -50,13 +50,13 @@ public record GeneratorSettings(
     requireDifferentNames(peerOrganizations, ordererOrganizations);
   }
 
-  /** The text for the certificate. */
+  /** Validates a host and returns it in the form used in certificates. */
   private static String host(String text) {
     if (IPAddress.isValid(text)) {
       return text;
     }
     String name = ascii(text);
-    // The length comes first, because the pattern recurses for each label.
+    // Check the length first, because the pattern recurses for each label.
     if (name.length() > MAX_NAME_LENGTH
         || !NAME.matcher(name).matches()
         || NUMERIC.matcher(name).matches()) {
@@ -67,7 +67,7 @@ public record GeneratorSettings(
     return name;
   }
 
-  /** Empty if there is no ASCII form. */
+  /** Returns the ASCII form of a name, or an empty string if it has none. */
   private static String ascii(String name) {
     try {
       return IDN.toASCII(name);

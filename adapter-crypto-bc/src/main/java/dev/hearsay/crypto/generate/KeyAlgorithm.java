@@ -7,16 +7,16 @@ import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** The algorithm of identity keys. TLS keys always use P-256. */
+/** The algorithm for identity keys. TLS keys always use P-256. */
 public enum KeyAlgorithm {
-  /** ECDSA on P-256, the default of Fabric's tools. */
+  /** ECDSA on P-256, the default in Fabric's tools. */
   P256(Scheme.P256_SHA2),
   /** ECDSA on P-384. */
   P384(Scheme.P384_SHA2),
-  /** Ed25519, for channels with capability V3_0 only. */
+  /** Ed25519, which requires channel capability V3_0. */
   ED25519(Scheme.ED25519);
 
-  /** With a hash as long as its keys: unlike members, authorities may choose it. */
+  /** P-384 with a hash as long as the key. Unlike members, CAs may choose their hash function. */
   private static final SignatureAlgorithm P384_AUTHORITY =
       SignatureAlgorithm.named("p384").curve("secp384r1").signature("SHA384withECDSA").build();
 
@@ -27,10 +27,10 @@ public enum KeyAlgorithm {
   }
 
   /**
-   * Parses the value of an option.
+   * Parses the value of a command-line option.
    *
-   * @param option the option, for the error message
-   * @throws CryptoConfigurationException if it is none of {@code p256}, {@code p384} and {@code
+   * @param option the name of the option, used in the error message
+   * @throws CryptoConfigurationException if the value is not {@code p256}, {@code p384} or {@code
    *     ed25519}
    */
   public static KeyAlgorithm parse(String option, String value) {
@@ -42,22 +42,22 @@ public enum KeyAlgorithm {
                 option, "'" + value + "' is no key algorithm", "use p256, p384 or ed25519"));
   }
 
-  /** The value in options. */
+  /** Returns the name of this algorithm as an option value. */
   public String option() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The algorithm with which members sign. */
+  /** Returns the algorithm that members use to sign. */
   public SignatureAlgorithm algorithm() {
     return scheme.algorithm();
   }
 
-  /** The scheme of signatures by members with such keys. */
+  /** Returns the signature scheme of members that have this type of key. */
   Scheme scheme() {
     return scheme;
   }
 
-  /** The algorithm with which an authority signs certificates. */
+  /** Returns the algorithm that a CA uses to sign certificates. */
   SignatureAlgorithm ofAuthorities() {
     return this == P384 ? P384_AUTHORITY : algorithm();
   }

@@ -14,14 +14,16 @@ import java.security.SecureRandom;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
-/** Generates key pairs, and encodes them. Thread-safe. */
+/** A utility for generating and encoding key pairs. Thread-safe. */
 @InternalApi
 public final class KeyPairs {
 
   private final Provider provider;
   private final SecureRandom random;
 
-  /** Generates keys with {@code provider} from {@code random}. */
+  /**
+   * Creates a generator that uses {@code provider} and takes its randomness from {@code random}.
+   */
   public KeyPairs(Provider provider, SecureRandom random) {
     this.provider = provider;
     this.random = random;
@@ -32,7 +34,7 @@ public final class KeyPairs {
     return generate(algorithm.algorithm());
   }
 
-  /** Likewise, for any algorithm that the provider has. */
+  /** Generates a key pair for any algorithm that the provider supports. */
   public KeyPair generate(SignatureAlgorithm algorithm) {
     try {
       return algorithm.newKeys(provider, random);
@@ -42,12 +44,12 @@ public final class KeyPairs {
     }
   }
 
-  /** The public key as in certificates. */
+  /** Returns the public key in the form used in certificates. */
   public static SubjectPublicKeyInfo publicKey(KeyPair keys) {
     return SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded());
   }
 
-  /** The private key in PKCS #8 and PEM. The public key, which is optional there, is left out. */
+  /** Returns the private key as PEM-encoded PKCS #8, without the optional public key. */
   public static Bytes privatePem(KeyPair keys) {
     try {
       PrivateKeyInfo full = PrivateKeyInfo.getInstance(keys.getPrivate().getEncoded());

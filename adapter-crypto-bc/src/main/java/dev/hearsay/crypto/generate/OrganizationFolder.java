@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Where Fabric's {@code cryptogen} puts the files of an organization.
+ * The paths at which Fabric's {@code cryptogen} stores an organization's files.
  *
- * @param network the folder of the network
+ * @param network the network's directory
  * @param plan the organization
- * @param role that of its nodes
+ * @param role the role of the organization's nodes
  */
 record OrganizationFolder(Path network, OrganizationPlan plan, Role role) {
-  /** The name of each file with a private key for certificates of identities or authorities. */
+  /** The file name of the private key of an identity or a CA. */
   static final String KEY_FILE = "priv_sk";
 
-  /** The authority for identities. */
+  /** The CA that issues identities. */
   static final String CA = "ca";
 
-  /** The authority for TLS certificates. */
+  /** The CA that issues TLS certificates. */
   static final String TLS_CA = "tlsca";
 
   Path path() {
@@ -35,7 +35,7 @@ record OrganizationFolder(Path network, OrganizationPlan plan, Role role) {
     return CertificateRequest.unitOf(role);
   }
 
-  /** The name in the certificate of {@link #CA} or {@link #TLS_CA}. */
+  /** Returns the common name in the certificate of {@link #CA} or {@link #TLS_CA}. */
   String nameOf(String authority) {
     return authority + "." + plan.domain();
   }
@@ -48,7 +48,7 @@ record OrganizationFolder(Path network, OrganizationPlan plan, Role role) {
     return path().resolve(authority).resolve(KEY_FILE);
   }
 
-  /** The organization with the folders of all members. */
+  /** Returns a description of the organization, including the directories of all its members. */
   Organization with(Authorities authorities) {
     List<Member> nodes =
         IntStream.range(0, plan.nodes())

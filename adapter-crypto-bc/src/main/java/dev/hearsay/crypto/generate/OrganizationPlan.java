@@ -8,18 +8,19 @@ import java.util.regex.Pattern;
  * An organization to generate.
  *
  * @param mspId its MSP ID, for example {@code Org1MSP}
- * @param domain part of the names of its folder, authorities and members, for example {@code org1}
- * @param nodes the number of its peers or orderers, from 1 to {@value #MAX_NODES}
+ * @param domain the domain used in the names of its directory, CAs and members, for example {@code
+ *     org1}
+ * @param nodes the number of peers or orderers, from 1 to {@value #MAX_NODES}
  */
 public record OrganizationPlan(String mspId, String domain, int nodes) {
 
-  /** The maximum number of nodes of an organization. */
+  /** The maximum number of nodes per organization. */
   public static final int MAX_NODES = 1000;
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]{0,62}");
 
   /**
-   * Checks the names, which become part of folder names and certificates.
+   * Validates the names, which become part of directory names and certificates.
    *
    * @throws IllegalArgumentException if a name contains anything but letters, digits, dots and
    *     hyphens, or the number of nodes is out of range
@@ -40,7 +41,10 @@ public record OrganizationPlan(String mspId, String domain, int nodes) {
     }
   }
 
-  /** An organization whose domain is derived from its MSP ID: org1 from {@code Org1MSP}. */
+  /**
+   * Returns a plan whose domain is derived from the MSP ID. For example, {@code Org1MSP} becomes
+   * {@code org1}.
+   */
   public static OrganizationPlan of(String mspId, int nodes) {
     return new OrganizationPlan(mspId, domainOf(mspId), nodes);
   }

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A folder whose files appear when all of them are written.
+ * A directory whose files appear only after all of them have been written.
  *
- * <p>They are written to a hidden folder inside, which only its owner may read, and are then moved.
- * Of several writers one succeeds. One that is killed leaves its hidden folder behind, which does
- * not count as content.
+ * <p>The files are first written to a hidden subdirectory that only its owner can read, and are
+ * then moved into place. If several writers race, one of them succeeds. A writer that is killed
+ * leaves its hidden subdirectory behind, but the directory is still considered empty.
  */
 final class StagedDirectory implements AutoCloseable {
 
@@ -30,9 +30,9 @@ final class StagedDirectory implements AutoCloseable {
   private final Path hidden;
 
   /**
-   * Creates the folder if it is missing.
+   * Creates the directory if it does not exist.
    *
-   * @throws CryptoConfigurationException if it has content or cannot be written
+   * @throws CryptoConfigurationException if the directory is not empty or not writable
    */
   StagedDirectory(Path target) {
     this.target = target;
@@ -47,7 +47,10 @@ final class StagedDirectory implements AutoCloseable {
     }
   }
 
-  /** Whether a folder exists and contains more than what killed writers have left. */
+  /**
+   * Returns whether a directory exists and contains anything other than leftovers from killed
+   * writers.
+   */
   static boolean hasContent(Path folder) {
     if (!Files.isDirectory(folder)) {
       return false;
@@ -59,12 +62,14 @@ final class StagedDirectory implements AutoCloseable {
     }
   }
 
-  /** Writes a file. */
   void write(Path file, Bytes content) {
     create(file, content);
   }
 
-  /** Only the owner of the file may read it, if the file system supports permissions. */
+  /**
+   * Writes a private key that only the file's owner can read, if the file system supports
+   * permissions.
+   */
   void writePrivateKey(Path file, KeyPair keys) {
     FileAttribute<?>[] permissions =
         file.getFileSystem().supportedFileAttributeViews().contains("posix")
@@ -87,9 +92,9 @@ final class StagedDirectory implements AutoCloseable {
   }
 
   /**
-   * Moves everything to its place.
+   * Moves the staged files into place.
    *
-   * @throws CryptoConfigurationException if another writer was faster
+   * @throws CryptoConfigurationException if another writer finished first
    */
   void publish() {
     if (hasContent(target)) {
@@ -104,7 +109,7 @@ final class StagedDirectory implements AutoCloseable {
     }
   }
 
-  /** Removes what was not moved. */
+  /** Deletes any staged files that were not moved. */
   @Override
   public void close() {
     try (Stream<Path> files = Files.walk(hidden)) {
@@ -113,7 +118,7 @@ final class StagedDirectory implements AutoCloseable {
         Files.deleteIfExists(file);
       }
     } catch (IOException | UncheckedIOException e) {
-      // it stays behind as if this process had been killed
+      // The hidden directory is left behind, as if this process had been killed.
     }
   }
 

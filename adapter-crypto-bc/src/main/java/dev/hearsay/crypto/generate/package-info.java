@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Generates keys and certificates for development and tests. {@link
- * dev.hearsay.crypto.generate.CryptoGenerator} creates those of a whole network in Fabric's folder
- * layout; {@link dev.hearsay.crypto.generate.CertificateAuthority} issues single certificates.
+ * Key and certificate generation for development and tests. {@link
+ * dev.hearsay.crypto.generate.CryptoGenerator} creates the keys and certificates for a whole
+ * network in Fabric's directory layout, and {@link
+ * dev.hearsay.crypto.generate.CertificateAuthority} issues individual certificates.
  */
 @NullMarked
 package dev.hearsay.crypto.generate;

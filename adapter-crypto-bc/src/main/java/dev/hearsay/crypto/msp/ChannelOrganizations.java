@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Converts MSP folders to organizations of a channel configuration, for channels that are created
- * without an ordering service.
+ * A utility that turns MSP directories into the organizations of a channel configuration, for
+ * channels that are created without an ordering service.
  */
 public final class ChannelOrganizations {
 
   private ChannelOrganizations() {}
 
   /**
-   * Reads the folder of an organization, or of one of its members. Private keys are not read.
+   * Reads the MSP directory of an organization or of one of its members. Private keys are not read.
    *
-   * @param anchors the addresses of its anchor peers
+   * @param anchors the endpoints of the organization's anchor peers
    * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a file cannot be read; the
-   *     message names it
+   *     message identifies the file
    */
   public static Organization read(Path folder, String mspId, List<Endpoint> anchors) {
     MspConfiguration configuration = MspFolder.organization(folder, mspId);
@@ -37,10 +37,10 @@ public final class ChannelOrganizations {
   }
 
   /**
-   * The level that a channel needs for the keys in the folder of an organization, or of one of its
-   * members.
+   * Returns the capability level that a channel needs to support the keys in the MSP directory of
+   * an organization or of one of its members.
    *
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a folder cannot be read
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a directory cannot be read
    */
   public static ChannelLevel requiredLevel(Path folder) {
     return certificates(folder, "cacerts", "signcerts")
@@ -50,9 +50,10 @@ public final class ChannelOrganizations {
   }
 
   /**
-   * The certificates of the root authorities in such a folder.
+   * Returns the root CA certificates in the MSP directory of an organization or of one of its
+   * members.
    *
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a folder cannot be read
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a directory cannot be read
    */
   public static List<Certificate> roots(Path folder) {
     return certificates(folder, "cacerts").toList();

@@ -18,8 +18,8 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 /**
  * An unencrypted private key from a PEM file.
  *
- * @param origin the file
- * @param key the key in DER, in PKCS #8 or an older format
+ * @param origin the path of the file
+ * @param key the DER-encoded key, in PKCS #8 or an older format
  */
 @InternalApi
 public record KeyFile(String origin, Bytes key) {
@@ -27,9 +27,10 @@ public record KeyFile(String origin, Bytes key) {
   private static final int MAX_PRINTED_TYPE = 64;
 
   /**
-   * Finds the key in a file, which may contain other things, too.
+   * Extracts the key from a file, which may also contain other content.
    *
-   * @throws CryptoConfigurationException if there is no such key; the message names the file
+   * @throws CryptoConfigurationException if the file contains no unencrypted private key; the
+   *     message identifies the file
    */
   public static KeyFile of(MspPart part) {
     List<PemBlock> intact =
@@ -65,17 +66,20 @@ public record KeyFile(String origin, Bytes key) {
         part.origin(), reason, "put the unencrypted private key there, in PKCS #8 and PEM");
   }
 
-  /** Decodes the key as that of a certificate; empty if it is malformed. */
+  /**
+   * Decodes the key as the private counterpart of a certificate's public key, or returns empty if
+   * the key is malformed.
+   */
   public Optional<PrivateKeyInfo> decode(SubjectPublicKeyInfo certified) {
     try {
       return Optional.of(PrivateKeyInfo.getInstance(Pkcs8.of(key, certified.getEncoded())));
     } catch (IOException | InvalidKeySpecException | RuntimeException malformed) {
-      // Bouncy Castle throws various exceptions for malformed input
+      // Bouncy Castle throws a variety of exceptions for malformed input.
       return Optional.empty();
     }
   }
 
-  /** Does not contain the key. */
+  /** Returns a description that omits the key. */
   @Override
   public String toString() {
     return "KeyFile[" + origin + "]";

@@ -11,14 +11,16 @@ import java.util.Set;
 /**
  * A valid identity of an organization, with everything that policies need to know about it.
  *
- * @param identity the identity for the domain
- * @param key verifies the member's signatures
- * @param certificate the certificate with low S
- * @param identifier identifies the member in policies: the MSP ID and a hash of {@code
- *     certificate}. PKI-IDs do not, since one certificate can be encoded in several ways
- * @param roles the only role; empty if the organization does not enforce roles
- * @param admin whether it is an administrator, by its role or because its certificate is listed
- * @param certifiersIdentifier a hash of the chain of authorities that issued the certificate
+ * @param identity the identity as the domain layer represents it
+ * @param key the public key that verifies the member's signatures
+ * @param certificate the certificate, with its signature normalized to low S
+ * @param identifier the member's identifier for policy evaluation: the MSP ID plus a hash of {@code
+ *     certificate}. The PKI-ID cannot serve this purpose, because the same certificate can be
+ *     encoded in several ways
+ * @param roles the member's single role, or an empty set if the organization does not enforce roles
+ * @param admin whether the member is an administrator, either by role or because its certificate is
+ *     listed as an admin certificate
+ * @param certifiersIdentifier a hash of the chain of CAs that issued the certificate
  */
 @InternalApi
 public record Member(

@@ -24,16 +24,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The membership service provider (MSP) of one organization: validates the identities of its
- * members, with the results of a Fabric peer (identities §3).
+ * The membership service provider (MSP) of one organization. It validates the identities of the
+ * organization's members, with the same results as a Fabric peer (identities §3).
  *
- * <p>A result does not depend on the time, so it can be cached. Whether a certificate has expired
- * is checked by the domain, with {@link ValidatedIdentity#expiresAt()}. Validating an identity
- * takes some milliseconds; nothing is cached here. Immutable and thread-safe.
+ * <p>Results do not depend on the current time, so they can be cached. The domain layer checks for
+ * expiration separately, using {@link ValidatedIdentity#expiresAt()}. Validating an identity takes
+ * a few milliseconds, and this class does no caching. Immutable and thread-safe.
  */
 public final class Msp {
 
-  /** By their names in MSP configurations. */
+  /** The hash functions for identifiers, keyed by the names used in MSP configurations. */
   private static final Map<String, HashFunction> IDENTITY_HASHES =
       Map.of(
           "", HashFunction.SHA256,
@@ -50,7 +50,7 @@ public final class Msp {
   private final OrganizationalUnitRules units;
   private final HashFamily hashFamily;
 
-  /** The listed certificates of administrators, with low S. */
+  /** The listed admin certificates, normalized to low S. */
   private final Set<Bytes> admins = new TreeSet<>();
 
   private Msp(MspConfiguration configuration, ChannelLevel level, SignatureProvider provider) {
@@ -70,7 +70,8 @@ public final class Msp {
     var revocations = MspAuthorities.Revocations.parse(configuration.revocations(), signatures);
     this.authorities = MspAuthorities.of(configuration.authorities(), revocations, signatures);
     var ignored =
-        MspAuthorities.of(configuration.tlsAuthorities(), revocations, signatures); // checks
+        MspAuthorities.of(
+            configuration.tlsAuthorities(), revocations, signatures); // Validation only.
     this.identityHash = identityHash(configuration.hashes().identity(), where);
     this.units = OrganizationalUnitRules.of(configuration.units(), authorities, identityHash);
     this.hashFamily = hashFamily(configuration.hashes().signatureFamily(), where);
@@ -91,7 +92,10 @@ public final class Msp {
     return hash;
   }
 
-  /** An MSP configuration may specify the hash function of an added algorithm, such as SM3. */
+  /**
+   * Returns whether the name refers to the hash function of a custom algorithm, such as SM3, which
+   * an MSP configuration may specify.
+   */
   private boolean isOwnHash(String name) {
     return !provider.hash().equals(HashFunction.SHA256) && name.equals(provider.hash().name());
   }
@@ -104,22 +108,22 @@ public final class Msp {
   }
 
   /**
-   * Creates an MSP of the newest version, for the configuration in a local folder.
+   * Creates an MSP of the latest version, for a configuration from a local directory.
    *
-   * @throws CryptoConfigurationException if the configuration is invalid; the message names the
-   *     part
+   * @throws CryptoConfigurationException if the configuration is invalid; the message identifies
+   *     the invalid part
    */
   public static Msp of(MspConfiguration configuration, SignatureProvider provider) {
     return of(configuration, ChannelLevel.V3_0, provider);
   }
 
   /**
-   * Creates an MSP, and makes the checks of a Fabric peer.
+   * Creates an MSP, checking the configuration the way a Fabric peer does.
    *
-   * @param level the level of the channel that contains the configuration. It determines the
-   *     version of the MSP: Ed25519 keys need {@link ChannelLevel#V3_0}
-   * @throws CryptoConfigurationException if the configuration is invalid; the message names the
-   *     part
+   * @param level the capability level of the channel that contains the configuration. It determines
+   *     the MSP version: Ed25519 keys require {@link ChannelLevel#V3_0}
+   * @throws CryptoConfigurationException if the configuration is invalid; the message identifies
+   *     the invalid part
    */
   public static Msp of(
       MspConfiguration configuration, ChannelLevel level, SignatureProvider provider) {
@@ -128,19 +132,21 @@ public final class Msp {
     return msp;
   }
 
-  /** The organization. */
+  /** Returns the organization that this MSP defines. */
   public OrgId org() {
     return org;
   }
 
-  /** The hash of its members' ECDSA signatures. */
+  /** Returns the hash family that members use for ECDSA signatures. */
   public HashFamily hashFamily() {
     return hashFamily;
   }
 
   // ---- validation
 
-  /** Whether this MSP can deserialize an identity. It need not be valid. */
+  /**
+   * Returns whether this MSP can deserialize an identity. The identity does not have to be valid.
+   */
   public boolean canDeserialize(ParsedIdentity identity) {
     return deserialize(identity) instanceof Deserialization.Done;
   }
@@ -148,7 +154,7 @@ public final class Msp {
   /**
    * Validates an identity.
    *
-   * @throws IllegalArgumentException if it names another organization
+   * @throws IllegalArgumentException if the identity has another organization's MSP ID
    */
   public MspValidation validate(ParsedIdentity identity) {
     return switch (deserialize(identity)) {
@@ -164,12 +170,12 @@ public final class Msp {
   }
 
   /**
-   * Validates who signed a transaction or a block, or whom a configuration names. Clients and
-   * administrators encode certificates in several ways, so unlike in {@link #validate}, anything
-   * may follow the certificate, such as that of its issuer, and the signature on it need not be
-   * canonical.
+   * Validates the signer of a transaction or block, or an identity listed in a configuration. This
+   * is more lenient than {@link #validate}, because clients and administrators encode certificates
+   * in different ways. Any data may follow the certificate, such as the issuer's certificate, and
+   * the certificate's signature does not have to be canonical.
    *
-   * @throws IllegalArgumentException if it names another organization
+   * @throws IllegalArgumentException if the identity has another organization's MSP ID
    */
   public MspValidation validateSigner(ParsedIdentity identity) {
     return switch (deserialize(identity)) {
@@ -214,7 +220,7 @@ public final class Msp {
                               + certificate.requiredLevel())));
     }
     ChainVerifier.Result chain = authorities.verifyChain(certificate);
-    // Fabric needs the issuer of an ECDSA signature already here, to make its S low.
+    // Fabric needs the issuer this early, to normalize an ECDSA signature to low S.
     return certificate.isEcdsaSigned() && chain instanceof ChainVerifier.Invalid invalid
         ? new Deserialization.Failed(rejected(Step.DESERIALIZATION, certificate, invalid))
         : new Deserialization.Done(certificate, key.get(), chain);
@@ -283,7 +289,7 @@ public final class Msp {
         certifiersIdentifier(chain));
   }
 
-  /** The certificate with low S; unchanged if none of the authorities issued it. */
+  /** Returns the certificate normalized to low S, or unchanged if none of the CAs issued it. */
   Certificate withLowS(Certificate certificate) {
     return authorities.verifyChain(certificate)
                 instanceof ChainVerifier.Valid(List<Certificate> chain)
@@ -294,7 +300,10 @@ public final class Msp {
 
   // ---- administrators
 
-  /** Administrators must be listed, unless an organizational unit identifies them. */
+  /**
+   * Checks the admin certificates. At least one is required unless an organizational unit
+   * identifies administrators.
+   */
   private void checkAdmins(List<MspPart> listed) {
     if (listed.isEmpty() && !units.defines(Role.ADMIN)) {
       throw new CryptoConfigurationException(
@@ -305,7 +314,10 @@ public final class Msp {
     listed.forEach(this::checkAdmin);
   }
 
-  /** With roles, the certificate needs a suitable role, but need not be valid otherwise. */
+  /**
+   * Checks one admin certificate. If roles are enforced, the certificate needs a suitable role but
+   * does not otherwise have to be valid.
+   */
   private void checkAdmin(MspPart admin) {
     if (validateSigner(ParsedIdentity.of(org, admin.content())) instanceof Rejected rejected
         && (rejected.step() == Step.DESERIALIZATION || !units.enforcesRoles())) {

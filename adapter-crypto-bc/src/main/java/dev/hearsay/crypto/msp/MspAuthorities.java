@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The certificate authorities of an organization with their revocation lists. All are checked when
- * it is created, and have low S. Immutable.
+ * The CAs of an organization, with their CRLs. All CA certificates are validated and normalized to
+ * low S on construction. Immutable.
  */
 final class MspAuthorities {
 
@@ -45,9 +45,9 @@ final class MspAuthorities {
   }
 
   /**
-   * Checks the authorities of a configuration.
+   * Validates the CAs of a configuration.
    *
-   * @throws CryptoConfigurationException if one of them is not a valid authority
+   * @throws CryptoConfigurationException if one of them is not a valid CA
    */
   static MspAuthorities of(
       Authorities configured, Revocations revocations, CertificateSignatureVerifier signatures) {
@@ -63,7 +63,7 @@ final class MspAuthorities {
         signatures);
   }
 
-  /** The certificate of an authority, and where it was configured. */
+  /** A CA certificate and the place where it was configured. */
   private record Authority(String origin, Certificate certificate) {
 
     static Authority parse(MspPart part) {
@@ -126,20 +126,22 @@ final class MspAuthorities {
     return chains.verify(certificate);
   }
 
-  /** Whether there are intermediate authorities below {@code authority}. */
+  /** Returns whether there are intermediate CAs below {@code authority}. */
   boolean hasIntermediates(Certificate authority) {
     return withIntermediates.contains(authority);
   }
 
-  /** Rejects {@code certificate} if {@code issuer} revoked it. */
+  /** Rejects {@code certificate} if {@code issuer} has revoked it. */
   Optional<MspValidation.Rejected> checkRevocation(Certificate certificate, Certificate issuer) {
     return revocations.check(certificate, issuer);
   }
 
   /**
-   * Identifies the members below an authority: a hash of its chain, itself included.
+   * Returns the certifiers identifier of the members that a CA issues: a hash of the CA's chain,
+   * including the CA itself.
    *
-   * @throws CryptoConfigurationException if {@code part} is not the certificate of an authority
+   * @throws CryptoConfigurationException if {@code part} is not the certificate of one of the
+   *     organization's CAs
    */
   Bytes certifiersIdentifier(MspPart part, HashFunction hash) {
     Certificate named = Authority.parse(part).certificate();
@@ -156,16 +158,18 @@ final class MspAuthorities {
                 "name one of the root or intermediate certificates"));
   }
 
-  /** A hash of the chain of authorities that issued a certificate, beginning with its issuer. */
+  /**
+   * Returns a hash of the chain of CAs that issued a certificate, starting with its direct issuer.
+   */
   static Bytes certifiersIdentifier(List<Certificate> issuers, HashFunction hash) {
     return hash.hash(issuers.stream().map(Certificate::encoded).toArray(Bytes[]::new));
   }
 
-  /** The revocation lists of the organization. */
+  /** The organization's CRLs. */
   record Revocations(List<RevocationList> lists, CertificateSignatureVerifier signatures) {
 
     /**
-     * Parses the lists of a configuration.
+     * Parses the CRLs of a configuration.
      *
      * @throws CryptoConfigurationException if one of them is malformed
      */
@@ -183,8 +187,9 @@ final class MspAuthorities {
     }
 
     /**
-     * A list applies if it names the key of {@code issuer} and is signed with it. As in Fabric, a
-     * list without authority key identifier invalidates all identities of the organization.
+     * Checks a certificate against the CRLs. A CRL applies if it refers to the key of {@code
+     * issuer} and is signed with that key. As in Fabric, a CRL without an authority key identifier
+     * invalidates all of the organization's identities.
      */
     private Optional<MspValidation.Rejected> check(Certificate certificate, Certificate issuer) {
       for (RevocationList list : lists) {

@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Encodes and decodes MSP configurations as channel configurations contain them: as MSPConfig. */
+/**
+ * A codec for MSP configurations in the {@code MSPConfig} format that channel configurations use.
+ */
 @InternalApi
 public final class MspConfigCodec {
 
@@ -32,10 +34,10 @@ public final class MspConfigCodec {
   private MspConfigCodec() {}
 
   /**
-   * Decodes an MSPConfig.
+   * Decodes an {@code MSPConfig}.
    *
-   * @param where names it in error messages
-   * @return empty if the MSP is not X.509; such organizations have no peers
+   * @param where a description of its origin, for error messages
+   * @return the configuration, or empty for a non-X.509 MSP; such organizations have no peers
    * @throws CryptoConfigurationException if the bytes are malformed
    */
   public static Optional<MspConfiguration> decode(String where, Bytes mspConfig) {
@@ -46,7 +48,7 @@ public final class MspConfigCodec {
         return Optional.empty();
       }
       FabricMSPConfig wire = parser.parse(FabricMSPConfig.getDefaultInstance(), outer.getConfig());
-      // each part gets a text that says where it came from
+      // Account for the memory of the string that records each part's origin.
       parser.spend(countParts(wire) * 2L * (where.length() + ORIGIN_SUFFIX_LENGTH));
       return Optional.of(configuration(where, wire));
     } catch (InvalidProtocolBufferException e) {
@@ -122,7 +124,7 @@ public final class MspConfigCodec {
         wire.getOrganizationalUnitIdentifier(), new MspPart(origin, bytes(wire.getCertificate())));
   }
 
-  /** Encodes an MSPConfig without signing identity. */
+  /** Encodes an {@code MSPConfig} without a signing identity. */
   public static Bytes encode(MspConfiguration configuration) {
     FabricMSPConfig.Builder wire =
         FabricMSPConfig.newBuilder()

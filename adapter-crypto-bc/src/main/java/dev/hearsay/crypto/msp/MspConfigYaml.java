@@ -35,8 +35,9 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
- * Parses an MSP's {@code config.yaml}: required organizational units, and NodeOUs. Unlike Fabric,
- * it rejects unknown keys: a misspelled one would disable roles without notice.
+ * A parser for an MSP's {@code config.yaml}, which defines required organizational units and
+ * NodeOUs. Unlike Fabric, it rejects unknown keys, because a misspelled key would silently disable
+ * roles.
  */
 @InternalApi
 public final class MspConfigYaml {
@@ -47,7 +48,7 @@ public final class MspConfigYaml {
   private static final int MAX_LEVELS = 16;
   private static final int MAX_VALUES = 2_048;
 
-  /** A longer text counts as several values. */
+  /** A longer string counts as several values toward the limit. */
   private static final int CHARACTERS_PER_VALUE = 32;
 
   private static final String REQUIRED_UNITS = "OrganizationalUnitIdentifiers";
@@ -56,7 +57,7 @@ public final class MspConfigYaml {
   private static final String CERTIFICATE = "Certificate";
   private static final String UNIT_NAME = "OrganizationalUnitIdentifier";
 
-  /** The words of YAML 1.1, which Fabric reads. */
+  /** The spellings of true in YAML 1.1, the version that Fabric reads. */
   private static final Set<String> TRUE =
       Set.of("true", "y", "Y", "yes", "Yes", "YES", "on", "On", "ON");
 
@@ -81,7 +82,7 @@ public final class MspConfigYaml {
   /**
    * Parses the file and reads the certificates that it refers to.
    *
-   * @param optionalFiles reads the certificate of a role, given its path in the file
+   * @param optionalFiles reads the certificate of a role, given its path as written in the file
    * @param requiredFiles reads the certificate of a required unit
    * @throws CryptoConfigurationException if the file is invalid or too large
    */
@@ -110,12 +111,18 @@ public final class MspConfigYaml {
     return new Units(requiredUnits(root.get(REQUIRED_UNITS)), enabled, roles);
   }
 
-  /** Most files name one certificate for all roles, so it is read once. */
+  /**
+   * Returns a role's certificate. Each path is read only once, because most files use the same
+   * certificate for all roles.
+   */
   private MspPart certificateOrNone(String path) {
     return roleCertificates.computeIfAbsent(path, optionalFiles);
   }
 
-  /** Units share one copy of a file, however many of them refer to it. */
+  /**
+   * Returns a required unit's certificate. All units that refer to the same file share one copy of
+   * its content.
+   */
   private MspPart requiredCertificate(String path) {
     MspPart part = requiredFiles.apply(path);
     return new MspPart(
@@ -140,7 +147,7 @@ public final class MspConfigYaml {
         LoadSettings.builder()
             .setLabel(NAME)
             .setSchema(new CoreSchema())
-            .setBufferSize(content.length + 1) // Each refill of a smaller buffer copies it.
+            .setBufferSize(content.length + 1) // A smaller buffer is copied on each refill.
             .build();
     try {
       requireSmall(new Parse(settings).parseInputStream(new ByteArrayInputStream(content)));
@@ -156,14 +163,15 @@ public final class MspConfigYaml {
     } catch (CryptoConfigurationException tooLarge) {
       throw tooLarge;
     } catch (RuntimeException e) {
-      // The library throws various exceptions for a value that does not fit its tag.
+      // The library throws a variety of exceptions for a value that does not match its tag.
       throw invalid("is not YAML: " + e.getMessage());
     }
   }
 
   /**
-   * Limits the depth and the number of values, with aliases expanded, before the library builds
-   * them: it recurses for each level, and expands aliases when it hashes or prints a value.
+   * Limits the nesting depth and the number of values (with aliases expanded) before the library
+   * builds the document. The library recurses for each level, and expands aliases when it hashes or
+   * prints a value.
    */
   private void requireSmall(Iterable<Event> events) {
     record Open(CollectionStartEvent start, int valuesBefore) {}
@@ -175,7 +183,7 @@ public final class MspConfigYaml {
         values += sizes.getOrDefault(alias.getAlias(), 1);
       } else if (event instanceof CollectionStartEvent start) {
         open.push(new Open(start, values++));
-        // An alias inside the collection that it refers to expands without end.
+        // An alias inside the collection that it refers to would expand forever.
         start.getAnchor().ifPresent(anchor -> sizes.put(anchor, MAX_VALUES));
       } else if (event instanceof CollectionEndEvent) {
         Open closed = open.pop();
@@ -216,7 +224,7 @@ public final class MspConfigYaml {
     return required;
   }
 
-  /** As in Fabric, a unit without a name is ignored. */
+  /** Parses an organizational unit. As in Fabric, a unit without a name is ignored. */
   private Optional<Unit> unit(
       @Nullable Object value, String path, Function<String, MspPart> reader) {
     Map<String, Object> fields = map(value, path, Set.of(CERTIFICATE, UNIT_NAME));

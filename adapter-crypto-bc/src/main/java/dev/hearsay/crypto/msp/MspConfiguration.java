@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The configuration of an organization's MSP. It is checked by {@link Msp#of}.
+ * The configuration of an organization's MSP. {@link Msp#of} validates it.
  *
  * @param mspId the MSP ID
- * @param authorities the authorities that issue identities
- * @param tlsAuthorities the authorities that issue TLS certificates
- * @param admins certificates of administrators, if they have no role of their own
- * @param revocations revocation lists
- * @param units rules for organizational units
- * @param hashes names of hashes
+ * @param authorities the CAs that issue identities
+ * @param tlsAuthorities the CAs that issue TLS certificates
+ * @param admins the admin certificates, needed if administrators have no role of their own
+ * @param revocations the CRLs
+ * @param units the rules for organizational units
+ * @param hashes the names of the hash functions
  */
 @InternalApi
 public record MspConfiguration(
@@ -35,10 +35,10 @@ public record MspConfiguration(
   }
 
   /**
-   * Certificate authorities.
+   * A set of CA certificates.
    *
-   * @param roots root certificates
-   * @param intermediates certificates of intermediate authorities
+   * @param roots the root CA certificates
+   * @param intermediates the intermediate CA certificates
    */
   public record Authorities(List<MspPart> roots, List<MspPart> intermediates) {
 
@@ -50,18 +50,18 @@ public record MspConfiguration(
   }
 
   /**
-   * Rules for the organizational units of certificates.
+   * The rules for the organizational units in certificates.
    *
-   * @param required a member must have one of them, if there are any
+   * @param required the units of which a member must have at least one; empty if none is required
    * @param rolesEnforced whether a member must have exactly one role
-   * @param roles the unit of each role
+   * @param roles the unit that identifies each role
    */
   public record Units(List<Unit> required, boolean rolesEnforced, Map<Role, Unit> roles) {
 
-    /** No rules. */
+    /** The rules of an MSP that does not check organizational units. */
     public static final Units NONE = new Units(List.of(), false, Map.of());
 
-    /** Copies the lists. */
+    /** Copies the list and the map. */
     public Units {
       required = List.copyOf(required);
       Map<Role, Unit> ordered = new EnumMap<>(Role.class);
@@ -73,17 +73,19 @@ public record MspConfiguration(
   /**
    * An organizational unit.
    *
-   * @param name the name in certificates
-   * @param certificate the authority that must issue the certificate; {@link MspPart#NONE} for any
+   * @param name the unit's name in certificates
+   * @param certificate the certificate of the CA that must be the issuer, or {@link MspPart#NONE}
+   *     to allow any CA
    */
   public record Unit(String name, MspPart certificate) {}
 
   /**
-   * Names of hashes; empty for the default.
+   * The names of an MSP's hash functions. An empty name selects the default.
    *
-   * @param signatureFamily for ECDSA signatures: {@code SHA2}, the default, or {@code SHA3}
-   * @param identity for identifiers: {@code SHA256}, the default, {@code SHA384}, {@code SHA3_256}
-   *     or {@code SHA3_384}
+   * @param signatureFamily the hash family for ECDSA signatures: {@code SHA2} (the default) or
+   *     {@code SHA3}
+   * @param identity the hash function for identifiers: {@code SHA256} (the default), {@code
+   *     SHA384}, {@code SHA3_256} or {@code SHA3_384}
    */
   public record Hashes(String signatureFamily, String identity) {
 

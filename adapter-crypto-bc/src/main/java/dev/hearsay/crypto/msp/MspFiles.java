@@ -25,13 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the files of an MSP folder in the order of their names.
+ * A reader for the files of an MSP directory, which it reads in name order.
  *
- * <p>As in Fabric, a file that cannot be read or has no PEM block is skipped with a warning
- * (identities §3.7). It is an error if nothing is left of what the folder needs, or if the file may
- * be a revocation list, because members that it revokes would be admitted.
+ * <p>As in Fabric, a file that is unreadable or has no PEM block is skipped with a warning
+ * (identities §3.7). There are two exceptions, which are errors: a required subdirectory has no
+ * usable file left, or the file might be a CRL. Skipping a CRL would admit the members that it
+ * revokes.
  *
- * @param folder the MSP folder
+ * @param folder the MSP directory
  */
 record MspFiles(Path folder) {
 
@@ -55,7 +56,7 @@ record MspFiles(Path folder) {
   private static final Pattern LIST_NAME =
       Pattern.compile("(?i)[^.].*\\.(pem|crl|der|crt|cer)|crl.*");
 
-  /** Of UTF-8 and UTF-16, as Latin-1. */
+  /** The byte order marks of UTF-8 and UTF-16, decoded as Latin-1. */
   private static final List<String> BYTE_ORDER_MARKS =
       List.of("\u00ef\u00bb\u00bf", "\u00ff\u00fe", "\u00fe\u00ff");
 
@@ -68,20 +69,23 @@ record MspFiles(Path folder) {
     }
   }
 
-  /** The certificates in a sub-folder that must have at least one. */
+  /** Returns the certificates in a subdirectory that must contain at least one. */
   List<MspPart> requiredCertificates(String name) {
     Path directory = folder.resolve(name);
     return read(directory, MspFiles::withCertificate).required(directory);
   }
 
-  /** The certificates in a sub-folder; none if it does not exist. */
+  /**
+   * Returns the certificates in a subdirectory, or an empty list if the subdirectory does not
+   * exist.
+   */
   List<MspPart> certificates(String name) {
     return read(folder.resolve(name), MspFiles::withCertificate).optional();
   }
 
   /**
-   * The private keys in {@code keystore}, which may lie elsewhere, and those in the sub-folder of
-   * that name. There must be at least one.
+   * Returns the private keys in the given {@code keystore} directory, which may be outside the MSP
+   * directory, and in the MSP's own keystore subdirectory. At least one key is required.
    */
   List<KeyFile> requiredKeys(Path keystore) {
     Content<KeyFile> keys = read(keystore, KeyFile::of);
@@ -89,7 +93,7 @@ record MspFiles(Path folder) {
     return (own.equals(keystore) ? keys : keys.with(read(own, KeyFile::of))).required(keystore);
   }
 
-  /** The revocation lists in a sub-folder, and all files that may be damaged ones. */
+  /** Returns the CRLs in a subdirectory, including every file that might be a damaged CRL. */
   List<MspPart> revocationLists(String name) {
     List<MspPart> lists = new ArrayList<>();
     for (Path file : files(folder.resolve(name))) {
@@ -122,12 +126,15 @@ record MspFiles(Path folder) {
         || RevocationList.parse(part.content()).isPresent();
   }
 
-  /** Whether the name or the beginning of a file is that of a revocation list. */
+  /** Returns whether a file's name or first bytes suggest that it is a CRL. */
   private static boolean mayBeDamagedList(Path file, Bytes content) {
     return !content.isEmpty() && (isNamedLikeList(file) || PemFile.isPemOrDer(content));
   }
 
-  /** Hidden files are not: they belong to desktops, editors and version control. */
+  /**
+   * Returns whether a file is named like a CRL. Hidden files never match, because they belong to
+   * file managers, editors and version control.
+   */
   private static boolean isNamedLikeList(Path file) {
     return LIST_NAME.matcher(name(file)).matches();
   }
@@ -144,7 +151,7 @@ record MspFiles(Path folder) {
     LOG.warn("{}: skipped: {}", file, reason);
   }
 
-  /** What {@code parser} makes of each file in a folder. */
+  /** Applies {@code parser} to each file in a directory. */
   private static <T> Content<T> read(Path directory, Function<MspPart, T> parser) {
     List<T> parts = new ArrayList<>();
     List<CryptoConfigurationException> skipped = new ArrayList<>();
@@ -158,7 +165,7 @@ record MspFiles(Path folder) {
     return new Content<>(parts, skipped);
   }
 
-  /** The usable files of a sub-folder, and what is wrong with the others. */
+  /** The usable files of a subdirectory, and the errors for the others. */
   private record Content<T>(List<T> parts, List<CryptoConfigurationException> skipped) {
 
     List<T> optional() {
@@ -199,7 +206,7 @@ record MspFiles(Path folder) {
     }
   }
 
-  /** Rejects text that an editor saved so that its first line is not found. */
+  /** Rejects a file in which a byte order mark, added by an editor, hides the first PEM line. */
   private static MspPart withoutByteOrderMark(MspPart part) {
     if (startsWithByteOrderMark(part.content()) && PemBlock.first(part.content()).isEmpty()) {
       throw new CryptoConfigurationException(
@@ -214,7 +221,7 @@ record MspFiles(Path folder) {
     return BYTE_ORDER_MARKS.stream().anyMatch(start::startsWith);
   }
 
-  /** The files of the folder, of the sub-folders that belong to the layout, and of the keystore. */
+  /** Returns the files in the MSP directory, its standard subdirectories and the keystore. */
   List<Path> all(Path keystore) {
     return Stream.concat(Stream.of(folder, keystore), SUB_FOLDERS.stream().map(folder::resolve))
         .distinct()
@@ -222,7 +229,7 @@ record MspFiles(Path folder) {
         .toList();
   }
 
-  /** The files and links of a folder, without its sub-folders. */
+  /** Returns the files and symbolic links in a directory, excluding subdirectories. */
   private static List<Path> files(Path directory) {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -234,13 +241,16 @@ record MspFiles(Path folder) {
     }
   }
 
-  /** A file of the folder itself; empty if it does not exist. */
+  /** Returns a file at the top level of the MSP directory, or empty if it does not exist. */
   Optional<MspPart> file(String name) {
     Path file = folder.resolve(name);
     return Files.exists(file) ? Optional.of(read(file)) : Optional.empty();
   }
 
-  /** The certificate at a path; {@link MspPart#NONE} with a warning if it cannot be read. */
+  /**
+   * Returns the certificate at a path. If it cannot be read, logs a warning and returns {@link
+   * MspPart#NONE}.
+   */
   MspPart certificateOrNone(String path) {
     try {
       return requiredFile(path);
@@ -253,7 +263,7 @@ record MspFiles(Path folder) {
     }
   }
 
-  /** The file at a path that must exist. */
+  /** Returns the file at a path, which must exist. */
   MspPart requiredFile(String path) {
     try {
       return read(folder.resolve(path));
@@ -264,7 +274,8 @@ record MspFiles(Path folder) {
   }
 
   private static MspPart read(Path file) {
-    // what is read counts, and not the size: pipes and devices have none
+    // Limit the bytes read instead of checking the file size, because pipes and devices have no
+    // size.
     try (InputStream in = Files.newInputStream(file)) {
       byte[] content = in.readNBytes(MAX_BYTES + 1);
       if (content.length > MAX_BYTES) {

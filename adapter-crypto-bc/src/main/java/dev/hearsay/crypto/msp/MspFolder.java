@@ -9,18 +9,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The content of an MSP folder in Fabric's layout: the sub-folders {@code cacerts}, {@code
- * intermediatecerts}, {@code tlscacerts}, {@code tlsintermediatecerts}, {@code admincerts} and
- * {@code crls}, for a member also {@code signcerts} and {@code keystore}, and the file {@code
- * config.yaml}.
+ * The content of an MSP directory in Fabric's layout. The layout consists of the file {@code
+ * config.yaml} and the subdirectories {@code cacerts}, {@code intermediatecerts}, {@code
+ * tlscacerts}, {@code tlsintermediatecerts}, {@code admincerts} and {@code crls}. A member also has
+ * {@code signcerts} and {@code keystore}.
  *
- * <p>Only {@code cacerts} is required. Files are read in the order of their names; {@link MspFiles}
- * says which ones are skipped. The folder does not contain the MSP ID, which is a setting.
+ * <p>For an organization, only {@code cacerts} is required. Files are read in name order; see
+ * {@link MspFiles} for which files are skipped. The MSP ID is a separate setting and is not stored
+ * in the directory.
  *
- * @param configuration the configuration of the organization
- * @param certificate the certificate of the member; {@link MspPart#NONE} for an organization
- * @param keys private keys, one of which is the member's
- * @param keystore the folder where the member's key is expected
+ * @param configuration the organization's configuration
+ * @param certificate the member's certificate, or {@link MspPart#NONE} for an organization
+ * @param keys the private keys found, one of which is the member's
+ * @param keystore the directory that should contain the member's key
  */
 public record MspFolder(
     MspConfiguration configuration, MspPart certificate, List<KeyFile> keys, Path keystore) {
@@ -31,9 +32,10 @@ public record MspFolder(
   }
 
   /**
-   * Reads the configuration of an organization from its folder, or from that of a member.
+   * Reads an organization's configuration from the MSP directory of the organization or of one of
+   * its members.
    *
-   * @throws CryptoConfigurationException if a file cannot be read; the message names it
+   * @throws CryptoConfigurationException if a file cannot be read; the message identifies the file
    */
   public static MspConfiguration organization(Path folder, String mspId) {
     MspFiles files = new MspFiles(folder);
@@ -55,21 +57,22 @@ public record MspFolder(
   }
 
   /**
-   * Reads the folder of a member.
+   * Reads a member's MSP directory.
    *
-   * @throws CryptoConfigurationException if a file is missing or cannot be read; the message names
-   *     it
+   * @throws CryptoConfigurationException if a file is missing or unreadable; the message identifies
+   *     the file
    */
   public static MspFolder member(Path folder, String mspId) {
     return member(folder, mspId, folder.resolve(MspFiles.KEYSTORE));
   }
 
   /**
-   * Reads the folder of a member whose private key may lie elsewhere.
+   * Reads the MSP directory of a member whose private key may be stored elsewhere.
    *
-   * @param keystore the folder of the private key; the sub-folder {@code keystore} counts as well
-   * @throws CryptoConfigurationException if a file is missing or cannot be read; the message names
-   *     it
+   * @param keystore the directory that contains the private key; the {@code keystore} subdirectory
+   *     is searched too
+   * @throws CryptoConfigurationException if a file is missing or unreadable; the message identifies
+   *     the file
    */
   public static MspFolder member(Path folder, String mspId, Path keystore) {
     MspConfiguration configuration = organization(folder, mspId);
@@ -82,10 +85,10 @@ public record MspFolder(
   }
 
   /**
-   * Reads the folder of a member whose private key is in no file.
+   * Reads the MSP directory of a member whose private key is not stored in a file.
    *
-   * @throws CryptoConfigurationException if a file is missing or cannot be read; the message names
-   *     it
+   * @throws CryptoConfigurationException if a file is missing or unreadable; the message identifies
+   *     the file
    */
   public static MspFolder withoutKey(Path folder, String mspId) {
     MspFiles files = new MspFiles(folder);
@@ -97,10 +100,12 @@ public record MspFolder(
   }
 
   /**
-   * All files from which {@link #member(Path, String, Path)} reads, whether it can use them or not.
-   * Links are files, too; sub-folders within those of the layout are not.
+   * Returns all files that {@link #member(Path, String, Path)} reads, whether or not they are
+   * usable. Symbolic links are included, but directories nested in the standard subdirectories are
+   * not.
    *
-   * @throws CryptoConfigurationException if a folder cannot be read; the message names it
+   * @throws CryptoConfigurationException if a directory cannot be read; the message identifies the
+   *     directory
    */
   public static List<Path> files(Path folder, Path keystore) {
     return new MspFiles(folder).all(keystore);

@@ -5,18 +5,18 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 
 /**
- * A certificate, key or list in an MSP configuration, with its origin for error messages.
+ * A certificate, key or CRL in an MSP configuration, with its origin for error messages.
  *
- * @param origin the file, or the field of a channel configuration
- * @param content the bytes, usually PEM
+ * @param origin the file or channel configuration field that it came from
+ * @param content the bytes, usually PEM-encoded
  */
 @InternalApi
 public record MspPart(String origin, Bytes content) {
 
-  /** An absent part. */
+  /** The placeholder for an absent part. */
   public static final MspPart NONE = new MspPart("", Bytes.EMPTY);
 
-  /** Whether the part is absent. */
+  /** Returns whether the part is absent. */
   public boolean isNone() {
     return content.isEmpty();
   }

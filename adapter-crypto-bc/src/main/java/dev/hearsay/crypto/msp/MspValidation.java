@@ -5,28 +5,28 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.message.Rejection;
 
-/** The result of validating an identity with one {@link Msp}. */
+/** The result of validating an identity against one {@link Msp}. */
 @InternalApi
 public sealed interface MspValidation {
 
-  /** The identity is a member of the organization. */
+  /** The result for an identity that is a member of the organization. */
   record Valid(Member member) implements MspValidation {}
 
   /**
-   * The identity is rejected.
+   * The result for a rejected identity.
    *
-   * @param step where validation stopped
+   * @param step the step at which validation stopped
    * @param reason the kind of rejection
-   * @param detail one line for logs
+   * @param detail a one-line explanation for logs
    */
   record Rejected(Step step, Rejection reason, String detail) implements MspValidation {
 
-    /** The rejection of an identity that cannot be parsed. */
+    /** Returns the rejection for an identity that cannot be parsed. */
     public static Rejected malformed() {
       return new Rejected(Step.DESERIALIZATION, Rejection.INVALID_IDENTITY, "malformed identity");
     }
 
-    /** The rejection of an identity that is malformed or too large. */
+    /** Returns the rejection for an identity that is malformed or too large. */
     public static Rejected unparsable(PeerIdentity identity) {
       if (!ParsedIdentity.isTooLarge(identity)) {
         return malformed();
@@ -44,13 +44,18 @@ public sealed interface MspValidation {
     }
   }
 
-  /** The steps of validation. If several MSPs have the same ID, they decide which one is final. */
+  /**
+   * The steps of validation. If several MSPs have the same ID, the step that failed determines
+   * whether a rejection is final.
+   */
   enum Step {
-    /** The MSP cannot deserialize the identity. Another one may. */
+    /** The MSP cannot deserialize the identity, but another MSP might. */
     DESERIALIZATION,
-    /** The certificate is not encoded canonically. No other MSP is asked. */
+    /** The certificate is not encoded canonically. No other MSP is consulted. */
     FORMAT,
-    /** The identity is not valid. Another MSP may accept it, unless this is the node's own. */
+    /**
+     * The identity is invalid. Another MSP may still accept it, unless the local MSP rejected it.
+     */
     VALIDATION
   }
 }

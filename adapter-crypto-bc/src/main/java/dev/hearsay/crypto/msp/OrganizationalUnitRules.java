@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks the organizational units of certificates, and determines the role of a member by them
+ * The rules that check a certificate's organizational units and derive the member's role from them
  * (Fabric's NodeOUs). Immutable.
  */
 final class OrganizationalUnitRules {
 
   private final List<RequiredUnit> required;
 
-  /** By the name of the unit; empty if roles are not enforced. */
+  /** The roles by unit name, or an empty map if roles are not enforced. */
   private final Map<String, RoleUnit> roles;
 
   private OrganizationalUnitRules(List<RequiredUnit> required, Map<String, RoleUnit> roles) {
@@ -32,7 +32,10 @@ final class OrganizationalUnitRules {
 
   private record RequiredUnit(String name, Bytes certifiersIdentifier) {}
 
-  /** The certifiers identifier is empty if any authority of the organization may issue the role. */
+  /**
+   * A unit that identifies a role. The certifiers identifier is empty if any of the organization's
+   * CAs may assign the role.
+   */
   private record RoleUnit(Role role, Bytes certifiersIdentifier) {
 
     boolean mayBeIssuedBy(Bytes issuers) {
@@ -41,11 +44,11 @@ final class OrganizationalUnitRules {
   }
 
   /**
-   * The rules of a configuration.
+   * Creates the rules for a configuration.
    *
-   * @param hash the hash for certifiers identifiers
-   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a unit names a certificate that
-   *     is not an authority of the organization
+   * @param hash the hash function for certifiers identifiers
+   * @throws dev.hearsay.crypto.base.CryptoConfigurationException if a unit refers to a certificate
+   *     that is not one of the organization's CAs
    */
   static OrganizationalUnitRules of(Units units, MspAuthorities authorities, HashFunction hash) {
     List<RequiredUnit> required = new ArrayList<>();
@@ -69,22 +72,27 @@ final class OrganizationalUnitRules {
     return new OrganizationalUnitRules(required, roles);
   }
 
-  /** Whether each member must have exactly one role. */
+  /** Returns whether each member must have exactly one role. */
   boolean enforcesRoles() {
     return !roles.isEmpty();
   }
 
-  /** Whether roles are enforced, and one of the units stands for {@code role}. */
+  /** Returns whether roles are enforced and one of the units identifies {@code role}. */
   boolean defines(Role role) {
     return roles.values().stream().anyMatch(unit -> unit.role() == role);
   }
 
-  /** The roles of the certificate's units. A certificate that passed {@link #check} has one. */
+  /**
+   * Returns the roles that the certificate's units identify. If roles are enforced, a certificate
+   * that passed {@link #check} has exactly one.
+   */
   Set<Role> rolesOf(Certificate certificate) {
     return roleUnits(certificate).stream().map(RoleUnit::role).collect(Collectors.toSet());
   }
 
-  /** One element for each unit of a role, so that a repeated unit counts twice. */
+  /**
+   * Returns one element for each role unit in the certificate, so a repeated unit appears twice.
+   */
   private List<RoleUnit> roleUnits(Certificate certificate) {
     return certificate.organizationalUnits().stream()
         .flatMap(unit -> Optional.ofNullable(roles.get(unit)).stream())
@@ -94,7 +102,7 @@ final class OrganizationalUnitRules {
   /**
    * Rejects a certificate that violates the rules.
    *
-   * @param certifiersIdentifier that of the certificate's issuers
+   * @param certifiersIdentifier the hash of the certificate's issuer chain
    */
   Optional<MspValidation.Rejected> check(Certificate certificate, Bytes certifiersIdentifier) {
     if (!required.isEmpty()

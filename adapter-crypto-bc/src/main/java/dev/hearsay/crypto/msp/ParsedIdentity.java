@@ -14,18 +14,18 @@ import dev.hearsay.wire.msp.SerializedIdentity;
 import java.util.Optional;
 
 /**
- * The two parts of a serialized identity: an MSP ID and a certificate. Nothing is verified; that is
- * the job of {@link Msp}.
+ * The two parts of a serialized identity: an MSP ID and a certificate. Neither is verified here;
+ * that is the job of {@link Msp}.
  *
  * @param identity the serialized identity
- * @param org the organization that it names
+ * @param org the organization that the identity claims to belong to
  * @param idBytes the certificate as received. It must not be re-encoded, because the PKI-ID is a
  *     hash of these bytes
  */
 @InternalApi
 public record ParsedIdentity(PeerIdentity identity, OrgId org, Bytes idBytes) {
 
-  /** Parses an identity; empty if it is malformed, absent or too large. */
+  /** Parses an identity, or returns empty if it is malformed, absent or too large. */
   public static Optional<ParsedIdentity> parse(PeerIdentity identity) {
     if (identity.isNone() || isTooLarge(identity)) {
       return Optional.empty();
@@ -47,7 +47,7 @@ public record ParsedIdentity(PeerIdentity identity, OrgId org, Bytes idBytes) {
     return identity.serialized().length() > PeerIdentity.MAX_BYTES;
   }
 
-  /** The identity of a member of {@code org} with a certificate in PEM. */
+  /** Creates the identity of a member of {@code org} from a PEM-encoded certificate. */
   public static ParsedIdentity of(OrgId org, Bytes pem) {
     SerializedIdentity wire =
         SerializedIdentity.newBuilder()
@@ -57,12 +57,12 @@ public record ParsedIdentity(PeerIdentity identity, OrgId org, Bytes idBytes) {
     return new ParsedIdentity(new PeerIdentity(Bytes.wrap(wire.toByteArray())), org, pem);
   }
 
-  /** The PKI-ID in a Fabric network. */
+  /** Returns the PKI-ID that this identity has in a Fabric network, which uses SHA-256. */
   public PkiId pkiId() {
     return pkiId(HashFunction.SHA256);
   }
 
-  /** The PKI-ID: the hash of the MSP ID and the certificate. */
+  /** Returns the PKI-ID, which is the hash of the MSP ID and the certificate. */
   public PkiId pkiId(HashFunction function) {
     return new PkiId(function.hash(Bytes.utf8(org.mspId()), idBytes));
   }

@@ -7,24 +7,28 @@ import java.security.PrivateKey;
 import java.security.Provider;
 import org.jspecify.annotations.Nullable;
 
-/** Has the private key of a node that is in no file, but in a hardware module, for example. */
+/**
+ * A source for a node's private key when the key is not stored in a file but, for example, in an
+ * HSM.
+ */
 @FunctionalInterface
 public interface PrivateKeySource {
 
   /**
-   * Finds the private key of a certificate.
+   * Finds the private key that belongs to a certificate.
    *
-   * @param ski the subject key identifier by which Fabric finds it: the SHA-256 hash of the public
-   *     key, for ECDSA an uncompressed point
-   * @throws CryptoConfigurationException if there is none, or it cannot be used
+   * @param ski the subject key identifier that Fabric uses to look up the key: the SHA-256 hash of
+   *     the public key, which for ECDSA is an uncompressed point
+   * @throws CryptoConfigurationException if the key does not exist or cannot be used
    */
   Found find(Bytes ski);
 
   /**
-   * A private key, whose bytes need not be readable.
+   * A private key, which does not have to be extractable.
    *
    * @param key the key
-   * @param signer what signs with it; null for the registered provider that accepts it
+   * @param signer the provider that signs with the key, or null to use a registered provider that
+   *     accepts it
    */
   record Found(PrivateKey key, @Nullable Provider signer) {}
 }

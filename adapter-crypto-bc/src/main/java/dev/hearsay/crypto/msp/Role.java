@@ -3,15 +3,15 @@ package dev.hearsay.crypto.msp;
 
 import dev.hearsay.domain.InternalApi;
 
-/** The role of a member, which an organizational unit of its certificate determines. */
+/** The role of a member, as determined by an organizational unit in its certificate. */
 @InternalApi
 public enum Role {
-  /** Submits transactions. */
+  /** A client, which submits transactions. */
   CLIENT,
-  /** Runs a peer. */
+  /** A peer node. */
   PEER,
-  /** Administers the organization. */
+  /** An administrator of the organization. */
   ADMIN,
-  /** Runs an orderer. */
+  /** An orderer node. */
   ORDERER
 }

@@ -18,21 +18,21 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 /**
  * The identity of a node, with its private key.
  *
- * @param identity the identity. Its certificate has low S and is formatted as Fabric does, so it is
- *     always the same bytes
+ * @param identity the identity. Its certificate is normalized to low S and formatted the way Fabric
+ *     formats it, so the bytes are always the same
  * @param key the private key
  */
 public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
 
   /**
-   * Reads the MSP folder of a member.
+   * Loads a signing identity from a member's MSP directory.
    *
-   * @param folder the folder
-   * @param mspId the MSP ID of the organization
-   * @param provider creates the key
-   * @param now the current time; an expired certificate is rejected
-   * @throws CryptoConfigurationException if the folder contains no valid member; the message names
-   *     the file
+   * @param folder the MSP directory
+   * @param mspId the organization's MSP ID
+   * @param provider the provider that creates the key
+   * @param now the current time, used to reject an expired certificate
+   * @throws CryptoConfigurationException if the directory does not contain a valid member; the
+   *     message identifies the file
    */
   public static SigningIdentity open(
       Path folder, String mspId, SignatureProvider provider, Instant now) {
@@ -41,14 +41,14 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
   }
 
   /**
-   * Validates the certificate of a member as other nodes will, and finds its private key.
+   * Validates a member's certificate the way other nodes will, and finds its private key.
    *
-   * @param folder the folder of the member
-   * @param msp the MSP, created from the same folder
-   * @param provider creates the key
-   * @param now the current time; an expired certificate is rejected
-   * @throws CryptoConfigurationException if the folder contains no valid member; the message names
-   *     the file
+   * @param folder the member's MSP directory
+   * @param msp the MSP created from the same directory
+   * @param provider the provider that creates the key
+   * @param now the current time, used to reject an expired certificate
+   * @throws CryptoConfigurationException if the directory does not contain a valid member; the
+   *     message identifies the file
    */
   public static SigningIdentity of(
       MspFolder folder, Msp msp, SignatureProvider provider, Instant now) {
@@ -63,10 +63,10 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
   }
 
   /**
-   * Like {@link #of(MspFolder, Msp, SignatureProvider, Instant)} for a private key that is in no
-   * file.
+   * Works like {@link #of(MspFolder, Msp, SignatureProvider, Instant)}, but for a private key that
+   * is not stored in a file.
    *
-   * @param keys has the private key
+   * @param keys the source of the private key
    */
   public static SigningIdentity of(
       MspFolder folder, Msp msp, PrivateKeySource keys, SignatureProvider provider, Instant now) {

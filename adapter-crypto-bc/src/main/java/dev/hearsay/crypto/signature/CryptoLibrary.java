@@ -15,13 +15,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A library that creates and verifies signatures. It is used through its provider object, and never
- * registered with the JVM. That is created when it is first needed. Thread-safe.
+ * A library that creates and verifies signatures. Its provider is created on first use and is
+ * called directly instead of being registered with the JVM. Thread-safe.
  *
- * @param name for logs
- * @param signatures the provider of signatures, and of ECDSA keys
- * @param edwardsKeys the provider of Ed25519 keys. Not every library can parse them, but each
- *     accepts those of the others
+ * @param name the name to use in logs
+ * @param signatures the provider for signatures and ECDSA keys
+ * @param edwardsKeys the provider for Ed25519 keys. Not every library can parse these keys, but
+ *     each accepts keys parsed by the others
  */
 record CryptoLibrary(String name, Supplier<Provider> signatures, Supplier<Provider> edwardsKeys) {
 
@@ -50,7 +50,7 @@ record CryptoLibrary(String name, Supplier<Provider> signatures, Supplier<Provid
     return Bytes.wrap(signature.sign());
   }
 
-  /** Whether the signature is valid; a malformed one is not. */
+  /** Returns whether the signature is valid. A malformed signature is treated as invalid. */
   boolean verify(SignatureAlgorithm algorithm, PublicKey key, Bytes signature, Bytes message)
       throws GeneralSecurityException {
     Signature verifier = algorithm.newSignature(signatures.get());

@@ -17,7 +17,7 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 public enum Curve {
   /** NIST P-224. */
   P224("1.3.132.0.33"),
-  /** NIST P-256, the default of Fabric's tools. */
+  /** NIST P-256, the default in Fabric's tools. */
   P256("1.2.840.10045.3.1.7"),
   /** NIST P-384. */
   P384("1.3.132.0.34"),
@@ -37,8 +37,8 @@ public enum Curve {
   }
 
   /**
-   * The curve of a public key. Empty for other kinds of keys, other curves, curves that are not
-   * named, and points that are compressed or not on the curve.
+   * Returns the curve of a public key. The result is empty for non-EC keys, unsupported or unnamed
+   * curves, and points that are compressed or not on the curve.
    */
   public static Optional<Curve> of(SubjectPublicKeyInfo key) {
     if (!key.getAlgorithm().getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)) {
@@ -66,22 +66,22 @@ public enum Curve {
     return SECNamedCurves.getByOID(oid());
   }
 
-  /** The object identifier of the curve in certificates. */
+  /** Returns the object identifier that certificates use for this curve. */
   public ASN1ObjectIdentifier oid() {
     return new ASN1ObjectIdentifier(oid);
   }
 
-  /** The name that Java libraries know, such as {@code secp256r1}. */
+  /** Returns the standard name that Java libraries use, such as {@code secp256r1}. */
   String standardName() {
     return SECNamedCurves.getName(oid());
   }
 
-  /** The order n of the curve. */
+  /** Returns the order n of the curve. */
   public BigInteger order() {
     return order;
   }
 
-  /** Whether the S of a signature is low: at most n/2. */
+  /** Returns whether a signature's S value is low, meaning at most n/2. */
   public boolean isLow(BigInteger s) {
     return s.compareTo(halfOrder) <= 0;
   }

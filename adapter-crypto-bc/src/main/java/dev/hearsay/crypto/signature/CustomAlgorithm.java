@@ -17,11 +17,11 @@ import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /**
- * An algorithm that Fabric does not have.
+ * A signature algorithm that Fabric does not support.
  *
- * @param keys how certificates name its keys
- * @param signatures how certificates name its signatures
- * @param hash the hash function of PKI-IDs and blocks
+ * @param keys the identifier of its keys in certificates
+ * @param signatures the identifier of its signatures in certificates
+ * @param hash the hash function for PKI-IDs and blocks
  */
 record CustomAlgorithm(
     SupportedAlgorithm supported,
@@ -33,9 +33,10 @@ record CustomAlgorithm(
   private static final Bytes OTHER_MESSAGE = Bytes.utf8("another message");
 
   /**
-   * Generates a key, signs and verifies with it, and so finds out how certificates name all this.
+   * Tests an algorithm by generating a key, signing and verifying. This also reveals the
+   * identifiers that certificates use for the algorithm.
    *
-   * @throws CryptoConfigurationException if the library cannot do it
+   * @throws CryptoConfigurationException if the library fails the test
    */
   static CustomAlgorithm test(SignatureAlgorithm algorithm, Provider provider) {
     CryptoLibrary library = new CryptoLibrary(provider.getName(), () -> provider, () -> provider);

@@ -11,17 +11,20 @@ import java.util.Optional;
 /**
  * An ECDSA signature, encoded as a DER SEQUENCE of two INTEGERs.
  *
- * <p>Only the canonical encoding is accepted. Fabric also accepts additional elements and bytes
- * after the sequence; they are rejected here, because they would allow others to change a signature
- * without invalidating it.
+ * <p>Only the canonical encoding is accepted. Fabric also accepts extra elements and trailing
+ * bytes. Hearsay rejects them, because they would let a third party change a signature without
+ * invalidating it.
  */
 @InternalApi
 public record EcdsaSignature(BigInteger r, BigInteger s) {
 
-  /** A signature on P-521 has at most 139 bytes. */
+  /** A generous limit: a P-521 signature is at most 139 bytes long. */
   private static final int MAX_BYTES = 512;
 
-  /** Parses a signature; empty if the encoding is not canonical, or too long for any curve. */
+  /**
+   * Parses a signature, or returns empty if the encoding is not canonical or is too long for any
+   * curve.
+   */
   public static Optional<EcdsaSignature> parse(Bytes encoded) {
     if (encoded.length() > MAX_BYTES) {
       return Optional.empty();
@@ -34,17 +37,17 @@ public record EcdsaSignature(BigInteger r, BigInteger s) {
         .flatMap(r -> Der.positiveInteger(elements.getLast()).map(s -> new EcdsaSignature(r, s)));
   }
 
-  /** The canonical encoding. */
+  /** Returns the canonical encoding. */
   public Bytes encode() {
     return Bytes.wrap(Der.constructed(Der.SEQUENCE, List.of(Der.integer(r), Der.integer(s))));
   }
 
-  /** The equivalent signature with low S. */
+  /** Returns the equivalent low-S signature. */
   public EcdsaSignature low(Curve curve) {
     return low(curve.order());
   }
 
-  /** Likewise, for a curve of this order. */
+  /** Returns the equivalent low-S signature for a curve of the given order. */
   EcdsaSignature low(BigInteger order) {
     return s.compareTo(order.shiftRight(1)) <= 0 ? this : new EcdsaSignature(r, order.subtract(s));
   }

@@ -4,7 +4,10 @@ package dev.hearsay.crypto.signature;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The hash of ECDSA signatures, which an MSP prescribes. It has 256 bits on every curve. */
+/**
+ * The hash family that an MSP specifies for ECDSA signatures. The hash is 256 bits long on every
+ * curve.
+ */
 public enum HashFamily {
   /** SHA-256, the default. */
   SHA2("SHA256"),
@@ -21,7 +24,7 @@ public enum HashFamily {
     return digest + "withECDSA";
   }
 
-  /** The family with this name in an MSP configuration; SHA2 if the name is empty. */
+  /** Returns the family that has this name in an MSP configuration. An empty name means SHA2. */
   public static Optional<HashFamily> named(String name) {
     return name.isEmpty()
         ? Optional.of(SHA2)

@@ -9,7 +9,7 @@ import org.bouncycastle.asn1.x9.ECNamedCurveTable;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.operator.DefaultAlgorithmNameFinder;
 
-/** What kind of key a public key is, in words for messages. */
+/** A utility that describes the type of a public key for error messages. */
 final class KeyKind {
 
   private KeyKind() {}

@@ -9,15 +9,15 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A known-answer test: a library must accept a correct signature and reject forged ones before it
+ * A known-answer test. A library must accept a correct signature and reject forged ones before it
  * is used for a {@link Scheme}.
  *
- * <p>The keys on the NIST curves, and their signatures with SHA-256 over "sample", are from RFC
- * 6979 A.2.4 to A.2.7, with low S; those with SHA3-256 use the same keys and the same deterministic
- * method. The Ed25519 signature is test 2 of RFC 8032 §7.1.
+ * <p>The keys on the NIST curves and their SHA-256 signatures over "sample" come from RFC 6979
+ * A.2.4 to A.2.7, normalized to low S. The SHA3-256 signatures use the same keys and the same
+ * deterministic method. The Ed25519 signature is test 2 of RFC 8032 §7.1.
  *
- * @param publicKey a SubjectPublicKeyInfo
- * @param privateKey the private key in PKCS #8
+ * @param publicKey the public key as a SubjectPublicKeyInfo
+ * @param privateKey the private key in PKCS #8 format
  */
 record KnownAnswer(
     Scheme scheme, Bytes publicKey, Bytes privateKey, Bytes message, Bytes signature) {
@@ -27,9 +27,10 @@ record KnownAnswer(
   private static final Bytes SAMPLE = Bytes.utf8("sample");
 
   /**
-   * Has {@code library} verify the signature and two forgeries, then sign and verify.
+   * Tests {@code library} with the known signature and two forgeries, and then with a signature
+   * that the library creates itself.
    *
-   * @return why it failed; empty if it passed
+   * @return the reason for the failure, or empty if the library passed
    */
   Optional<String> test(CryptoLibrary library) {
     try {

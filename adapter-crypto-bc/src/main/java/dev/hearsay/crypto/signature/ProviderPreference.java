@@ -9,19 +9,19 @@ import java.util.Locale;
 public enum ProviderPreference {
   /** The fastest available library. */
   AUTO,
-  /** Amazon Corretto Crypto Provider, native code. */
+  /** The Amazon Corretto Crypto Provider, which uses native code. */
   CORRETTO,
-  /** Bouncy Castle, always available. */
+  /** Bouncy Castle, which is always available. */
   BC,
-  /** The JDK's own provider, the slowest. */
+  /** The JDK's built-in provider, which is the slowest. */
   JDK;
 
   /**
    * Parses the value of a setting.
    *
-   * @param key the setting, for the error message
+   * @param key the name of the setting, used in the error message
    * @param value {@code auto}, {@code corretto}, {@code bc} or {@code jdk}
-   * @throws CryptoConfigurationException if it is none of them
+   * @throws CryptoConfigurationException if the value is not one of these
    */
   public static ProviderPreference parse(String key, String value) {
     return Arrays.stream(values())
@@ -32,7 +32,7 @@ public enum ProviderPreference {
                 key, "'" + value + "' is no signature provider", "use auto, corretto, bc or jdk"));
   }
 
-  /** The value in settings. */
+  /** Returns the value that selects this preference in the settings. */
   public String setting() {
     return name().toLowerCase(Locale.ROOT);
   }

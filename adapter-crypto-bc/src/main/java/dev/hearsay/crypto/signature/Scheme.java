@@ -9,11 +9,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A signature algorithm that Fabric has for identities: a kind of key, and a hash. */
+/**
+ * A signature algorithm that Fabric supports for identities, defined by a key type and a hash
+ * function.
+ */
 public enum Scheme {
   /** ECDSA on P-224 with SHA-256. */
   P224_SHA2(Curve.P224, HashFamily.SHA2),
-  /** ECDSA on P-256 with SHA-256, the default of Fabric. */
+  /** ECDSA on P-256 with SHA-256, Fabric's default. */
   P256_SHA2(Curve.P256, HashFamily.SHA2),
   /** ECDSA on P-384 with SHA-256. */
   P384_SHA2(Curve.P384, HashFamily.SHA2),
@@ -27,7 +30,7 @@ public enum Scheme {
   P384_SHA3(Curve.P384, HashFamily.SHA3),
   /** ECDSA on P-521 with SHA3-256. */
   P521_SHA3(Curve.P521, HashFamily.SHA3),
-  /** Ed25519 over the message itself. */
+  /** Ed25519, applied directly to the message without prehashing. */
   ED25519;
 
   private static final int ED25519_BYTES = 64;
@@ -43,7 +46,7 @@ public enum Scheme {
     this.family = family;
   }
 
-  /** Ed25519, which has its own hash. */
+  /** Creates the Ed25519 scheme, which has a built-in hash function. */
   Scheme() {
     this.curve = null;
     this.family = HashFamily.SHA2;
@@ -56,7 +59,7 @@ public enum Scheme {
         : description.curve(curve.standardName()).signature(family.ecdsaAlgorithm()).lowS().build();
   }
 
-  /** The scheme of an algorithm; empty if Fabric does not have it. */
+  /** Returns the scheme for an algorithm, or empty if Fabric does not support the algorithm. */
   public static Optional<Scheme> of(SignatureAlgorithm algorithm) {
     return Arrays.stream(values())
         .filter(scheme -> scheme.algorithm().equals(algorithm))
@@ -67,12 +70,12 @@ public enum Scheme {
     return valueOf(curve.name() + "_" + family.name());
   }
 
-  /** The names that Java has for it. */
+  /** Returns the description of this scheme in terms of Java algorithm names. */
   public SignatureAlgorithm algorithm() {
     return Objects.requireNonNull(ALGORITHMS.get(this));
   }
 
-  /** The form of its signatures. */
+  /** Returns the form that signatures of this scheme must have. */
   SignatureForm form() {
     return curve == null
         ? new SignatureForm.Length(ED25519_BYTES)

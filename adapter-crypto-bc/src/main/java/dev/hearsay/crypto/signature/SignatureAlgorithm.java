@@ -18,8 +18,8 @@ import org.bouncycastle.operator.DefaultSignatureAlgorithmIdentifierFinder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An algorithm with which the members of a network sign, and their certificate authorities. Any
- * that a Java library has can be used:
+ * A signature algorithm for the members of a network and their CAs. You can use any algorithm that
+ * a Java library provides:
  *
  * <pre>{@code
  * SignatureAlgorithm.named("secp256k1")
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     .build()
  * }</pre>
  *
- * <p>{@link SignatureProvider#with} makes a node understand it. Names are those of the Java
- * Cryptography Architecture, as the library documents them. Immutable.
+ * <p>Call {@link SignatureProvider#with} to add the algorithm to a node. Use the Java Cryptography
+ * Architecture (JCA) names from the library's documentation. Immutable.
  */
 public final class SignatureAlgorithm {
 
@@ -57,49 +57,52 @@ public final class SignatureAlgorithm {
   }
 
   /**
-   * Begins the description of an algorithm.
+   * Returns a builder for an algorithm.
    *
-   * @param name how options and configurations call it
+   * @param name the name that selects the algorithm in options and configuration files
    */
   public static Builder named(String name) {
     return new Builder(name);
   }
 
-  /** How options and configurations call it. */
+  /** Returns the name that selects this algorithm in options and configuration files. */
   public String name() {
     return name;
   }
 
-  /** The name of its keys. */
+  /** Returns the JCA name of the key type. */
   String keyType() {
     return keyType;
   }
 
   /**
-   * Creates what decodes its keys.
+   * Creates a factory that decodes this algorithm's keys.
    *
-   * @throws GeneralSecurityException if the provider does not have such keys
+   * @throws GeneralSecurityException if the provider does not support the key type
    */
   public KeyFactory newKeyFactory(Provider provider) throws GeneralSecurityException {
     return KeyFactory.getInstance(keyType, provider);
   }
 
-  /** The name of its signatures. */
+  /** Returns the JCA name of the signature algorithm. */
   public String signature() {
     return signature;
   }
 
-  /** The hash function of PKI-IDs and blocks. */
+  /** Returns the name of the hash function for PKI-IDs and blocks. */
   String hash() {
     return hash;
   }
 
-  /** Whether the S of its signatures must be low. */
+  /** Returns whether signatures must have a low S value. */
   boolean hasLowS() {
     return hasLowS;
   }
 
-  /** The library that has it; null for Bouncy Castle, or the best one for Fabric's algorithms. */
+  /**
+   * Returns the library that implements the algorithm. Null means Bouncy Castle or, for Fabric's
+   * algorithms, the best available library.
+   */
   @Nullable Provider library() {
     return library;
   }
@@ -107,7 +110,7 @@ public final class SignatureAlgorithm {
   /**
    * Generates a key pair.
    *
-   * @throws GeneralSecurityException if {@code provider} has no such keys
+   * @throws GeneralSecurityException if {@code provider} does not support the key type
    */
   public KeyPair newKeys(Provider provider, SecureRandom random) throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(keyType, provider);
@@ -118,9 +121,9 @@ public final class SignatureAlgorithm {
   }
 
   /**
-   * What signs or verifies one message.
+   * Creates a {@link Signature} for signing or verifying one message.
    *
-   * @throws GeneralSecurityException if {@code provider} has no such signatures
+   * @throws GeneralSecurityException if {@code provider} does not support the signature algorithm
    */
   public Signature newSignature(Provider provider) throws GeneralSecurityException {
     Signature created = Signature.getInstance(signature, provider);
@@ -131,9 +134,9 @@ public final class SignatureAlgorithm {
   }
 
   /**
-   * How certificates name its signatures.
+   * Returns the identifier that certificates use for this signature algorithm.
    *
-   * @throws IllegalArgumentException if that is not known, and the description does not say it
+   * @throws IllegalArgumentException if the identifier is unknown and was not set on the builder
    */
   public AlgorithmIdentifier inCertificates() {
     return identifier.isEmpty()
@@ -146,7 +149,10 @@ public final class SignatureAlgorithm {
     return name;
   }
 
-  /** Describes an algorithm. Only {@link #signature} is required, and a curve or type of keys. */
+  /**
+   * A builder for an algorithm. Only {@link #signature} and either a curve or a key type are
+   * required.
+   */
   public static final class Builder {
 
     private final String name;
@@ -163,39 +169,44 @@ public final class SignatureAlgorithm {
       this.name = name;
     }
 
-    /** Its keys are points on an elliptic curve, such as {@code brainpoolP256r1}. */
+    /** Specifies elliptic curve keys on the named curve, such as {@code brainpoolP256r1}. */
     public Builder curve(String curve) {
       return keys("EC", new ECGenParameterSpec(curve));
     }
 
-    /** Its keys are of another type, such as {@code ML-DSA-65}. */
+    /** Sets the key type for keys that are not defined by a curve, such as {@code ML-DSA-65}. */
     public Builder keys(String type) {
       keyType = type;
       return this;
     }
 
-    /** Likewise, if a generator of such keys needs parameters, such as their length. */
+    /**
+     * Sets the key type and the parameters that its key generator needs, such as the key length.
+     */
     public Builder keys(String type, AlgorithmParameterSpec parameters) {
       keyParameters = parameters;
       return keys(type);
     }
 
-    /** The name of its signatures, such as {@code SHA384withECDSA}. */
+    /** Sets the name of the signature algorithm, such as {@code SHA384withECDSA}. */
     public Builder signature(String algorithm) {
       signature = algorithm;
       return this;
     }
 
-    /** Likewise, with what signing and verifying needs to know, such as the user ID of SM2. */
+    /**
+     * Sets the name of the signature algorithm and the parameters needed to sign and verify, such
+     * as the SM2 user ID.
+     */
     public Builder signature(String algorithm, AlgorithmParameterSpec parameters) {
       signatureParameters = parameters;
       return signature(algorithm);
     }
 
     /**
-     * Of the two signatures that ECDSA has for each message, only the one with the lower S is
-     * valid, as in Fabric. Otherwise anybody can change the bytes of a message that others have
-     * signed.
+     * Requires low-S signatures, as Fabric does. Every ECDSA signature has two valid forms, and
+     * only the one with the lower S value is then accepted. Otherwise, anyone could change the
+     * bytes of a message that someone else has signed.
      */
     public Builder lowS() {
       hasLowS = true;
@@ -203,30 +214,33 @@ public final class SignatureAlgorithm {
     }
 
     /**
-     * The hash function of PKI-IDs and blocks, such as {@code SM3}; SHA-256 unless this is called.
-     * It must have 32 bytes.
+     * Sets the hash function for PKI-IDs and blocks, such as {@code SM3}. The default is SHA-256.
+     * The function must produce 32-byte hashes.
      */
     public Builder hash(String algorithm) {
       hash = algorithm;
       return this;
     }
 
-    /** The object identifier of the signatures, which certificates name, if it is not found. */
+    /**
+     * Sets the object identifier that certificates use for the signature algorithm. This is needed
+     * only if it cannot be found automatically.
+     */
     public Builder identifier(String oid) {
       identifier = oid;
       return this;
     }
 
-    /** The library that has the algorithm, if it is not Bouncy Castle. */
+    /** Sets the library that implements the algorithm. The default is Bouncy Castle. */
     public Builder library(Provider provider) {
       library = provider;
       return this;
     }
 
     /**
-     * The algorithm.
+     * Builds the algorithm.
      *
-     * @throws CryptoConfigurationException if its name, keys or signature are missing
+     * @throws CryptoConfigurationException if the name, key type or signature algorithm is missing
      */
     public SignatureAlgorithm build() {
       if (name.isBlank() || keyType.isEmpty() || signature.isEmpty()) {

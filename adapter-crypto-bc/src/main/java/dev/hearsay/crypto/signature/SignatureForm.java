@@ -7,25 +7,27 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * The only form in which a signature is valid. Otherwise others could change a signature without
- * invalidating it. Immutable.
+ * The one encoding in which a signature is accepted. Allowing several would let a third party
+ * change a signature without invalidating it. Immutable.
  */
 sealed interface SignatureForm {
 
-  /** Whether a received signature has this form. */
+  /** Returns whether a received signature has this form. */
   boolean isMetBy(Bytes signature);
 
-  /** A signature that a library created, in this form; empty if it is none. */
+  /**
+   * Converts a signature created by a library to this form, or returns empty if it is malformed.
+   */
   default Optional<Bytes> of(Bytes created) {
     return Optional.of(created);
   }
 
-  /** The form that signatures of authorities must have: S may be high. */
+  /** Returns the form required of CA signatures, which may have a high S value. */
   default SignatureForm ofAuthorities() {
     return this;
   }
 
-  /** A signature of fixed content, of which the library accepts one form only. */
+  /** An opaque signature, for which the library itself accepts only one form. */
   record Raw() implements SignatureForm {
     @Override
     public boolean isMetBy(Bytes signature) {
@@ -33,7 +35,7 @@ sealed interface SignatureForm {
     }
   }
 
-  /** The bytes of Ed25519. */
+  /** A fixed-length signature, as used by Ed25519. */
   record Length(int bytes) implements SignatureForm {
     @Override
     public boolean isMetBy(Bytes signature) {
@@ -41,7 +43,7 @@ sealed interface SignatureForm {
     }
   }
 
-  /** Two numbers in canonical DER. */
+  /** Two integers in canonical DER. */
   record Numbers() implements SignatureForm {
     @Override
     public boolean isMetBy(Bytes signature) {
@@ -50,7 +52,7 @@ sealed interface SignatureForm {
   }
 
   /**
-   * Two numbers in canonical DER, of which the second one, S, is low.
+   * Two integers in canonical DER, where the second (S) is low.
    *
    * @param order the order of the curve
    */

@@ -30,12 +30,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates identity keys that sign and verify, each with the fastest available library that supports
- * its {@link Scheme}. A library is used for a scheme only after it has passed a test with a {@link
- * KnownAnswer}; the test runs when the scheme is first used, since most nodes need only one.
+ * A factory for the identity keys that sign and verify. Each key uses the fastest available library
+ * that supports its {@link Scheme}. A library is used for a scheme only after it has passed a
+ * {@link KnownAnswer} test. The test runs when the scheme is first used, because most nodes need
+ * only one scheme.
  *
- * <p>Thread-safe. Create one per process and share it: loading the libraries takes a noticeable
- * part of a second.
+ * <p>Thread-safe. Create one instance per process and share it, because loading the libraries takes
+ * a noticeable fraction of a second.
  */
 public final class SignatureProvider {
 
@@ -45,7 +46,7 @@ public final class SignatureProvider {
   private final List<CryptoLibrary> libraries;
   private final Map<Scheme, Optional<CryptoLibrary>> selected;
 
-  /** The newest first. */
+  /** The custom algorithms, most recently added first. */
   private final List<CustomAlgorithm> own;
 
   private SignatureProvider(
@@ -58,11 +59,11 @@ public final class SignatureProvider {
   }
 
   /**
-   * Loads the libraries. The preferred one is tried first, then Corretto, Bouncy Castle and the
-   * JDK.
+   * Loads the libraries. The preferred library is tried first, followed by Corretto, Bouncy Castle
+   * and the JDK.
    *
-   * @throws CryptoConfigurationException if the preferred library is not available, or fails the
-   *     test of P-256 with SHA-256, which every Fabric network uses
+   * @throws CryptoConfigurationException if the preferred library is not available or fails the
+   *     test for P-256 with SHA-256, which every Fabric network uses
    */
   public static SignatureProvider select(ProviderPreference preference) {
     Map<ProviderPreference, Candidate> candidates = new LinkedHashMap<>();
@@ -72,7 +73,7 @@ public final class SignatureProvider {
     return select(candidates, preference);
   }
 
-  /** Selects among {@code candidates}, which are tried in their order. */
+  /** Selects from {@code candidates}, which are tried in order. */
   static SignatureProvider select(
       Map<ProviderPreference, Candidate> candidates, ProviderPreference preference) {
     requireUsable(preference, candidates);
@@ -109,12 +110,12 @@ public final class SignatureProvider {
   }
 
   /**
-   * Adds an algorithm, unless Fabric has it. Its hash function becomes that of PKI-IDs and blocks.
-   * Members whose keys are of another kind are still accepted.
+   * Adds an algorithm, unless Fabric already supports it. The algorithm's hash function is then
+   * used for PKI-IDs and blocks. Members with other key types are still accepted.
    *
-   * @return creates keys of this algorithm, too
-   * @throws CryptoConfigurationException if the library of the algorithm cannot generate keys, sign
-   *     and verify as it says
+   * @return a provider that also creates keys for this algorithm
+   * @throws CryptoConfigurationException if the algorithm's library cannot generate keys, sign and
+   *     verify as described
    */
   public SignatureProvider with(SignatureAlgorithm algorithm) {
     if (Scheme.of(algorithm).isPresent()) {
@@ -125,15 +126,15 @@ public final class SignatureProvider {
         libraries, selected, Stream.concat(Stream.of(tested), own.stream()).toList());
   }
 
-  /** The hash function of PKI-IDs and blocks. */
+  /** Returns the hash function for PKI-IDs and blocks. */
   public HashFunction hash() {
     return own.isEmpty() ? HashFunction.SHA256 : own.getFirst().hash();
   }
 
   /**
-   * The hash function that a channel configuration names, such as {@code SM3}.
+   * Looks up a hash function by the name used in a channel configuration, such as {@code SM3}.
    *
-   * @return empty if Bouncy Castle does not have it
+   * @return the function, or empty if Bouncy Castle does not support it
    */
   public static Optional<HashFunction> hashNamed(String name) {
     try {
@@ -145,7 +146,7 @@ public final class SignatureProvider {
 
   // ---- libraries
 
-  /** A library, or why it is not available. */
+  /** A library, or the reason why it is unavailable. */
   sealed interface Candidate {
     record Available(CryptoLibrary library) implements Candidate {}
 
@@ -160,7 +161,7 @@ public final class SignatureProvider {
     }
   }
 
-  /** A class of its own, because Corretto may be missing at runtime. */
+  /** A separate class for loading Corretto, which may be missing at runtime. */
   private static final class CorrettoLoader {
 
     static Candidate load() {
@@ -182,14 +183,15 @@ public final class SignatureProvider {
   }
 
   /**
-   * Created when it is first needed: it registers thousands of algorithms, and most nodes need none
-   * of them.
+   * A holder that creates the provider lazily. The provider registers thousands of algorithms, and
+   * most nodes need none of them.
    */
   private static final class BouncyCastle {
     static final Provider PROVIDER = new BouncyCastleProvider();
 
     static {
-      // its defaults are also kept for the thread that loads it, which may outlive these classes
+      // Bouncy Castle also stores its defaults in the loading thread, which may outlive these
+      // classes.
       CryptoServicesRegistrar.clearThreadProperty(Property.DSA_DEFAULT_PARAMS);
       CryptoServicesRegistrar.clearThreadProperty(Property.DH_DEFAULT_PARAMS);
     }
@@ -202,7 +204,9 @@ public final class SignatureProvider {
         : new Candidate.Available(new CryptoLibrary("the JDK", () -> provider, () -> provider));
   }
 
-  /** The name of the library that is used for {@code scheme}; empty if none supports it. */
+  /**
+   * Returns the name of the library used for {@code scheme}, or empty if no library supports it.
+   */
   public Optional<String> servedBy(Scheme scheme) {
     return library(scheme).map(CryptoLibrary::name);
   }
@@ -224,12 +228,15 @@ public final class SignatureProvider {
     return Optional.empty();
   }
 
-  /** Bouncy Castle, which knows all algorithms of certificates and keys, whatever library signs. */
+  /**
+   * Returns the Bouncy Castle provider, which supports all certificate and key algorithms,
+   * regardless of which library is used for signing.
+   */
   public Provider bouncyCastle() {
     return BouncyCastle.PROVIDER;
   }
 
-  /** The provider that generates keys for a scheme, and signs certificates with them. */
+  /** Returns the provider that generates keys for a scheme and signs certificates with them. */
   public Provider generatorFor(Scheme scheme) {
     return library(scheme)
         .filter(library -> scheme != Scheme.ED25519)
@@ -237,7 +244,10 @@ public final class SignatureProvider {
         .orElseGet(this::bouncyCastle);
   }
 
-  /** Likewise, for an algorithm that Fabric does not have. */
+  /**
+   * Returns the provider that generates keys and signs certificates for an algorithm that Fabric
+   * does not support.
+   */
   public Provider generatorFor(SignatureAlgorithm algorithm) {
     Provider library = algorithm.library();
     return library == null ? bouncyCastle() : library;
@@ -249,23 +259,23 @@ public final class SignatureProvider {
    * Creates a key that verifies signatures.
    *
    * @param info the public key of a certificate
-   * @param family the hash that ECDSA signatures use
-   * @return empty if identities cannot have such a key: only Ed25519, the curves of {@link Curve}
-   *     and {@linkplain #with added} algorithms are supported
+   * @param family the hash family for ECDSA signatures
+   * @return the key, or empty if its type is not supported for identities; only Ed25519, the curves
+   *     in {@link Curve} and {@linkplain #with added} algorithms are supported
    */
   public Optional<VerificationKey> verificationKey(SubjectPublicKeyInfo info, HashFamily family) {
     return supported(info, family).flatMap(algorithm -> algorithm.key(info));
   }
 
-  /** Whether identities can have such a key. */
+  /** Returns whether this type of key is supported for identities. */
   public boolean supports(SubjectPublicKeyInfo key) {
     return verificationKey(key, HashFamily.SHA2).isPresent();
   }
 
   /**
-   * The error for a certificate with a key that is not supported.
+   * Returns the exception to throw for a certificate whose key type is not supported.
    *
-   * @param where the file or part of a configuration with the certificate
+   * @param where the file or configuration section that contains the certificate
    */
   public CryptoConfigurationException unsupported(String where, SubjectPublicKeyInfo key) {
     return new CryptoConfigurationException(
@@ -274,7 +284,7 @@ public final class SignatureProvider {
         "choose cryptography for such keys with hearsay.crypto, or have other ones certified");
   }
 
-  /** The kinds of keys that identities can have, in words for messages. */
+  /** Returns a list of the supported identity key types, formatted for error messages. */
   public String supportedKeys() {
     return Stream.concat(
             own.stream().map(added -> added.supported().algorithm().name()),
@@ -302,10 +312,10 @@ public final class SignatureProvider {
   }
 
   /**
-   * The key of an authority that signs certificates with an {@linkplain #with added} algorithm.
+   * Returns the key of a CA that signs certificates with an {@linkplain #with added} algorithm.
    *
-   * @param signature how the certificate names the algorithm
-   * @return empty if it is none of those
+   * @param signature the signature algorithm identifier from the certificate
+   * @return the key, or empty if the CA does not use an added algorithm
    */
   public Optional<VerificationKey> authorityKey(
       SubjectPublicKeyInfo info, AlgorithmIdentifier signature) {
@@ -317,12 +327,13 @@ public final class SignatureProvider {
   }
 
   /**
-   * Creates a key that signs.
+   * Creates a signing key.
    *
    * @param secret the private key
-   * @param info its public key
-   * @param family the hash that ECDSA signatures use
-   * @return empty if the keys do not match, or identities cannot have such keys
+   * @param info the corresponding public key
+   * @param family the hash family for ECDSA signatures
+   * @return the key, or empty if the two keys do not match or their type is not supported for
+   *     identities
    */
   public Optional<SigningKey> signingKey(
       PrivateKeyInfo secret, SubjectPublicKeyInfo info, HashFamily family) {
@@ -332,11 +343,11 @@ public final class SignatureProvider {
   }
 
   /**
-   * Like {@link #signingKey(PrivateKeyInfo, SubjectPublicKeyInfo, HashFamily)} for a key that only
-   * its own library can use, because it is in a hardware module, for example.
+   * Works like {@link #signingKey(PrivateKeyInfo, SubjectPublicKeyInfo, HashFamily)}, but for a key
+   * that only its own library can use, such as a key in an HSM.
    *
-   * @param signer that library; null for the registered one that accepts the key
-   * @throws dev.hearsay.domain.port.SigningException if the key cannot be used now
+   * @param signer the key's library, or null to use a registered provider that accepts the key
+   * @throws dev.hearsay.domain.port.SigningException if the key is currently unusable
    */
   public Optional<SigningKey> signingKey(
       PrivateKey secret, @Nullable Provider signer, SubjectPublicKeyInfo info, HashFamily family) {

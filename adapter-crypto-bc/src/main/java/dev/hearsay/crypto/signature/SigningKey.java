@@ -11,7 +11,7 @@ import java.security.Signature;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The private key of an identity, which creates signatures. Immutable and thread-safe. */
+/** The private key of an identity, used to create signatures. Immutable and thread-safe. */
 public final class SigningKey {
 
   private static final Bytes TEST_MESSAGE = Bytes.utf8("test");
@@ -34,11 +34,11 @@ public final class SigningKey {
   }
 
   /**
-   * A key that only its own library can use.
+   * Wraps a key that only its own library can use.
    *
-   * @param provider that library; null for the registered one that accepts the key
-   * @return empty if it does not belong to the public key
-   * @throws SigningException if the key cannot be used now
+   * @param provider the key's library, or null to use a registered provider that accepts the key
+   * @return the signing key, or empty if it does not match the public key
+   * @throws SigningException if the key is currently unusable
    */
   static Optional<SigningKey> external(
       VerificationKey publicKey, PrivateKey key, @Nullable Provider provider, HashFunction hash) {
@@ -60,15 +60,15 @@ public final class SigningKey {
   }
 
   /**
-   * Signs {@code message}. ECDSA signatures have low S and are encoded in DER.
+   * Signs {@code message}. ECDSA signatures are DER-encoded and have a low S value.
    *
-   * @throws SigningException if the key cannot be used now
+   * @throws SigningException if the key is currently unusable
    */
   public Bytes sign(Bytes message) {
     try {
       return publicKey.canonical(signer.sign(publicKey.algorithm(), key, message));
     } catch (GeneralSecurityException | RuntimeException e) {
-      // libraries of hardware modules throw various exceptions when the module does not answer
+      // HSM libraries throw a variety of exceptions when the HSM does not respond.
       throw failed(e);
     }
   }
@@ -77,17 +77,20 @@ public final class SigningKey {
     return new SigningException("signing failed: " + reason.getMessage(), reason);
   }
 
-  /** The public key. */
+  /** Returns the corresponding public key. */
   public VerificationKey verificationKey() {
     return publicKey;
   }
 
-  /** The hash function of the blocks that it signs. */
+  /** Returns the hash function for the blocks that this key signs. */
   public HashFunction hash() {
     return hash;
   }
 
-  /** Whether the public key accepts a signature of this key, which may be unusable. */
+  /**
+   * Returns whether the public key accepts a signature made with this key. Returns false if this
+   * key cannot sign.
+   */
   boolean matchesPublicKey() {
     try {
       return isAccepted();

@@ -15,15 +15,15 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 /**
  * An algorithm that a node can use.
  *
- * @param form the form of its signatures
- * @param library has passed a test of it
+ * @param form the form that its signatures must have
+ * @param library a library that has passed the test for this algorithm
  */
 record SupportedAlgorithm(SignatureAlgorithm algorithm, SignatureForm form, CryptoLibrary library) {
 
   private static final int MAX_RSA_MODULUS_BITS = 8192;
   private static final int MAX_RSA_EXPONENT_BITS = 64;
 
-  /** Creates a key of this algorithm; empty if it is malformed. */
+  /** Creates a verification key for this algorithm, or returns empty if the key is malformed. */
   Optional<VerificationKey> key(SubjectPublicKeyInfo info) {
     try {
       if (info.getAlgorithm().getAlgorithm().on(PKCSObjectIdentifiers.pkcs_1)) {
@@ -32,14 +32,14 @@ record SupportedAlgorithm(SignatureAlgorithm algorithm, SignatureForm form, Cryp
       return Optional.of(
           new VerificationKey(this, library.publicKey(algorithm, info.getEncoded())));
     } catch (GeneralSecurityException | IOException | RuntimeException malformed) {
-      // libraries throw various exceptions
+      // The libraries throw a variety of exceptions for malformed keys.
       return Optional.empty();
     }
   }
 
   /**
-   * Any client can send a key, and Bouncy Castle tests each RSA modulus for primality, in cubic
-   * time.
+   * Rejects RSA keys that are too expensive to load. Any client can send a key, and Bouncy Castle
+   * tests each RSA modulus for primality, which takes cubic time.
    */
   private static void requireAffordableRsa(SubjectPublicKeyInfo info) throws InvalidKeyException {
     List<Integer> bits =

@@ -6,7 +6,7 @@ import dev.hearsay.domain.id.PeerIdentity;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 
-/** The public key of an identity, which verifies signatures. Immutable and thread-safe. */
+/** The public key of an identity, used to verify signatures. Immutable and thread-safe. */
 public final class VerificationKey {
 
   private final SupportedAlgorithm supported;
@@ -18,15 +18,18 @@ public final class VerificationKey {
   }
 
   /**
-   * Whether {@code signature} is a valid signature of {@code message}. ECDSA signatures must have
-   * low S and be canonical DER, as in Fabric; otherwise others could change them without
-   * invalidating them.
+   * Returns whether {@code signature} is a valid signature of {@code message}. As in Fabric, ECDSA
+   * signatures must have a low S value and be canonical DER. Otherwise, a third party could change
+   * them without invalidating them.
    */
   public boolean verify(Bytes signature, Bytes message) {
     return supported.form().isMetBy(signature) && isCorrect(signature, message);
   }
 
-  /** The same for signatures of certificate authorities, which may have a high S. */
+  /**
+   * Returns whether {@code signature} is a valid signature of {@code message}, also accepting a
+   * high S value. Use this for CA signatures.
+   */
   public boolean verifyWithAnyS(Bytes signature, Bytes message) {
     return supported.form().ofAuthorities().isMetBy(signature) && isCorrect(signature, message);
   }
@@ -41,15 +44,15 @@ public final class VerificationKey {
     }
   }
 
-  /** The signature algorithm. */
+  /** Returns the signature algorithm. */
   public SignatureAlgorithm algorithm() {
     return supported.algorithm();
   }
 
   /**
-   * The signature scheme.
+   * Returns the signature scheme.
    *
-   * @throws IllegalStateException if the {@link #algorithm} is none of Fabric's
+   * @throws IllegalStateException if Fabric does not support the {@link #algorithm}
    */
   public Scheme scheme() {
     return Scheme.of(algorithm())
@@ -60,7 +63,7 @@ public final class VerificationKey {
     return supported.library();
   }
 
-  /** The canonical form of a signature that the library created. */
+  /** Converts a signature created by the library to its canonical form. */
   Bytes canonical(Bytes raw) {
     return supported
         .form()

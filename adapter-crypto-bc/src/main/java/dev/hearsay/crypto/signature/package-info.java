@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Signatures of identities.
+ * Signing and signature verification for identities.
  *
- * <p>{@link dev.hearsay.crypto.signature.SignatureProvider} selects the library for each kind of
- * key and creates keys. {@link dev.hearsay.crypto.signature.VerificationKey} verifies signatures;
+ * <p>{@link dev.hearsay.crypto.signature.SignatureProvider} selects the library for each key type
+ * and creates keys. {@link dev.hearsay.crypto.signature.VerificationKey} verifies signatures, and
  * {@link dev.hearsay.crypto.signature.SigningKey} creates them.
  */
 @NullMarked

@@ -36,10 +36,11 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed X.509 certificate. All fields are parsed when it is created, so a certificate has no
- * malformed part. Immutable; equal if the encodings are equal.
+ * A parsed X.509 certificate. All fields are parsed up front, so an instance never has a malformed
+ * part. Instances are immutable, and are equal if their encodings are equal.
  *
- * <p>Neither signature nor issuer nor validity period are verified here: see {@link ChainVerifier}.
+ * <p>This class does not verify the signature, issuer or validity period; see {@link
+ * ChainVerifier}.
  */
 public final class Certificate {
 
@@ -50,7 +51,7 @@ public final class Certificate {
           X9ObjectIdentifiers.ecdsa_with_SHA384.getId(),
           X9ObjectIdentifiers.ecdsa_with_SHA512.getId());
 
-  /** What Bouncy Castle makes of all forms of a date that Fabric accepts. */
+  /** The format to which Bouncy Castle normalizes every date form that Fabric accepts. */
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("uuuuMMddHHmmss'GMT'XXX", Locale.ROOT)
           .withResolverStyle(ResolverStyle.STRICT);
@@ -97,7 +98,10 @@ public final class Certificate {
     this.extensions = CertificateExtensions.of(tbs.getExtensions());
   }
 
-  /** Algorithm identifiers are kept as objects, which are much larger than their encoding. */
+  /**
+   * Limits the size of an algorithm identifier, because it is kept as an object that is much larger
+   * than its encoding.
+   */
   static void requireSmall(AlgorithmIdentifier algorithm) throws IOException {
     if (!DerLimit.ALGORITHM.allows(Bytes.wrap(algorithm.getEncoded()))) {
       throw new IOException("an algorithm has too many parameters");
@@ -117,8 +121,8 @@ public final class Certificate {
   }
 
   /**
-   * Parses a certificate in DER; empty if it is malformed, is followed by other bytes, or exceeds
-   * its {@link DerLimit}.
+   * Parses a DER-encoded certificate. Returns empty if it is malformed, has trailing bytes or
+   * exceeds its {@link DerLimit}.
    */
   public static Optional<Certificate> parse(Bytes der) {
     if (!DerLimit.SINGLE.allows(der)) {
@@ -131,79 +135,83 @@ public final class Certificate {
           ? Optional.of(new Certificate(encoded, elements))
           : Optional.empty();
     } catch (IOException | RuntimeException malformed) {
-      // Bouncy Castle throws various exceptions for malformed input
+      // Bouncy Castle throws a variety of exceptions for malformed input.
       return Optional.empty();
     }
   }
 
-  /** Parses the certificate in the first PEM block of {@code text}, whatever the block's type. */
+  /**
+   * Parses the certificate in the first PEM block of {@code text}, regardless of the block's type.
+   */
   public static Optional<Certificate> parsePem(Bytes text) {
     return PemBlock.first(text).flatMap(block -> parse(block.content()));
   }
 
-  /** The certificate in DER. */
+  /** Returns the DER encoding. */
   public Bytes encoded() {
     return encoded;
   }
 
-  /** The certificate in PEM, formatted as Fabric does. */
+  /** Returns the PEM encoding, formatted the way Fabric formats it. */
   public Bytes pem() {
     return PemBlock.encode(PemBlock.CERTIFICATE, encoded.toArray());
   }
 
-  /** The serial number. */
+  /** Returns the serial number. */
   public BigInteger serial() {
     return serial;
   }
 
-  /** The name of the issuer, encoded. */
+  /** Returns the encoded issuer name. */
   public Bytes issuer() {
     return issuer;
   }
 
-  /** The name of the subject, encoded. */
+  /** Returns the encoded subject name. */
   public Bytes subject() {
     return subject;
   }
 
-  /** The last common name of the subject; empty if there is none. */
+  /** Returns the subject's last common name, or an empty string if it has none. */
   public String commonName() {
     return commonName;
   }
 
-  /** The organizational units of the subject, in order and with repetitions. */
+  /** Returns the subject's organizational units in order, including duplicates. */
   public List<String> organizationalUnits() {
     return organizationalUnits;
   }
 
-  /** The start of the validity period. */
+  /** Returns the start of the validity period. */
   public Instant notBefore() {
     return notBefore;
   }
 
-  /** The end of the validity period, inclusive. */
+  /** Returns the end of the validity period (inclusive). */
   public Instant notAfter() {
     return notAfter;
   }
 
-  /** The certified public key. */
+  /** Returns the subject's public key. */
   public SubjectPublicKeyInfo publicKey() {
     return publicKey;
   }
 
-  /** The level from which on a channel admits members with such a key. */
+  /**
+   * Returns the minimum capability level at which a channel admits members with this type of key.
+   */
   public ChannelLevel requiredLevel() {
     return publicKey.getAlgorithm().getAlgorithm().equals(EdECObjectIdentifiers.id_Ed25519)
         ? ChannelLevel.V3_0
         : ChannelLevel.V1_4_3;
   }
 
-  /** Whether the basic constraints make it a CA certificate. */
+  /** Returns whether the basic constraints mark this as a CA certificate. */
   public boolean isCa() {
     return extensions.ca();
   }
 
-  /** The subject key identifier; empty if there is none. */
+  /** Returns the subject key identifier, or empty if there is none. */
   public Optional<Bytes> subjectKeyIdentifier() {
     return Optional.ofNullable(extensions.subjectKeyIdentifier());
   }
@@ -212,7 +220,7 @@ public final class Certificate {
     return extensions;
   }
 
-  /** The bytes that the issuer signed: the encoded TBSCertificate. */
+  /** Returns the bytes that the issuer signed, which are the encoded TBSCertificate. */
   Bytes signedPart() {
     return signedPart;
   }
@@ -225,19 +233,23 @@ public final class Certificate {
     return signature;
   }
 
-  /** Whether the issuer signed with ECDSA. */
+  /** Returns whether the issuer signed with ECDSA. */
   public boolean isEcdsaSigned() {
     return ECDSA.contains(signatureAlgorithm.getAlgorithm().getId());
   }
 
-  /** Whether the signature is not ECDSA, or canonical DER. S may be high. */
+  /**
+   * Returns false only if the signature is an ECDSA signature that is not canonical DER. A high S
+   * value is allowed.
+   */
   public boolean hasCanonicalSignature() {
     return !isEcdsaSigned() || EcdsaSignature.parse(signature).isPresent();
   }
 
   /**
-   * This certificate with the low form of its ECDSA signature, which identifies it in policies.
-   * Unchanged if the signature is not ECDSA, or the issuer's key is on an unsupported curve.
+   * Returns this certificate with its ECDSA signature normalized to low S, which is the form that
+   * identifies it in policies. The certificate is returned unchanged if the signature is not ECDSA
+   * or the issuer's key is on an unsupported curve.
    */
   public Certificate withLowS(Certificate issuerCertificate) {
     Optional<Curve> curve = Curve.of(issuerCertificate.publicKey());
@@ -251,7 +263,7 @@ public final class Certificate {
         .orElse(this);
   }
 
-  /** This certificate with another signature. */
+  /** Returns a copy of this certificate with the given signature. */
   public Optional<Certificate> withSignature(Bytes other) {
     List<byte[]> elements = Der.children(encoded.toArray(), Der.SEQUENCE);
     return parse(
@@ -261,7 +273,7 @@ public final class Certificate {
                 List.of(elements.get(0), elements.get(1), Der.bitString(other.toArray())))));
   }
 
-  /** Whether both certificates are equal except for their signatures. */
+  /** Returns whether the two certificates are equal except for their signatures. */
   public boolean equalsExceptSignature(Certificate other) {
     return signedPart.equals(other.signedPart);
   }
@@ -276,7 +288,7 @@ public final class Certificate {
     return encoded.hashCode();
   }
 
-  /** The common name and the serial number, for logs. */
+  /** Returns the common name and the serial number, for use in logs. */
   @Override
   public String toString() {
     String name = LogText.of(commonName);

@@ -23,17 +23,19 @@ import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The extensions of a certificate that the verification of chains depends on. Lists of names stay
- * encoded, because they are rarely needed and much larger as objects.
+ * The certificate extensions that chain verification depends on. Name lists are kept encoded,
+ * because they are rarely needed and are much larger as objects.
  *
- * @param ca whether the basic constraints make it a CA certificate
- * @param maxPathLength how many intermediate authorities may follow; -1 for any number
- * @param permitsCertificateSigning whether the key usage permits it, or is absent
- * @param permitsServerAuthentication whether the extended key usage permits it, or is absent
- * @param subjectKeyIdentifier the identifier of the certified key
- * @param encodedNames the subject alternative names in DER; empty if there are none
- * @param encodedConstraints the name constraints in DER; empty if there are none
- * @param hasUnknownCritical whether it has a critical extension that is not supported here
+ * @param ca whether the basic constraints mark the certificate as a CA certificate
+ * @param maxPathLength the maximum number of intermediate CAs below this certificate, or -1 for no
+ *     limit
+ * @param permitsCertificateSigning whether the key usage allows certificate signing or is absent
+ * @param permitsServerAuthentication whether the extended key usage allows server authentication or
+ *     is absent
+ * @param subjectKeyIdentifier the identifier of the subject's key
+ * @param encodedNames the DER-encoded subject alternative names, or empty if there are none
+ * @param encodedConstraints the DER-encoded name constraints, or empty if there are none
+ * @param hasUnknownCritical whether the certificate has an unsupported critical extension
  */
 record CertificateExtensions(
     boolean ca,
@@ -62,7 +64,7 @@ record CertificateExtensions(
   private static final Set<String> SERVER_AUTHENTICATION =
       Set.of(KeyPurposeId.id_kp_serverAuth.getId(), KeyPurposeId.anyExtendedKeyUsage.getId());
 
-  /** Parses all extensions at once, so that a malformed one is noticed. */
+  /** Parses all extensions up front, so that a malformed extension is detected. */
   static CertificateExtensions of(@Nullable Extensions extensions) throws IOException {
     if (extensions == null) {
       return new CertificateExtensions(
@@ -120,7 +122,7 @@ record CertificateExtensions(
     return !encodedConstraints.isEmpty();
   }
 
-  /** The subject alternative names. */
+  /** Returns the subject alternative names. */
   List<GeneralName> alternativeNames() {
     return encodedNames.isEmpty()
         ? List.of()
@@ -128,8 +130,9 @@ record CertificateExtensions(
   }
 
   /**
-   * Whether the name constraints permit the alternative names of all certificates in {@code chain}.
-   * As in Fabric, they do not if that takes more than {@value #MAX_COMPARISONS} comparisons.
+   * Returns whether the name constraints permit the alternative names of all certificates in {@code
+   * chain}. As in Fabric, the check fails if it would take more than {@value #MAX_COMPARISONS}
+   * comparisons.
    */
   boolean permitsNamesOf(List<Certificate> chain) {
     if (!hasNameConstraints()) {

@@ -27,9 +27,9 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 
 /**
- * Verifies the signatures of certificate authorities on certificates and revocation lists: ECDSA,
- * RSA and Ed25519, with SHA-256 or a longer hash, and the algorithms that {@link
- * SignatureProvider#with} has added. Thread-safe.
+ * A verifier for CA signatures on certificates and CRLs. It supports ECDSA, RSA and Ed25519 with
+ * SHA-256 or a longer hash, plus any algorithms added with {@link SignatureProvider#with}.
+ * Thread-safe.
  */
 public final class CertificateSignatureVerifier {
 
@@ -39,7 +39,7 @@ public final class CertificateSignatureVerifier {
           X9ObjectIdentifiers.ecdsa_with_SHA384,
           X9ObjectIdentifiers.ecdsa_with_SHA512);
 
-  /** The names that the JDK has for RSA signatures. */
+  /** The JDK's names for the RSA signature algorithms. */
   private static final Map<ASN1ObjectIdentifier, String> RSA =
       Map.of(
           PKCSObjectIdentifiers.sha256WithRSAEncryption, "SHA256withRSA",
@@ -47,26 +47,29 @@ public final class CertificateSignatureVerifier {
           PKCSObjectIdentifiers.sha512WithRSAEncryption, "SHA512withRSA",
           PKCSObjectIdentifiers.id_RSASSA_PSS, "RSASSA-PSS");
 
-  /** Nearly all authorities of Fabric's networks sign with it. */
+  /** The algorithm that nearly all CAs in Fabric networks use. */
   private static final AlgorithmIdentifier USUAL =
       new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
 
   private final SignatureProvider libraries;
 
   /**
-   * Verifies with the library for identities what that supports, RSA with the JDK, and all else
-   * with Bouncy Castle.
+   * Creates a verifier that uses the identity signature library where possible, the JDK for RSA,
+   * and Bouncy Castle for everything else.
    */
   public CertificateSignatureVerifier(SignatureProvider libraries) {
     this.libraries = libraries;
   }
 
-  /** Whether the certificate of a root authority is signed by its own key. */
+  /** Returns whether a root CA certificate is signed with its own key. */
   public boolean isSelfSigned(Certificate root) {
     return isSignedBy(root, root);
   }
 
-  /** Whether the key of {@code issuer} signed {@code certificate}. Checks nothing else. */
+  /**
+   * Returns whether {@code certificate} was signed with the key of {@code issuer}. Nothing else is
+   * checked.
+   */
   boolean isSignedBy(Certificate certificate, Certificate issuer) {
     return verify(
         issuer.publicKey(),
@@ -76,12 +79,12 @@ public final class CertificateSignatureVerifier {
   }
 
   /**
-   * Checks that nodes can verify what an authority signs. If its algorithm is none of Fabric's, and
-   * the certificate is signed by itself, that signature must be right: otherwise the algorithm has
-   * other parameters here, such as another user ID.
+   * Checks that nodes can verify a CA's signatures. If the CA uses a non-Fabric algorithm and its
+   * certificate is self-signed, that signature must also be valid. An invalid signature means that
+   * this node uses different algorithm parameters, such as another user ID.
    *
-   * @param where the file or part of a configuration with its certificate
-   * @throws CryptoConfigurationException if they cannot
+   * @param where the file or configuration section that contains the CA certificate
+   * @throws CryptoConfigurationException if nodes cannot verify the CA's signatures
    */
   public void requireSupported(String where, Certificate authority) {
     SubjectPublicKeyInfo key = authority.publicKey();
@@ -107,7 +110,11 @@ public final class CertificateSignatureVerifier {
         .orElseGet(() -> verifyStandard(key, algorithm, message, signature));
   }
 
-  /** A library sees only supported keys: explicit curve parameters, for one, can cost any time. */
+  /**
+   * Verifies a signature that uses a standard algorithm. Only supported keys are passed to a
+   * library, because others, such as keys with explicit curve parameters, can take arbitrarily long
+   * to process.
+   */
   private boolean verifyStandard(
       SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {
     ASN1ObjectIdentifier id = algorithm.getAlgorithm();
@@ -127,8 +134,9 @@ public final class CertificateSignatureVerifier {
   }
 
   /**
-   * The JDK limits the modulus, the exponent, and the salt. Bouncy Castle would test the modulus
-   * for primality, and allocate as much salt as the sender's PSS parameters ask for.
+   * Verifies an RSA signature with the JDK, which limits the modulus, the exponent and the salt.
+   * Bouncy Castle would test the modulus for primality and allocate as much salt as the sender's
+   * PSS parameters ask for.
    */
   private static boolean verifyRsa(
       SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {
@@ -169,7 +177,7 @@ public final class CertificateSignatureVerifier {
       }
       return verifier.verify(signature.toArray());
     } catch (OperatorCreationException | IOException | RuntimeException invalid) {
-      // the key does not fit the algorithm, or the parameters are invalid
+      // The key does not match the algorithm, or the parameters are invalid.
       return false;
     }
   }

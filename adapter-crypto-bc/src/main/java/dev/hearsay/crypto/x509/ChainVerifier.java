@@ -8,27 +8,32 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Builds and verifies the certificate chain from a certificate to a root, by the rules of a Fabric
- * peer (identities §3.5). They differ from PKIX in two points: validity periods are checked as of
- * one second after the certificate's own {@code notBefore}, and a certificate with more than one
- * chain is invalid.
+ * A verifier that builds and checks the chain from a certificate to a root CA, following the rules
+ * of a Fabric peer (identities §3.5). These rules differ from PKIX in two ways: validity periods
+ * are checked as of one second after the certificate's own {@code notBefore}, and a certificate
+ * with more than one chain is invalid.
  *
- * <p>Revoked certificates pass: their organization's MSP rejects them afterwards. Immutable and
- * thread-safe. One search verifies at most {@value #MAX_SIGNATURES} signatures, so that authorities
- * that certify each other in cycles cannot delay a node.
+ * <p>Revocation is not checked here; the organization's MSP rejects revoked certificates afterward.
+ * A search verifies at most {@value #MAX_SIGNATURES} signatures, so CAs that certify each other in
+ * a cycle cannot slow down a node. Immutable and thread-safe.
  */
 public final class ChainVerifier {
 
   private static final int MAX_SIGNATURES = 100;
 
-  /** The quantifiers are possessive, because a repeated group that can backtrack recurses. */
+  /**
+   * Matches a host name. The quantifiers are possessive, because the regex engine recurses on a
+   * repeated group that can backtrack.
+   */
   private static final Pattern HOST_NAME = Pattern.compile("\\w[\\w-]*+(?:\\.\\w[\\w-]*+)*+\\.?");
 
   private final List<Certificate> roots;
   private final List<Certificate> intermediates;
   private final CertificateSignatureVerifier signatures;
 
-  /** Verifies chains that end at one of {@code roots}, by way of {@code intermediates}. */
+  /**
+   * Creates a verifier for chains that lead through {@code intermediates} to one of {@code roots}.
+   */
   public ChainVerifier(
       List<Certificate> roots,
       List<Certificate> intermediates,
@@ -42,9 +47,10 @@ public final class ChainVerifier {
   public sealed interface Result {}
 
   /**
-   * There is exactly one chain.
+   * The result for a certificate that has exactly one valid chain.
    *
-   * @param chain the certificate first, then its issuer, a root last
+   * @param chain the chain, starting with the certificate, followed by its issuer and ending with a
+   *     root
    */
   public record Valid(List<Certificate> chain) implements Result {
 
@@ -55,10 +61,10 @@ public final class ChainVerifier {
   }
 
   /**
-   * There is no valid chain, or more than one.
+   * The result for a certificate that has no valid chain, or more than one.
    *
-   * @param issuerKnown whether one of the authorities issued the certificate
-   * @param reason one line for logs
+   * @param issuerKnown whether one of the CAs issued the certificate
+   * @param reason a one-line explanation for logs
    */
   public record Invalid(boolean issuerKnown, String reason) implements Result {}
 
@@ -144,7 +150,7 @@ public final class ChainVerifier {
     }
   }
 
-  // ---- rules: each returns what is wrong, in one line, or nothing
+  // ---- rules: each returns a one-line problem description, or empty
 
   private static Optional<String> problemOf(Certificate certificate, Instant time) {
     if (certificate.extensions().hasUnknownCritical()) {
@@ -174,7 +180,10 @@ public final class ChainVerifier {
     return problemOf(authority, time);
   }
 
-  /** Fabric requires server authentication of all certificates, also those of clients. */
+  /**
+   * Checks the extended key usage. Fabric requires every certificate to allow server
+   * authentication, even client certificates.
+   */
   private static Optional<String> problemWithKeyUsage(List<Certificate> chain) {
     return chain.stream()
         .filter(certificate -> !certificate.extensions().permitsServerAuthentication())
@@ -183,8 +192,9 @@ public final class ChainVerifier {
   }
 
   /**
-   * Rejects a certificate without alternative names whose common name looks like a host name, if an
-   * authority has name constraints: they apply to alternative names only.
+   * Rejects a certificate that has no alternative names and whose common name looks like a host
+   * name, if a CA in the chain has name constraints. Name constraints apply only to alternative
+   * names.
    */
   private static Optional<String> problemWithCommonName(List<Certificate> chain) {
     Certificate leaf = chain.getFirst();
@@ -195,7 +205,9 @@ public final class ChainVerifier {
         : Optional.empty();
   }
 
-  /** Whether {@code chain} contains {@code authority}, or another certificate for it. */
+  /**
+   * Returns whether {@code chain} contains {@code authority} or another certificate of the same CA.
+   */
   private static boolean contains(List<Certificate> chain, Certificate authority) {
     return chain.stream()
         .anyMatch(c ->

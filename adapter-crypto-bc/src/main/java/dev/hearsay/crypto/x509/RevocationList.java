@@ -20,12 +20,12 @@ import org.bouncycastle.asn1.x509.Extensions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed certificate revocation list (CRL). As in Fabric, its dates and those of its entries are
- * ignored. Immutable.
+ * A parsed certificate revocation list (CRL). As in Fabric, the dates of the CRL and its entries
+ * are ignored. Immutable.
  */
 public final class RevocationList {
 
-  /** A tag, a length, and {@code YYMMDDhhmmZ}. */
+  /** The size of the shortest encoded time: a tag, a length and {@code YYMMDDhhmmZ}. */
   private static final int MIN_TIME_BYTES = 13;
 
   private final @Nullable Bytes authorityKeyId;
@@ -48,8 +48,8 @@ public final class RevocationList {
   }
 
   /**
-   * Parses a list in PEM or DER; empty if it is malformed. It can have any number of entries; the
-   * rest of it must be within its {@link DerLimit}.
+   * Parses a PEM- or DER-encoded CRL, or returns empty if it is malformed. The CRL can have any
+   * number of entries, but the rest of it must be within its {@link DerLimit}.
    */
   public static Optional<RevocationList> parse(Bytes encoded) {
     Bytes der = PemBlock.first(encoded).map(PemBlock::content).orElseGet(encoded::compact);
@@ -63,7 +63,10 @@ public final class RevocationList {
     }
   }
 
-  /** Bouncy Castle parses everything but the entries, for which it needs too much memory. */
+  /**
+   * Parses the entries by hand, because Bouncy Castle would need too much memory for them. Bouncy
+   * Castle parses everything else.
+   */
   private static RevocationList parse(Bytes signed, Bytes algorithm, Bytes signature)
       throws IOException {
     Set<BigInteger> serials = Set.of();
@@ -100,7 +103,10 @@ public final class RevocationList {
         Bytes.wrap(list.getSignature().getOctets()));
   }
 
-  /** Each entry has a serial number, a revocation date, and optional extensions. */
+  /**
+   * Extracts the serial numbers. Each entry has a serial number, a revocation date and optional
+   * extensions.
+   */
   private static Set<BigInteger> serials(Bytes entries) throws IOException {
     Set<BigInteger> serials = new HashSet<>();
     Der.Reader reader = new Der.Reader(entries, Der.SEQUENCE);
@@ -133,17 +139,20 @@ public final class RevocationList {
         : Bytes.wrap(id.getKeyIdentifierOctets());
   }
 
-  /** The authority key identifier, which names the key of the issuer; empty if there is none. */
+  /**
+   * Returns the authority key identifier, which identifies the issuer's key, or empty if there is
+   * none.
+   */
   public Optional<Bytes> authorityKeyIdentifier() {
     return Optional.ofNullable(authorityKeyId);
   }
 
-  /** Whether the list revokes the certificate with this serial number. */
+  /** Returns whether this CRL revokes the certificate with the given serial number. */
   public boolean revokes(BigInteger serial) {
     return serials.contains(serial);
   }
 
-  /** Whether {@code issuer} signed the list. */
+  /** Returns whether {@code issuer} signed this CRL. */
   public boolean isSignedBy(Certificate issuer, CertificateSignatureVerifier signatures) {
     return signatures.verify(issuer.publicKey(), algorithm, signed, signature);
   }

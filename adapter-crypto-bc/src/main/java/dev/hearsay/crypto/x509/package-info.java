@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * X.509 certificates, chains and revocation lists, as a Fabric peer parses and verifies them.
+ * X.509 certificates, chains and CRLs, parsed and verified the way a Fabric peer does.
  *
  * <ul>
  *   <li>{@link dev.hearsay.crypto.x509.ChainVerifier} verifies certificate chains.
- *   <li>{@link dev.hearsay.crypto.x509.CertificateSignatureVerifier} verifies the signatures of
- *       certificate authorities.
+ *   <li>{@link dev.hearsay.crypto.x509.CertificateSignatureVerifier} verifies CA signatures.
  *   <li>{@link dev.hearsay.crypto.x509.Certificate} and {@link
- *       dev.hearsay.crypto.x509.RevocationList} parse untrusted input: the result is a value or
- *       empty, never an exception.
+ *       dev.hearsay.crypto.x509.RevocationList} parse untrusted input. They return an empty result
+ *       for bad input and never throw.
  * </ul>
  *
- * <p>Which certificates belong to an organization is decided in {@link dev.hearsay.crypto.msp}.
+ * <p>The {@link dev.hearsay.crypto.msp} package decides which certificates belong to an
+ * organization.
  */
 @InternalApi
 @NullMarked

@@ -10,7 +10,7 @@ import dev.hearsay.wire.peer.CollectionConfigPackage;
 import dev.hearsay.wire.peer.StaticCollectionConfig;
 import java.util.Optional;
 
-/** Reads the collection configurations that endorsers send with private data. */
+/** A reader for the collection configurations that endorsers send with private data. */
 @InternalApi
 public final class CollectionConfigs {
 
@@ -19,10 +19,10 @@ public final class CollectionConfigs {
   /**
    * Finds the configuration of a collection.
    *
-   * @param configs a serialized CollectionConfigPackage
-   * @return empty if the package does not name the collection
+   * @param configs a serialized {@code CollectionConfigPackage}
+   * @return the configuration, or empty if the package does not contain the collection
    * @throws UnusableConfigException if the package or the collection's policy is malformed or too
-   *     complex; the message has one line
+   *     complex; the message is a single line
    */
   public static Optional<CollectionConfig> find(Bytes configs, String collection) {
     BoundedParser parser = BoundedParser.of(configs);

@@ -52,15 +52,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the configuration of a channel from a configuration block: the genesis block, or a later
- * block with a configuration update, which contains the complete new configuration as well.
+ * A reader for the channel configuration in a configuration block. This is either the genesis block
+ * or a later block with a configuration update, which also contains the complete new configuration.
  *
- * <p>Makes the checks that a Fabric peer makes when it builds a configuration (channel
- * configuration §7), so that both reject the same ones. Signatures are not verified.
+ * <p>The reader performs the same checks as a Fabric peer that builds a configuration (channel
+ * configuration §7), so both reject the same configurations. It does not verify signatures.
  */
 public final class ConfigBlocks {
 
-  /** The group with the organizations that may create channels. */
+  /** The group that lists the organizations that may create channels. */
   private static final String CONSORTIUMS = "Consortiums";
 
   private static final Set<String> CHANNEL_GROUPS =
@@ -101,17 +101,18 @@ public final class ConfigBlocks {
           "V2_5");
 
   /**
-   * Fabric has SHA256 and SHA3_256, and forks of it another one. Whether the node has it shows when
-   * it verifies blocks.
+   * The hashing algorithm names that are always rejected. Other names are allowed, because Fabric
+   * has SHA256 and SHA3_256 and its forks add others. Whether the node supports the function
+   * becomes apparent when it verifies blocks.
    */
   private static final Set<String> BROKEN_HASH_FUNCTIONS = Set.of("", "MD5", "SHA1");
 
-  /** The width of a hash tree of block data that has one level only. */
+  /** The hash tree width that means that block data is hashed as a flat list. */
   private static final int FLAT = -1;
 
   /**
-   * A positive duration in Go's syntax, for example 2s, .5s or 1m30s. The quantifiers are
-   * possessive so that long text cannot overflow the stack.
+   * Matches a positive duration in Go syntax, such as 2s, .5s or 1m30s. The quantifiers are
+   * possessive so that long input cannot overflow the stack.
    */
   private static final Pattern DURATION =
       Pattern.compile(
@@ -125,18 +126,18 @@ public final class ConfigBlocks {
   /**
    * Reads the configuration in a block.
    *
-   * @return empty if the block contains other transactions
+   * @return the configuration, or empty if the block is not a configuration block
    * @throws UnusableConfigException if the bytes are not a block, or the configuration is malformed
-   *     or requires something unsupported; the message has one line
+   *     or requires an unsupported feature; the message is a single line
    */
   public static Optional<ChannelConfig> read(Bytes block) {
     return find(block).map(ConfigBlocks::read);
   }
 
   /**
-   * The name of the hash function in the configuration in a block.
+   * Reads the name of the hash function from the configuration in a block.
    *
-   * @return empty if the block contains other transactions
+   * @return the name, or empty if the block is not a configuration block
    * @throws UnusableConfigException if the bytes are not a block, or the configuration is malformed
    */
   public static Optional<String> hashingAlgorithm(Bytes block) {
@@ -144,23 +145,23 @@ public final class ConfigBlocks {
   }
 
   /**
-   * Reads where the orderers of a channel are, from a block that {@link #read} accepts.
+   * Reads the endpoints of a channel's orderers from a block that {@link #read} accepts.
    *
-   * <p>Each organization of orderers lists its own endpoints, which its own TLS authorities vouch
-   * for. Only if none lists any, the global addresses of the channel count, and the authorities of
-   * all organizations together. Texts that are not {@code host:port} are left out, as are
-   * repetitions.
+   * <p>Each orderer organization lists its own endpoints, which are verified against its own TLS
+   * CAs. The channel's global orderer addresses are used only if no organization lists any
+   * endpoints, and are then verified against the CAs of all orderer organizations. Duplicates and
+   * addresses that are not {@code host:port} are skipped.
    *
-   * @return empty if the block contains other transactions
-   * @throws UnusableConfigException as {@link #read} does
+   * @return the ordering service, or empty if the block is not a configuration block
+   * @throws UnusableConfigException in the same cases as {@link #read}
    */
   public static Optional<OrderingService> orderingService(Bytes block) {
     return find(block).map(found -> orderingService(found.root()));
   }
 
   /**
-   * Whether a block configures the system channel, with which the orderers of older networks manage
-   * the other channels. It has no peers.
+   * Returns whether a block configures the system channel, which the orderers of older networks use
+   * to manage the other channels. The system channel has no peers.
    */
   public static boolean isOfSystemChannel(Bytes block) {
     try {
@@ -174,7 +175,7 @@ public final class ConfigBlocks {
     }
   }
 
-  /** The configuration in a block, unchecked. */
+  /** Returns the configuration in a block without validating it. */
   private static Optional<Found> find(Bytes block) {
     try {
       return FabricConfigTransaction.parse(block).map(Found::of);
@@ -183,7 +184,7 @@ public final class ConfigBlocks {
     }
   }
 
-  /** A configuration, with the parser for the values and policies in it. */
+  /** A configuration, with the parser to use for its values and policies. */
   private record Found(ChannelId channel, Config config, BoundedParser parser) {
 
     static Found of(FabricConfigTransaction transaction) {
@@ -200,9 +201,9 @@ public final class ConfigBlocks {
   }
 
   /**
-   * When the first transaction of a block was created, by the clock of whoever did that.
+   * Reads the creation time of a block's first transaction, according to the creator's clock.
    *
-   * @return empty if the block does not say, or is malformed
+   * @return the time, or empty if the block is malformed or has no timestamp
    */
   public static Optional<Instant> creationTime(Bytes block) {
     try {
@@ -237,7 +238,8 @@ public final class ConfigBlocks {
     List<Organization> members = organizations(application, APPLICATION_ORG_VALUES);
     List<Organization> orderers = organizations(orderer, ORDERER_ORG_VALUES);
     checkMsps(members, orderers);
-    // a configuration that is accepted here must not fail when its orderers are needed
+    // Read the orderers now, so that an accepted configuration cannot fail later when they are
+    // needed.
     var ignored = orderingService(root);
     PolicyGroup policies = new PolicyReader(found.parser()).read(root.path(), root.wire());
     return new ChannelConfig(
@@ -268,7 +270,9 @@ public final class ConfigBlocks {
     }
   }
 
-  /** The level that a channel's capabilities enable; of several, the newest counts. */
+  /**
+   * Returns the level that a channel's capabilities enable. If there are several, the newest wins.
+   */
   private static ChannelLevel level(Set<String> capabilities) {
     requireKnown(
         "channel",
@@ -286,7 +290,10 @@ public final class ConfigBlocks {
         "the channel's capabilities " + new TreeSet<>(capabilities) + " are older than V1_4_3");
   }
 
-  /** An unknown capability means that this program is too old for the channel. */
+  /**
+   * Rejects unknown capabilities, which mean that this version of Hearsay is too old for the
+   * channel.
+   */
   private static void requireKnown(
       String kind, Set<String> capabilities, Collection<String> known) {
     for (String capability : new TreeSet<>(capabilities)) {
@@ -326,7 +333,7 @@ public final class ConfigBlocks {
     orderer.value("ChannelRestrictions", ChannelRestrictions.getDefaultInstance());
   }
 
-  /** With V3_0, addresses of orderers belong to their organizations. */
+  /** Checks the orderer addresses. With V3_0, they must be listed per organization. */
   private static void checkOrdererAddresses(Group root, Group orderer, ChannelLevel level) {
     boolean hasGlobalAddresses = hasAddresses(root, "OrdererAddresses");
     if (level == ChannelLevel.V3_0 && hasGlobalAddresses) {
@@ -348,7 +355,10 @@ public final class ConfigBlocks {
         .toList();
   }
 
-  /** An organization may be a member and run orderers, but with one MSP only. */
+  /**
+   * Checks that an organization that is both an application and an orderer organization uses the
+   * same MSP for both.
+   */
   private static void checkMsps(List<Organization> members, List<Organization> orderers) {
     for (Organization member : members) {
       for (Organization orderer : orderers) {
@@ -361,7 +371,9 @@ public final class ConfigBlocks {
     }
   }
 
-  /** Two encodings of the same MSP need not have the same bytes. */
+  /**
+   * Parses an MSP for comparison, because two encodings of the same MSP can have different bytes.
+   */
   private static MSPConfig parsedMsp(Organization organization) {
     try {
       return BoundedParser.parseAlone(MSPConfig.getDefaultInstance(), organization.msp());
@@ -373,8 +385,8 @@ public final class ConfigBlocks {
   // ---- organizations and consenters
 
   /**
-   * The organizations of a group, sorted by the names of their groups. Those whose MSP is not X.509
-   * have no peers and are left out.
+   * Returns the organizations in a group, sorted by group name. Organizations with a non-X.509 MSP
+   * have no peers and are skipped.
    */
   private static List<Organization> organizations(Group parent, Set<String> values) {
     return parent.groups().stream().flatMap(group -> organization(group, values).stream()).toList();
@@ -413,7 +425,7 @@ public final class ConfigBlocks {
         tlsCertificates);
   }
 
-  /** Leaves out anchor peers without a valid address, as Fabric does. */
+  /** Returns the anchor peers. As in Fabric, anchor peers without a valid address are skipped. */
   private static List<Endpoint> anchors(Group group) {
     return group.value("AnchorPeers", AnchorPeers.getDefaultInstance()).stream()
         .flatMap(found -> found.getAnchorPeersList().stream())
@@ -447,7 +459,7 @@ public final class ConfigBlocks {
         organizations.stream()
             .flatMap(org -> organization(org, ORDERER_ORG_VALUES).stream())
             .flatMap(org -> org.tlsCertificates().stream())
-            // this kind of list is shared by the orderers instead of copied for each
+            // The orderers share this kind of list instead of each making a copy.
             .collect(Collectors.toUnmodifiableList());
     return addresses.stream()
         .map(Endpoint::new)
@@ -472,9 +484,9 @@ public final class ConfigBlocks {
   }
 
   /**
-   * A group of the configuration tree.
+   * A group in the configuration tree.
    *
-   * @param path as in the names of policies, for example {@code /Channel/Orderer}
+   * @param path the group's path, as used in policy names, for example {@code /Channel/Orderer}
    */
   private record Group(String path, ConfigGroup wire, BoundedParser parser) {
 
@@ -486,12 +498,12 @@ public final class ConfigBlocks {
       return new Group(path + "/" + name, group, parser);
     }
 
-    /** The groups below this one, sorted by name. */
+    /** Returns the subgroups, sorted by name. */
     List<Group> groups() {
       return new TreeSet<>(wire.getGroupsMap().keySet()).stream().map(this::requireGroup).toList();
     }
 
-    /** The value called {@code name}; empty if there is none. */
+    /** Returns the value called {@code name}, or empty if there is none. */
     <M extends Message> Optional<M> value(String name, M type) {
       ConfigValue value = wire.getValuesMap().get(name);
       try {

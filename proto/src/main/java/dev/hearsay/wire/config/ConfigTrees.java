@@ -14,10 +14,16 @@ import dev.hearsay.wire.common.ConfigValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Converts between a protobuf configuration tree and its elements. Protobuf limits the depth. */
+/**
+ * A converter between a protobuf configuration tree and a flat list of its elements. Protobuf
+ * limits the depth of the tree.
+ */
 final class ConfigTrees {
 
-  /** The limit for all names together; the names of 500 organizations have 200,000 characters. */
+  /**
+   * The limit on the total length of all names. The names for 500 organizations take 200,000
+   * characters.
+   */
   private static final int MAX_CHARACTERS = 4 << 20;
 
   private final List<ConfigElement> elements = new ArrayList<>();
@@ -29,9 +35,9 @@ final class ConfigTrees {
   private ConfigTrees() {}
 
   /**
-   * The elements of a tree.
+   * Returns the elements of a tree.
    *
-   * @throws UnusableConfigException if a name is illegal, or there are too many elements
+   * @throws UnusableConfigException if a name is illegal or there are too many elements
    */
   static ConfigElements flatten(ConfigGroup root) {
     ConfigTrees tree = new ConfigTrees();
@@ -99,7 +105,7 @@ final class ConfigTrees {
     return element.name();
   }
 
-  /** The inverse of {@link #flatten}. All members of all groups must exist. */
+  /** Rebuilds the tree, reversing {@link #flatten}. All members of all groups must exist. */
   static ConfigGroup toTree(ConfigElements elements) {
     return toTree(elements, elements.find(groupName(ConfigElements.ROOT)).orElseThrow());
   }

@@ -13,19 +13,20 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes updates of a channel's configuration, and their results, as administrators do with
- * Fabric's {@code configtxlator}, and orderers when they get an update. For tests and
- * demonstrations without an ordering service.
+ * A utility that computes channel configuration updates, as administrators do with Fabric's {@code
+ * configtxlator}, and applies them, as orderers do. It is intended for tests and demos that have no
+ * ordering service.
  */
 public final class ConfigUpdates {
 
   private ConfigUpdates() {}
 
   /**
-   * The update that makes a change.
+   * Computes the update that applies a change to the configuration.
    *
-   * @param current the block with the current configuration
-   * @param change receives and returns the root group; versions need not be changed
+   * @param current the block that contains the current configuration
+   * @param change a function that receives the root group and returns the modified group; it does
+   *     not need to update versions
    * @throws IllegalArgumentException if the block contains no configuration
    */
   public static ConfigUpdate compute(Bytes current, UnaryOperator<ConfigGroup.Builder> change) {
@@ -40,11 +41,11 @@ public final class ConfigUpdates {
   }
 
   /**
-   * The configuration after an update, which is not checked.
+   * Returns the configuration that results from an update. The update is not validated.
    *
-   * @param current the block with the current configuration
-   * @param update a transaction with an update of it
-   * @throws IllegalArgumentException if the block contains no configuration, or the update is
+   * @param current the block that contains the current configuration
+   * @param update a transaction that updates this configuration
+   * @throws IllegalArgumentException if the block contains no configuration or the update is
    *     malformed
    */
   public static ConfigEnvelope apply(Bytes current, Envelope update) {
@@ -60,8 +61,8 @@ public final class ConfigUpdates {
   }
 
   /**
-   * What an update reads and writes of a group. If members are added, removed or renamed, the group
-   * gets a new version and lists all its members.
+   * The read set and write set of an update for one group. If members are added, removed or
+   * renamed, the group gets a new version and lists all its members.
    */
   private static final class Sides {
     private final ConfigGroup.Builder read = ConfigGroup.newBuilder();
@@ -131,7 +132,7 @@ public final class ConfigUpdates {
       }
     }
 
-    /** A new group, in which everything has version 0. */
+    /** Returns a copy of a newly added group in which everything has version 0. */
     private static ConfigGroup created(ConfigGroup group) {
       ConfigGroup.Builder created = group.toBuilder().clearVersion();
       group.getGroupsMap().forEach((name, below) -> created.putGroups(name, created(below)));

@@ -8,17 +8,18 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.Optional;
 
 /**
- * Validates the configuration in a Fabric block, for applications that commit blocks themselves. It
- * applies the rules of {@link ConfigUpdateValidator}: the orderers' signatures on the block are not
- * enough, and administrators must have signed the update that led to it.
+ * A validator for the configuration in a Fabric block, for applications that commit blocks
+ * themselves. It applies the rules of {@link ConfigUpdateValidator}: the orderers' signatures on
+ * the block are not enough, and administrators must have signed the update that produced the
+ * configuration.
  *
- * <p>The block must have been verified, and the crypto service must know the current configuration
- * of the channel. Thread-safe.
+ * <p>The block must already have been verified, and the crypto service must have the channel's
+ * current configuration. Thread-safe.
  */
 public final class ConfigValidator {
   private final ConfigUpdateValidator rules;
 
-  /** Verifies signatures with {@code crypto}. */
+  /** Creates a validator that verifies signatures with {@code crypto}. */
   public ConfigValidator(MessageCryptoService crypto) {
     this.rules = new ConfigUpdateValidator(new FabricBlockFormat(), crypto);
   }
@@ -26,18 +27,18 @@ public final class ConfigValidator {
   /**
    * Validates the configuration that follows the current one.
    *
-   * @param current the block with the current configuration
+   * @param current the block that contains the current configuration
    * @param next a later block
-   * @return empty if {@code next} contains no configuration
-   * @throws IllegalArgumentException if {@code current} contains none, or an unusable one
+   * @return the verdict, or empty if {@code next} contains no configuration
+   * @throws IllegalArgumentException if {@code current} contains no usable configuration
    */
   public Optional<ConfigVerdict> validate(Bytes current, Bytes next) {
     return rules.validate(current, next).map(ConfigValidator::verdict);
   }
 
   /**
-   * Like {@link #validate}, when blocks between the two are missing. If the missing blocks contain
-   * configurations, the later configuration only has to be newer and usable.
+   * Works like {@link #validate}, but for the case that blocks between the two are missing. If the
+   * missing blocks contain configurations, the later configuration only has to be newer and usable.
    */
   public Optional<ConfigVerdict> validateAfterGap(Bytes current, Bytes later) {
     return rules.validateAfterGap(current, later).map(ConfigValidator::verdict);

@@ -3,30 +3,33 @@ package dev.hearsay.wire.config;
 
 import dev.hearsay.domain.config.ChannelConfig;
 
-/** What {@link ConfigValidator} says about a new configuration. Reasons have one line. */
+/** The verdict of {@link ConfigValidator} on a new configuration. Each reason is a single line. */
 public sealed interface ConfigVerdict {
 
-  /** The members' administrators agreed to the configuration: it applies from the next block on. */
+  /**
+   * The member organizations' administrators approved the configuration. It takes effect with the
+   * next block.
+   */
   record Accepted(ChannelConfig config) implements ConfigVerdict {}
 
   /**
-   * The configuration is sound, and the orderers signed it, but whether the administrators agreed
-   * cannot be found out.
+   * The configuration is well-formed and the orderers signed it, but there is no way to tell
+   * whether the administrators approved it.
    *
-   * @param reason why not
+   * @param reason why their approval cannot be verified
    */
   record Unproven(ChannelConfig config, String reason) implements ConfigVerdict {}
 
   /**
-   * The transaction is invalid. The block belongs to the ledger, and the current configuration
-   * stays.
+   * The transaction is invalid. The block is still part of the ledger, but the current
+   * configuration remains in effect.
    */
   record Ignored(String reason) implements ConfigVerdict {}
 
   /**
-   * The configuration must not apply, and the block must not be appended to a ledger.
+   * The configuration must not take effect, and the block must not be appended to a ledger.
    *
-   * @param reason names the element and the rule
+   * @param reason the offending element and the rule that it violates
    */
   record Refused(String reason) implements ConfigVerdict {}
 }

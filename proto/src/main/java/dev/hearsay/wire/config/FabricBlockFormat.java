@@ -9,7 +9,7 @@ import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.wire.SerializedBlocks;
 import java.util.Optional;
 
-/** Reads Fabric's protobuf blocks. */
+/** The block format adapter for Fabric's protobuf blocks. */
 public final class FabricBlockFormat implements BlockFormat {
 
   @Override

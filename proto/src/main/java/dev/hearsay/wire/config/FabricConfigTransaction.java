@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The transaction of a Fabric configuration block. Not thread-safe. */
+/** The transaction in a Fabric configuration block. Not thread-safe. */
 final class FabricConfigTransaction implements ConfigTransaction {
   private final Transaction transaction;
   private @Nullable ConfigEnvelope content;
@@ -32,7 +32,10 @@ final class FabricConfigTransaction implements ConfigTransaction {
     this.transaction = transaction;
   }
 
-  /** Reads the transaction of a block; empty if it contains other ones, or is malformed. */
+  /**
+   * Reads a block's configuration transaction, or returns empty if the block is malformed or is not
+   * a configuration block.
+   */
   static Optional<FabricConfigTransaction> in(Bytes block) {
     try {
       return parse(block);
@@ -41,7 +44,10 @@ final class FabricConfigTransaction implements ConfigTransaction {
     }
   }
 
-  /** Reads the transaction of a block; empty if the block contains other ones. */
+  /**
+   * Reads a block's configuration transaction, or returns empty if the block is not a configuration
+   * block.
+   */
   static Optional<FabricConfigTransaction> parse(Bytes block)
       throws InvalidProtocolBufferException {
     List<Bytes> transactions = SerializedBlocks.transactions(block);
@@ -128,9 +134,9 @@ final class FabricConfigTransaction implements ConfigTransaction {
   }
 
   /**
-   * Parses the configuration and the update that led to it.
+   * Parses the configuration and the update that produced it.
    *
-   * @throws UnusableConfigException if it is malformed or too complex
+   * @throws UnusableConfigException if the content is malformed or too complex
    */
   ConfigEnvelope content() {
     if (content == null) {
@@ -139,7 +145,10 @@ final class FabricConfigTransaction implements ConfigTransaction {
     return content;
   }
 
-  /** Like {@link #content()}, for callers that go on to parse the nested values. */
+  /**
+   * Works like {@link #content()}, but with a parser that the caller also uses for the nested
+   * values.
+   */
   ConfigEnvelope content(BoundedParser parser) {
     try {
       return parser.parse(ConfigEnvelope.getDefaultInstance(), transaction.data());
@@ -148,7 +157,7 @@ final class FabricConfigTransaction implements ConfigTransaction {
     }
   }
 
-  /** A parser for the content. */
+  /** Creates a parser for the transaction's content. */
   BoundedParser newParser() {
     return BoundedParser.of(transaction.data());
   }

@@ -18,23 +18,23 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What a file contains that is no block, but that Fabric's tools write as well, often beside one.
- * For error messages: a file is recognized by its form, and may be damaged.
+ * The kinds of non-block files that Fabric's tools write, often next to a block. This is used only
+ * for error messages: a file is recognized by its shape and may be damaged.
  */
 @InternalApi
 public enum FileKind {
-  /** A transaction in an envelope, as {@code configtxgen} writes it. */
+  /** A transaction envelope, as written by {@code configtxgen}. */
   TRANSACTION("a transaction, such as orderers need to create or change a channel"),
-  /** A configuration that was taken out of its block, or the difference between two. */
+  /** A configuration extracted from its block, or the difference between two configurations. */
   CONFIGURATION("a bare configuration, or an update of one"),
-  /** JSON, as {@code configtxlator} writes it. */
+  /** JSON, as written by {@code configtxlator}. */
   JSON("JSON"),
   /** A key or certificate. */
   PEM("a key or certificate in PEM"),
   /** Any other text. */
   TEXT("text");
 
-  /** As much of a file as shows whether it is text. */
+  /** The number of leading bytes examined to decide whether a file is text. */
   private static final int BEGINNING = 1024;
 
   private final String words;
@@ -43,11 +43,13 @@ public enum FileKind {
     this.words = words;
   }
 
-  /** Recognizes the content of a file; empty if it may be a block, or part of one. */
+  /**
+   * Detects the kind of a file, or returns empty if the content might be a block or part of one.
+   */
   public static Optional<FileKind> of(Bytes content) {
     byte[] start = content.slice(0, Math.min(BEGINNING, content.length())).toArray();
     String text = new String(start, StandardCharsets.ISO_8859_1);
-    // in UTF-16, each second character is zero
+    // In UTF-16, every other byte is zero.
     boolean isUtf16 = text.startsWith("\u00ff\u00fe") || text.startsWith("\u00fe\u00ff");
     String plain = isUtf16 ? text.substring(2).replace("\0", "") : text;
     if (isUtf16 || isText(plain)) {
@@ -59,7 +61,9 @@ public enum FileKind {
     return isConfiguration(content) ? Optional.of(CONFIGURATION) : Optional.empty();
   }
 
-  /** Whether there are no control characters; the header of a block has some. */
+  /**
+   * Returns whether the content is free of control characters. A block header always contains some.
+   */
   private static boolean isText(String content) {
     return !content.isBlank()
         && content.chars().noneMatch(c -> Character.isISOControl(c) && "\t\n\f\r".indexOf(c) < 0);
@@ -93,7 +97,10 @@ public enum FileKind {
             .isPresent();
   }
 
-  /** The message with this encoding; empty if it has unknown fields, as those of other kinds do. */
+  /**
+   * Parses a message, or returns empty if it has unknown fields, which indicates another message
+   * type.
+   */
   private static <M extends Message> Optional<M> parse(M type, Bytes content) {
     try {
       return Optional.of(BoundedParser.keepingUnknownFields(content).parse(type, content))
@@ -103,7 +110,7 @@ public enum FileKind {
     }
   }
 
-  /** What the file contains, in words for a sentence. */
+  /** Returns a description of the file's content that can be used in a sentence. */
   @Override
   public String toString() {
     return words;

@@ -66,21 +66,22 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Creates the genesis block of a channel, from which Fabric's peers and orderers join it.
+ * A factory for a channel's genesis block, which Fabric peers and orderers use to join the channel.
  *
- * <p>Policies and settings are those of Fabric's sample networks, with Raft ordering. The block is
- * not signed: who joins from it trusts its source.
+ * <p>The policies and settings match Fabric's sample networks, with Raft ordering. The block is not
+ * signed, so anyone who joins with it must trust its source.
  */
 public final class GenesisBlocks {
 
   private static final int HEADER_VERSION = 1;
 
   /**
-   * Metadata after the signatures: last configuration, transaction filter, orderer, commit hash.
+   * The number of metadata entries after the signatures: last configuration, transaction filter,
+   * orderer and commit hash.
    */
   private static final int OTHER_METADATA = 4;
 
-  /** Metadata that names block 0 as the last configuration block. */
+  /** The metadata that marks block 0 as the latest configuration block. */
   private static final ByteString LAST_CONFIG =
       OrdererBlockMetadata.newBuilder()
           .setLastConfig(LastConfig.getDefaultInstance())
@@ -92,7 +93,7 @@ public final class GenesisBlocks {
   private static final String ORDERER_CAPABILITY = "V2_0";
   private static final String RAFT = "etcdraft";
 
-  /** The width of a hash tree of block data that has one level only. */
+  /** The hash tree width that means that block data is hashed as a flat list. */
   private static final int FLAT = -1;
 
   private GenesisBlocks() {}
@@ -100,21 +101,22 @@ public final class GenesisBlocks {
   /**
    * Creates a genesis block.
    *
-   * @param made the creation time, which becomes part of the block
-   * @param nonce random bytes that distinguish channels with equal settings; Fabric takes 24
-   * @throws UnusableConfigException if a node could not join from the block, for example because an
-   *     MSP is malformed; the message has one line
+   * @param made the creation time, which is stored in the block
+   * @param nonce random bytes that distinguish channels with identical settings; Fabric uses 24
+   *     bytes
+   * @throws UnusableConfigException if a node could not join with the block, for example because an
+   *     MSP is malformed; the message is a single line
    */
   public static Bytes write(NewChannel channel, Instant made, Bytes nonce) {
     return write(channel, made, nonce, HashFunction.SHA256);
   }
 
-  /** Likewise, for a network whose blocks have another hash function. */
+  /** Creates a genesis block for a network that hashes its blocks with the given function. */
   public static Bytes write(NewChannel channel, Instant made, Bytes nonce, HashFunction function) {
     return write(channel, OrdererSettings.DEFAULTS, made, nonce, function);
   }
 
-  /** Likewise, with other settings for the orderers. */
+  /** Creates a genesis block with the given orderer settings and hash function. */
   public static Bytes write(
       NewChannel channel,
       OrdererSettings orderers,
@@ -132,7 +134,7 @@ public final class GenesisBlocks {
             .setMetadata(metadata())
             .build();
     Bytes written = Bytes.wrap(block.toByteArray());
-    var ignored = ConfigBlocks.read(written); // validates it
+    var ignored = ConfigBlocks.read(written); // Validates the block.
     return written;
   }
 
@@ -185,7 +187,7 @@ public final class GenesisBlocks {
         .build();
   }
 
-  /** A group whose readers, writers and administrators are those of the groups below it. */
+  /** Returns a group whose Readers, Writers and Admins policies delegate to its subgroups. */
   private static Group groupWithMetaPolicies() {
     return new Group()
         .policy("Readers", implicitMeta("Readers", ANY))
@@ -301,7 +303,7 @@ public final class GenesisBlocks {
         organization.org() + " has a malformed MSP configuration", malformed);
   }
 
-  /** Builds a group whose administrators may change everything in it. */
+  /** A builder for a group whose administrators may change everything in it. */
   private static final class Group {
 
     private final ConfigGroup.Builder group = ConfigGroup.newBuilder().setModPolicy(ADMINS);
@@ -337,14 +339,17 @@ public final class GenesisBlocks {
 
   // ---- policies
 
-  /** A policy over the policies called {@code name} of the groups below. */
+  /** Returns a policy that combines the subgroups' policies called {@code name}. */
   private static Policy implicitMeta(String name, ImplicitMetaPolicy.Rule rule) {
     return policy(
         PolicyType.IMPLICIT_META,
         ImplicitMetaPolicy.newBuilder().setSubPolicy(name).setRule(rule).build());
   }
 
-  /** One signature by a member of the organization in one of the roles. */
+  /**
+   * Returns a policy that requires one signature from a member of the organization with any of the
+   * roles.
+   */
   private static Policy anyOf(String mspId, MSPRoleType... roles) {
     SignaturePolicy.NOutOf.Builder rule = SignaturePolicy.NOutOf.newBuilder().setN(1);
     SignaturePolicyEnvelope.Builder envelope = SignaturePolicyEnvelope.newBuilder();

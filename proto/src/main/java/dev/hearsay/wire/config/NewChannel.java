@@ -15,19 +15,19 @@ import java.util.stream.Stream;
 /**
  * The initial settings of a channel, from which {@link GenesisBlocks} creates its genesis block.
  *
- * @param name the name of the channel
- * @param level the level that its capabilities enable
- * @param members the organizations that share the ledger; at least one
- * @param orderers the organizations that order transactions into blocks; at least one
+ * @param name the channel name
+ * @param level the channel's capability level
+ * @param members the organizations that share the ledger, at least one
+ * @param orderers the organizations that order transactions into blocks, at least one
  */
 public record NewChannel(
     ChannelId name, ChannelLevel level, List<Organization> members, List<Ordering> orderers) {
 
   /**
-   * Copies the lists.
+   * Copies the lists and validates the settings.
    *
    * @throws IllegalArgumentException if the name is invalid, there are no members or no orderers,
-   *     or an organization occurs twice; the message has one line
+   *     or an organization is listed twice; the message is a single line
    */
   public NewChannel {
     members = List.copyOf(members);
@@ -65,15 +65,15 @@ public record NewChannel(
   /**
    * An organization that runs orderers.
    *
-   * @param organization the organization; it needs no anchors
-   * @param nodes its orderers; at least one
+   * @param organization the organization, which does not need anchor peers
+   * @param nodes its orderers, at least one
    */
   public record Ordering(Organization organization, List<Orderer> nodes) {
 
     /**
      * Copies the list.
      *
-     * @throws IllegalArgumentException if there is no orderer; the message has one line
+     * @throws IllegalArgumentException if there are no orderers; the message is a single line
      */
     public Ordering {
       nodes = List.copyOf(nodes);
@@ -86,8 +86,9 @@ public record NewChannel(
   /**
    * An orderer.
    *
-   * @param endpoint its address, for peers and other orderers
-   * @param tlsCertificate its TLS certificate, as client and as server; PEM
+   * @param endpoint the address at which peers and other orderers reach it
+   * @param tlsCertificate its PEM-encoded TLS certificate, used as both client and server
+   *     certificate
    */
   public record Orderer(Endpoint endpoint, Bytes tlsCertificate) {}
 }

@@ -7,11 +7,11 @@ import dev.hearsay.wire.orderer.etcdraft.Options;
 import java.time.Duration;
 
 /**
- * How the orderers of a channel make blocks.
+ * The settings that control how a channel's orderers create blocks.
  *
- * @param maxMessageCount the number of transactions after which a block is complete
- * @param batchTimeout the time after which it is, however few there are
- * @param tickInterval the unit of time for Raft: a leader is elected after ten without one
+ * @param maxMessageCount the number of transactions after which a block is cut
+ * @param batchTimeout the time after which a block is cut, no matter how few transactions it has
+ * @param tickInterval Raft's unit of time; an election starts after ten ticks without a leader
  */
 public record OrdererSettings(int maxMessageCount, Duration batchTimeout, Duration tickInterval) {
 
@@ -22,9 +22,9 @@ public record OrdererSettings(int maxMessageCount, Duration batchTimeout, Durati
   private static final int MEBIBYTE = 1 << 20;
 
   /**
-   * Checks the values.
+   * Validates the settings.
    *
-   * @throws IllegalArgumentException if one is not positive
+   * @throws IllegalArgumentException if a value is not positive
    */
   public OrdererSettings {
     if (maxMessageCount < 1 || batchTimeout.toMillis() < 1 || tickInterval.toMillis() < 1) {

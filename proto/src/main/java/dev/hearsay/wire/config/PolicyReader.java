@@ -28,24 +28,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads the policies of channels and collections. */
+/** A reader for channel and collection policies. */
 final class PolicyReader {
 
-  /** How deep combined principals may be nested. Protobuf limits the depth of rules. */
+  /**
+   * The maximum nesting depth of combined principals. Protobuf already limits the depth of rules.
+   */
   private static final int MAX_DEPTH = 20;
 
   private final BoundedParser parser;
 
-  /** Creates a reader for the policies in one input, which share the budget of its parser. */
+  /**
+   * Creates a reader for the policies in one input. They all share the budget of the input's
+   * parser.
+   */
   PolicyReader(BoundedParser parser) {
     this.parser = parser;
   }
 
   /**
-   * Reads the policies of a group and of all groups below it.
+   * Reads the policies of a group and of all its subgroups.
    *
-   * @param path of the group, for error messages
-   * @throws UnusableConfigException if a policy is malformed; the message names it
+   * @param path the group's path, for error messages
+   * @throws UnusableConfigException if a policy is malformed; the message identifies the policy
    */
   PolicyGroup read(String path, ConfigGroup group) {
     Map<String, Policy> policies = new TreeMap<>();
@@ -57,7 +62,10 @@ final class PolicyReader {
     return new PolicyGroup(policies, groups);
   }
 
-  /** Charges for the path, because every member of a group repeats the group's name. */
+  /**
+   * Builds a member's path and charges it to the budget, because every member repeats its group's
+   * name.
+   */
   private String path(String group, String member) {
     try {
       parser.spend(2L * (group.length() + member.length()));
@@ -91,10 +99,10 @@ final class PolicyReader {
   }
 
   /**
-   * Reads a policy on signatures.
+   * Reads a signature policy.
    *
-   * @param name of the policy, for error messages
-   * @throws UnusableConfigException if it is malformed; the message names it
+   * @param name the policy's name, for error messages
+   * @throws UnusableConfigException if the policy is malformed; the message identifies the policy
    */
   Policy.OfSigners readSignaturePolicy(String name, SignaturePolicyEnvelope policy) {
     try {
@@ -119,7 +127,8 @@ final class PolicyReader {
   }
 
   /**
-   * A path from the root of the configuration, as one from {@code group}; empty if it is outside.
+   * Makes an absolute policy path relative to {@code group}. Returns an empty string if the path is
+   * outside the group.
    */
   private static String fromGroup(String group, String policy) {
     if (!policy.startsWith("/")) {
@@ -156,7 +165,10 @@ final class PolicyReader {
     };
   }
 
-  /** A principal that cannot be read matches no identity; the rest of the policy still applies. */
+  /**
+   * Reads a principal. An unreadable principal matches no identity, and the rest of the policy
+   * still applies.
+   */
   private Principal principal(MSPPrincipal wire, int depth) throws TooManyFieldsException {
     ByteString bytes = wire.getPrincipal();
     try {

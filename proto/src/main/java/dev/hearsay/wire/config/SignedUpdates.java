@@ -20,20 +20,23 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Parses configuration updates with the signatures of administrators. */
+/** A parser for configuration updates and the administrators' signatures on them. */
 final class SignedUpdates {
 
   private static final String MALFORMED = "last_update is malformed";
 
-  /** Each may take milliseconds to verify; a majority of 500 organizations needs 251. */
+  /**
+   * Each signature can take milliseconds to verify. A majority of 500 organizations needs 251
+   * signatures.
+   */
   private static final int MAX_SIGNATURES = 1000;
 
   private SignedUpdates() {}
 
   /**
-   * Reads an update. Nobody needs to have signed the envelope itself.
+   * Reads an update. The envelope itself does not have to be signed.
    *
-   * @throws UnusableConfigException if it is malformed, or another transaction
+   * @throws UnusableConfigException if the envelope is malformed or is not a configuration update
    */
   static SignedUpdate read(Envelope envelope) {
     Transaction transaction =
@@ -74,8 +77,9 @@ final class SignedUpdates {
   }
 
   /**
-   * Each signature covers its own header followed by the whole update. This list creates that copy
-   * when an element is read, so that only one copy at a time is in memory.
+   * A lazy list of the signed data. Each signature covers its own header followed by the whole
+   * update. This list creates that concatenation only when an element is read, so only one copy is
+   * in memory at a time.
    */
   private static final class Signatures extends AbstractList<SignedData> {
     private final ConfigUpdateEnvelope signed;

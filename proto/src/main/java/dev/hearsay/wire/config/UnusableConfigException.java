@@ -6,8 +6,8 @@ import dev.hearsay.domain.config.InvalidConfigException;
 import dev.hearsay.wire.BoundedParser.TooManyFieldsException;
 
 /**
- * A channel configuration is malformed or requires something unsupported. The message says what, in
- * one short line, even if it quotes names from the configuration.
+ * Thrown when a channel configuration is malformed or requires an unsupported feature. The message
+ * describes the problem in one short line, even if it quotes names from the configuration.
  */
 public final class UnusableConfigException extends InvalidConfigException {
 
@@ -22,9 +22,9 @@ public final class UnusableConfigException extends InvalidConfigException {
   }
 
   /**
-   * Reports a part that could not be parsed.
+   * Returns an exception for a part that could not be parsed.
    *
-   * @param ifMalformed the message, unless the cause is that the memory budget is used up
+   * @param ifMalformed the message to use unless the cause is an exhausted memory budget
    */
   static UnusableConfigException unparsed(
       String ifMalformed, InvalidProtocolBufferException cause) {
@@ -33,7 +33,7 @@ public final class UnusableConfigException extends InvalidConfigException {
         : new UnusableConfigException(ifMalformed, cause);
   }
 
-  /** Reports that the memory budget for parsing the configuration is used up. */
+  /** Returns an exception for a configuration that exhausted the parser's memory budget. */
   static UnusableConfigException tooComplex(TooManyFieldsException cause) {
     return new UnusableConfigException(
         "the configuration is too complex: " + cause.getMessage(), cause);

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Strict DER, where a general parser is too lenient or does not preserve the original bytes.
+ * A strict DER reader and writer, for cases in which a general-purpose parser is too lenient or
+ * does not preserve the original bytes.
  *
- * <p>Only tags of one byte and definite, minimal lengths are accepted, and no bytes after a value.
+ * <p>Only single-byte tags and definite, minimally encoded lengths are accepted. Trailing bytes
+ * after a value are rejected.
  */
 public final class Der {
 
@@ -27,7 +29,7 @@ public final class Der {
 
   static final int OCTET_STRING = 0x04;
 
-  /** The bits that are all set in the first byte of a longer tag. */
+  /** The bits that are all set in the first byte of a multi-byte tag. */
   private static final int LONG_TAG = 0x1f;
 
   private static final int MAX_FIELDS = 16;
@@ -35,17 +37,18 @@ public final class Der {
   private Der() {}
 
   /**
-   * Splits a constructed value with a few fields into its elements, each with its tag and length. A
-   * {@link Reader} reads lists of any length.
+   * Splits a constructed value with a few fields into its elements, each including its tag and
+   * length. Use a {@link Reader} for lists of arbitrary length.
    *
-   * @param tag the required tag of the value
-   * @return the elements; empty if there are none or more than 16, or the encoding is invalid
+   * @param tag the tag that the value must have
+   * @return the elements, or an empty list if there are none, there are more than 16, or the
+   *     encoding is invalid
    */
   public static List<byte[]> children(byte[] encoded, int tag) {
     return fields(Bytes.wrap(encoded), tag).stream().map(Bytes::toArray).toList();
   }
 
-  /** Like {@link #children}, but returns views of {@code encoded} instead of copies. */
+  /** Works like {@link #children}, but returns views of {@code encoded} instead of copies. */
   public static List<Bytes> fields(Bytes encoded, int tag) {
     List<Bytes> fields = new ArrayList<>();
     Reader reader = new Reader(encoded, tag);
@@ -55,36 +58,42 @@ public final class Der {
     return reader.isComplete() ? fields : List.of();
   }
 
-  /** Iterates over the elements of a constructed value without copying them. */
+  /** An iterator over the elements of a constructed value that does not copy them. */
   public static final class Reader {
     private final Bytes encoded;
     private int at;
 
-    /** Reads {@code encoded}, which must be exactly one value with this tag. */
+    /** Creates a reader for {@code encoded}, which must be exactly one value with the given tag. */
     public Reader(Bytes encoded, int tag) {
       this.encoded = encoded;
       this.at = isValue(encoded, tag) ? startOfContent(encoded, 0) : -1;
     }
 
-    /** Whether a well-formed element follows. */
+    /** Returns whether a well-formed element follows. */
     public boolean hasNext() {
       return at >= 0 && endOfElement(encoded, at, encoded.length()) >= 0;
     }
 
-    /** The next element with its tag and length. Call only if {@link #hasNext} is true. */
+    /**
+     * Returns the next element, including its tag and length. Call this only if {@link #hasNext}
+     * returns true.
+     */
     public Bytes next() {
       int start = at;
       at = endOfElement(encoded, start, encoded.length());
       return encoded.slice(start, at - start);
     }
 
-    /** Whether the value was well-formed and all its elements were read. */
+    /** Returns whether the value was well-formed and all its elements have been read. */
     public boolean isComplete() {
       return at == encoded.length();
     }
   }
 
-  /** The content of a value; empty if {@code encoded} is not exactly one value with this tag. */
+  /**
+   * Returns the content of a value, or empty if {@code encoded} is not exactly one value with the
+   * given tag.
+   */
   public static Optional<byte[]> content(byte[] encoded, int tag) {
     Bytes value = Bytes.wrap(encoded);
     return isValue(value, tag)
@@ -98,7 +107,8 @@ public final class Der {
   }
 
   /**
-   * The end of the element at {@code at}; -1 if it is malformed or extends beyond {@code limit}.
+   * Returns the end offset of the element at {@code at}, or -1 if it is malformed or extends beyond
+   * {@code limit}.
    */
   static int endOfElement(Bytes bytes, int at, int limit) {
     int lengthAt = at + 1;
@@ -114,7 +124,7 @@ public final class Der {
     return length < 0 || end > limit ? -1 : (int) end;
   }
 
-  /** Where the content of the well-formed element at {@code at} starts. */
+  /** Returns the offset of the content of the well-formed element at {@code at}. */
   static int startOfContent(Bytes bytes, int at) {
     return at + 1 + lengthOfLength(bytes, at + 1);
   }
@@ -124,7 +134,7 @@ public final class Der {
     return first < 0x80 ? 1 : 1 + (first & 0x7f);
   }
 
-  /** The length that is encoded at {@code at}; -1 if the encoding is not minimal. */
+  /** Returns the length encoded at {@code at}, or -1 if the encoding is not minimal. */
   private static int length(Bytes bytes, int at, int lengthOfLength) {
     if (lengthOfLength == 1) {
       return bytes.at(at) < 0 ? -1 : bytes.at(at);
@@ -137,7 +147,7 @@ public final class Der {
     return minimal ? length : -1;
   }
 
-  /** Decodes an INTEGER; empty if it is not positive, or the encoding is not minimal. */
+  /** Decodes an INTEGER, or returns empty if it is not positive or not minimally encoded. */
   public static Optional<BigInteger> positiveInteger(byte[] encoded) {
     return content(encoded, INTEGER)
         .filter(Der::isMinimal)

@@ -4,23 +4,26 @@ package dev.hearsay.wire.der;
 import dev.hearsay.domain.id.Bytes;
 
 /**
- * Limits the structure of ASN.1 data before a library parses it. Bouncy Castle and the JDK allocate
- * hundreds of bytes for a value of two bytes, recurse into nested values, and sort sets in
- * quadratic time.
+ * A limit on the structure of ASN.1 data, checked before a library parses the data. Bouncy Castle
+ * and the JDK allocate hundreds of bytes for a two-byte value, recurse into nested values and sort
+ * sets in quadratic time.
  *
  * <p>Data is within a limit if it has no more values than the limit allows, at most {@value
- * #MAX_DEPTH} levels, and at most {@value #MAX_SET_SIZE} values in a SET. The content of standard
- * X.509 extensions counts, because the libraries parse it. Other strings are opaque and can have
- * any size. The check reads only tags and lengths; it does not validate the data.
+ * #MAX_DEPTH} nesting levels and at most {@value #MAX_SET_SIZE} values per SET. The content of
+ * standard X.509 extensions is included, because the libraries parse it. Other strings are opaque
+ * and can be any size. The check reads only tags and lengths and does not validate the data.
  */
 public enum DerLimit {
-  /** The algorithm of a key or signature, with its parameters. */
+  /** The limit for a key or signature algorithm, including its parameters. */
   ALGORITHM(128),
 
-  /** A certificate, a private key, or a CRL without its entries. A typical certificate has 90. */
+  /**
+   * The limit for a certificate, a private key or a CRL without its entries. A typical certificate
+   * has 90 values.
+   */
   SINGLE(2_048),
 
-  /** Several certificates, in PKCS #7 or concatenated. */
+  /** The limit for several certificates, either in PKCS #7 or concatenated. */
   BUNDLE(32_768);
 
   private static final int MAX_DEPTH = 24;
@@ -28,7 +31,8 @@ public enum DerLimit {
 
   /**
    * Libraries tolerate some malformed data, such as a line break after a certificate or an invalid
-   * extension that is not critical. This much of it is harmless, whatever they make of it.
+   * non-critical extension. This many malformed bytes are harmless, however a library interprets
+   * them.
    */
   private static final int MAX_MALFORMED_BYTES = 256;
 
@@ -49,14 +53,20 @@ public enum DerLimit {
     this.maxValues = maxValues;
   }
 
-  /** Whether {@code encoded}, one or more values in DER or BER, is within this limit. */
+  /**
+   * Returns whether {@code encoded}, which holds one or more DER or BER values, is within this
+   * limit.
+   */
   public boolean allows(Bytes encoded) {
     Scan scan = new Scan(encoded, maxValues);
     int scanned = scan.values(0, encoded.length(), 1, false);
     return scanned >= 0 && scan.malformed(scanned, encoded.length()) >= 0;
   }
 
-  /** One pass over the data. Its methods return the position where they stopped, or -1. */
+  /**
+   * A single pass over the data. Its methods return the position where they stopped, or -1 if the
+   * data is rejected.
+   */
   private static final class Scan {
     private final Bytes data;
     private int remaining;
@@ -105,7 +115,9 @@ public enum DerLimit {
       return scanned < 0 ? -1 : malformed(scanned, end);
     }
 
-    /** Counts the bytes that cannot be scanned as the most values that they can hold. */
+    /**
+     * Charges bytes that cannot be scanned as the maximum number of values that they could hold.
+     */
     int malformed(int from, int to) {
       remaining -= (to - from) / 2;
       return to - from <= MAX_MALFORMED_BYTES && remaining >= 0 ? to : -1;

@@ -8,19 +8,19 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A PEM block: DER as text, with a label.
+ * A PEM block, which is labeled, base64-encoded DER.
  *
- * <p>Peers must agree on identities and on whom they trust. So {@link #first} and {@link #only}
- * find a block where Fabric finds it, and nowhere else. {@link PemFile} reads the files that
- * concern a node alone, and is less strict.
+ * <p>Peers must agree on identities and on whom they trust, so {@link #first} and {@link #only}
+ * find a block if and only if Fabric would. {@link PemFile} is more lenient, and is used for files
+ * that affect only the local node.
  *
- * @param type the label after BEGIN; may be empty
- * @param encrypted whether a password protects the content
+ * @param type the label after BEGIN, which may be empty
+ * @param encrypted whether the content is password-protected
  * @param content the decoded bytes
  */
 public record PemBlock(String type, boolean encrypted, Bytes content) {
 
-  /** The type of a block with a certificate. */
+  /** The type of a block that contains a certificate. */
   public static final String CERTIFICATE = "CERTIFICATE";
 
   private static final int MAX_MALFORMED = 8;
@@ -32,24 +32,24 @@ public record PemBlock(String type, boolean encrypted, Bytes content) {
   private static final Base64.Encoder LINES =
       Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
 
-  /** A block with {@code content}, which was decoded from {@code body}. */
+  /** Creates a block whose {@code content} was decoded from {@code body}. */
   PemBlock(String type, String body, Bytes content) {
     this(type, type.startsWith("ENCRYPTED ") || body.contains("4,ENCRYPTED"), content);
   }
 
   /**
-   * Finds the first block in {@code text}. Text before it, CRLF line ends, header lines and a
-   * missing final line break are permitted. Malformed blocks are skipped; the search ends after
-   * eight of them.
+   * Finds the first block in {@code text}. Leading text, CRLF line endings, header lines and a
+   * missing final line break are allowed. Malformed blocks are skipped, but the search gives up
+   * after eight of them.
    *
-   * <p>The text is read once: a block extends from the last BEGIN line to the first END line after
-   * it.
+   * <p>The text is scanned only once. A block extends from the most recent BEGIN line to the first
+   * END line after it.
    */
   public static Optional<PemBlock> first(Bytes text) {
     return first(text, true);
   }
 
-  /** Finds the first block in {@code text}; empty if anything follows its END line. */
+  /** Finds the first block in {@code text}, or returns empty if anything follows its END line. */
   public static Optional<PemBlock> only(Bytes text) {
     return first(text, false);
   }
@@ -106,7 +106,7 @@ public record PemBlock(String type, boolean encrypted, Bytes content) {
     return lineBreak < 0 ? all.length() : lineBreak + 1;
   }
 
-  /** Decodes what is between a BEGIN and an END line; empty if it is not base64. */
+  /** Decodes the text between a BEGIN and an END line, or returns empty if it is not base64. */
   static Optional<Bytes> decode(String body) {
     return decode(digits(body));
   }
@@ -120,7 +120,10 @@ public record PemBlock(String type, boolean encrypted, Bytes content) {
     }
   }
 
-  /** The body without white space and header lines, such as {@code Proc-Type: 4,ENCRYPTED}. */
+  /**
+   * Returns the body without whitespace and without header lines such as {@code Proc-Type:
+   * 4,ENCRYPTED}.
+   */
   private static ByteBuffer digits(String body) {
     ByteBuffer digits = ByteBuffer.allocate(body.length());
     int lineStart = 0;
@@ -140,12 +143,15 @@ public record PemBlock(String type, boolean encrypted, Bytes content) {
     return digits.flip();
   }
 
-  /** Whether it is a private key in any format. */
+  /** Returns whether this block is a private key in any format. */
   public boolean isPrivateKey() {
     return type.endsWith("PRIVATE KEY");
   }
 
-  /** Encodes a block as Fabric does: lines of 64 characters, LF, and a final line break. */
+  /**
+   * Encodes a block the way Fabric does, with 64-character lines, LF line endings and a final line
+   * break.
+   */
   public static Bytes encode(String type, byte[] content) {
     String body = LINES.encodeToString(content);
     return Bytes.utf8(BEGIN + type + DASHES + "\n" + body + "\n" + END + type + DASHES + "\n");

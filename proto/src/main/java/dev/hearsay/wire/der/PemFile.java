@@ -17,12 +17,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads keys and certificates from files, as tools write them and people save them: in PEM with any
- * line breaks, between other blocks and text, in UTF-8 or UTF-16, or in DER.
+ * A lenient reader for key and certificate files, in the many forms in which tools and people save
+ * them. It accepts DER, and PEM in UTF-8 or UTF-16 with any line endings, surrounded by other
+ * blocks or text.
  */
 public final class PemFile {
 
-  /** More than a usable file has. */
+  /** Larger than any usable file. */
   private static final int MAX_BYTES = 16 << 20;
 
   private static final int MAX_BLOCKS = 10_000;
@@ -30,7 +31,7 @@ public final class PemFile {
 
   private PemFile() {}
 
-  /** The content of a file, up to 16 MiB; empty if it cannot be read. */
+  /** Returns up to 16 MiB of a file's content, or empty bytes if the file cannot be read. */
   public static Bytes read(Path file) {
     try (InputStream content = Files.newInputStream(file)) {
       return Bytes.wrap(content.readNBytes(MAX_BYTES));
@@ -40,9 +41,9 @@ public final class PemFile {
   }
 
   /**
-   * All blocks of a file, in order. A damaged block has no content. A file in DER is one block with
-   * an empty type. A file with more than {@value #MAX_BLOCKS} blocks or {@value #MAX_DAMAGED}
-   * damaged blocks has none.
+   * Returns all blocks in a file, in order. A damaged block has empty content, and a DER file
+   * yields one block with an empty type. The result is empty if the file has more than {@value
+   * #MAX_BLOCKS} blocks or more than {@value #MAX_DAMAGED} damaged blocks.
    */
   public static List<PemBlock> blocks(Bytes file) {
     String text = text(file);
@@ -66,7 +67,10 @@ public final class PemFile {
         : List.copyOf(blocks);
   }
 
-  /** The block whose BEGIN is before {@code text}; empty if its END is missing. */
+  /**
+   * Parses a block from the {@code text} that follows its BEGIN marker, or returns empty if the END
+   * line is missing.
+   */
   private static Optional<PemBlock> block(String text) {
     int typeEnd = text.indexOf(PemBlock.DASHES);
     if (typeEnd < 0) {
@@ -93,13 +97,13 @@ public final class PemFile {
     return !file.isEmpty() && file.at(0) == Der.SEQUENCE;
   }
 
-  /** Whether a file seems to hold a key, a certificate or a list, even if that is damaged. */
+  /** Returns whether a file appears to contain a key, certificate or CRL, even a damaged one. */
   public static boolean isPemOrDer(Bytes file) {
     return isDer(file) || text(file).contains(PemBlock.BEGIN);
   }
 
   /**
-   * The certificates in a file, for TLS. Other blocks, such as keys, are skipped.
+   * Returns the certificates in a file, for use with TLS. Other blocks, such as keys, are skipped.
    *
    * @throws CertificateException if a certificate is damaged or exceeds its {@link DerLimit}
    */
@@ -116,7 +120,7 @@ public final class PemFile {
   }
 
   private static List<X509Certificate> parse(Bytes der) throws CertificateException {
-    // The JDK would search other data for more PEM blocks, which the limit has not seen.
+    // The JDK would search non-DER data for more PEM blocks, which would bypass the limit.
     if (!isDer(der)) {
       throw new CertificateException("empty, not base64, or not DER");
     }

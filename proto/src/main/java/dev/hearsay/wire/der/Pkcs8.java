@@ -7,21 +7,23 @@ import java.security.spec.InvalidKeySpecException;
 import java.util.List;
 
 /**
- * PKCS #8, the only format in which Java reads private keys. It names the algorithm beside the key.
- * The older formats PKCS #1 (RSA) and SEC 1 (EC) are the key alone.
+ * A converter to PKCS #8, the only private key format that Java reads. PKCS #8 stores the algorithm
+ * along with the key, whereas the older PKCS #1 (RSA) and SEC 1 (EC) formats contain only the key.
  */
 public final class Pkcs8 {
 
-  /** An RSA key of 16,384 bits has 9 KB. */
+  /** A generous limit: a 16,384-bit RSA key takes 9 KB. */
   private static final int MAX_BYTES = 32 << 10;
 
   private Pkcs8() {}
 
   /**
-   * Converts a private key of any of these formats.
+   * Converts a private key in any of these formats to PKCS #8.
    *
-   * @param key the key in DER, whatever its PEM block is called; stays as it is if it is malformed
-   * @param certified the encoded public key in its certificate, which has the same algorithm
+   * @param key the DER-encoded key, regardless of its PEM label; a malformed key is returned
+   *     unchanged
+   * @param certified the encoded public key from the key's certificate, which supplies the
+   *     algorithm
    * @throws InvalidKeySpecException if the key is larger than 32 KiB or exceeds its {@link
    *     DerLimit}
    */

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Keys and certificates, as files and messages contain them.
+ * The encodings of keys and certificates in files and messages.
  *
  * <ul>
- *   <li>{@link dev.hearsay.wire.der.Der} is the binary format, also of block headers.
+ *   <li>{@link dev.hearsay.wire.der.Der} handles the binary format, which is also used for block
+ *       headers.
  *   <li>{@link dev.hearsay.wire.der.DerLimit} keeps expensive ASN.1 data away from libraries.
- *   <li>{@link dev.hearsay.wire.der.PemBlock} is DER as text. It is read as Fabric does where peers
- *       must agree: in identities, and in certificates that say whom a node trusts.
- *   <li>{@link dev.hearsay.wire.der.PemFile} reads all other files, in any form that people save.
+ *   <li>{@link dev.hearsay.wire.der.PemBlock} handles the text format. It parses PEM the way Fabric
+ *       does, for data on which peers must agree: identities and the certificates that define whom
+ *       a node trusts.
+ *   <li>{@link dev.hearsay.wire.der.PemFile} reads all other files, in any common form.
  *   <li>{@link dev.hearsay.wire.der.Pkcs8} converts private keys to the format that Java reads.
  * </ul>
  */

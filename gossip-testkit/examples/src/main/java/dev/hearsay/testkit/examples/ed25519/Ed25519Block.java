@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A block of Fabric, as far as it must be known to verify it.
+ * The parts of a Fabric block that are needed to verify it.
  *
- * @param number its number, unsigned
- * @param channel the channel of its first transaction; empty if the block has no data
- * @param link its hash and that of the previous block
- * @param hasValidData whether its header has the hash of its transactions
- * @param signatures those of the orderers
+ * @param number the block number (unsigned)
+ * @param channel the channel of the first transaction, or empty if the block has no data
+ * @param link the hashes of this block and the previous block
+ * @param hasValidData whether the data hash in the header matches the transactions
+ * @param signatures the orderers' signatures
  */
 record Ed25519Block(
     long number, Bytes channel, BlockLink link, boolean hasValidData, List<SignedData> signatures) {
@@ -30,13 +30,13 @@ record Ed25519Block(
   private static final int DER_INTEGER = 0x02;
   private static final int DER_OCTET_STRING = 0x04;
 
-  /** Fabric's limit of consenters is lower. */
+  /** Higher than Fabric's limit on the number of consenters. */
   private static final int MAX_SIGNATURES = 256;
 
   /** Every signature covers a copy of this metadata. Orderers write less than a kilobyte. */
   private static final int MAX_SIGNED_METADATA_BYTES = 8 << 10;
 
-  /** Decodes a block, with or without its data; empty if the bytes are not a block. */
+  /** Decodes a block with or without its data, or returns empty if the bytes are not a block. */
   static Optional<Ed25519Block> parse(Bytes serialized) {
     try {
       Fields block = Fields.of(serialized);
@@ -111,7 +111,7 @@ record Ed25519Block(
     return concat(List.of(Bytes.wrap(new byte[] {(byte) tag, (byte) content.length()}), content));
   }
 
-  /** Whether this is block {@code expected} of {@code name}. */
+  /** Returns whether this is block number {@code expected} of the channel {@code name}. */
   boolean isFor(ChannelId name, long expected) {
     return number == expected && channel.equals(name.name());
   }

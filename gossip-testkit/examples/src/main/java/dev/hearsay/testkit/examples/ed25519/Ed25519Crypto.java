@@ -29,11 +29,11 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The cryptography of one node: validates identities, signatures and blocks, and signs with the key
- * of the node.
+ * The cryptography of one node. It validates identities, signatures and blocks, and signs with the
+ * node's key.
  *
- * <p>It trusts the organizations in its settings and those in the newest configuration of each
- * channel. Thread-safe.
+ * <p>It trusts the organizations in its settings and in the latest configuration of each channel.
+ * Thread-safe.
  */
 public final class Ed25519Crypto
     implements MessageCryptoService, SecurityAdvisor, ChannelConfigurations {
@@ -52,17 +52,20 @@ public final class Ed25519Crypto
   }
 
   /**
-   * Reads and checks all files that the settings name.
+   * Loads and validates all files specified in the settings.
    *
-   * @param now the certificate of the node must not have expired at this time
-   * @throws UnusableMaterialException if a file cannot be used, or the node's own organization did
-   *     not issue its certificate
+   * @param now the current time, used to check that the node's certificate has not expired
+   * @throws UnusableMaterialException if a file cannot be used, or if the node's certificate was
+   *     not issued by its own organization
    */
   public static Ed25519Crypto open(Ed25519Settings settings, Instant now) {
     return open(settings, settings.mspFolder().resolve("keystore"), now);
   }
 
-  /** Like {@link #open(Ed25519Settings, Instant)}, with the private key in another folder. */
+  /**
+   * Works like {@link #open(Ed25519Settings, Instant)}, but reads the private key from the given
+   * directory.
+   */
   static Ed25519Crypto open(Ed25519Settings settings, Path keystore, Instant now) {
     Map<OrgId, Ed25519Msp> msps = new TreeMap<>();
     for (TrustedFolder trusted : settings.trusted()) {
@@ -102,8 +105,8 @@ public final class Ed25519Crypto
   }
 
   /**
-   * An organization may have a different MSP in each channel. An identity is valid if one of them
-   * accepts it and none has revoked it.
+   * Validates an identity. An organization may have a different MSP in each channel, so the
+   * identity is valid if one of them accepts it and none has revoked it.
    */
   private IdentityVerdict validate(Ed25519Identity identity) {
     IdentityVerdict result =
@@ -133,7 +136,7 @@ public final class Ed25519Crypto
         && reason == Rejection.REVOKED_IDENTITY;
   }
 
-  /** {@inheritDoc} A revoked identity still has its organization. */
+  /** {@inheritDoc} The organization is returned even for a revoked identity. */
   @Override
   public Optional<OrgId> orgOf(PeerIdentity identity) {
     IdentityVerdict verdict = validate(identity);
@@ -149,7 +152,10 @@ public final class Ed25519Crypto
     return signer.sign(message);
   }
 
-  /** {@inheritDoc} Validates the author again, who may have been revoked in the meantime. */
+  /**
+   * {@inheritDoc} The author is validated again, because its certificate may have been revoked in
+   * the meantime.
+   */
   @Override
   public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {
     return Ed25519Identity.parse(author.identity())
@@ -256,10 +262,10 @@ public final class Ed25519Crypto
     return Optional.ofNullable(channels.get(channel));
   }
 
-  /** An earlier configuration, which verifies the blocks up to {@code last}. */
+  /** An earlier configuration, used to verify the blocks up to {@code last}. */
   private record Past(Channel channel, long last) {}
 
-  /** The organizations and rules of one configuration of a channel. */
+  /** The organizations and rules of one channel configuration. */
   private record Channel(Map<OrgId, Ed25519Msp> msps, ChannelRules rules) {
 
     static Channel of(ChannelConfig config) {
@@ -282,7 +288,9 @@ public final class Ed25519Crypto
       return author.count() == 1 && rules.mayRead(author);
     }
 
-    /** The member with this identity; empty if the identity is not valid in this channel. */
+    /**
+     * Returns the member with this identity, or empty if the identity is not valid in this channel.
+     */
     Optional<Member> member(PeerIdentity serialized) {
       return Ed25519Identity.parse(serialized)
           .flatMap(identity ->
@@ -291,7 +299,7 @@ public final class Ed25519Crypto
                   .map(msp -> new Member(identity, msp.rolesOf(identity))));
     }
 
-    /** The valid members with correct signatures, each once. */
+    /** Returns the distinct valid members whose signatures are correct. */
     Members signers(List<SignedData> signatures) {
       return new Members(
           signatures.stream()
@@ -307,7 +315,7 @@ public final class Ed25519Crypto
 
   private record Member(Ed25519Identity identity, Set<Principal.Role> roles) {}
 
-  /** Members in the form that policies evaluate. */
+  /** A list of members in the form needed for policy evaluation. */
   private record Members(List<Member> members) implements Signers {
 
     @Override

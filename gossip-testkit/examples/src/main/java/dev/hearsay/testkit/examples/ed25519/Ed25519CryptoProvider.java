@@ -5,7 +5,7 @@ import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.CryptoAdapter;
 import dev.hearsay.domain.provider.CryptoProvider;
 
-/** Makes {@link Ed25519Crypto} known to the program as {@code jdk-ed25519}. */
+/** The plugin that registers {@link Ed25519Crypto} under the name {@code jdk-ed25519}. */
 public final class Ed25519CryptoProvider implements CryptoProvider {
 
   @Override

@@ -17,15 +17,15 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * An identity that is decoded but not validated: a certificate and the organization that claims to
- * have issued it.
+ * An identity that has been decoded but not validated. It consists of a certificate and the
+ * organization that supposedly issued it.
  *
- * <p>Its serialized form is Fabric's {@code SerializedIdentity}: the name of the organization, and
- * the certificate in PEM.
+ * <p>The serialized form is Fabric's {@code SerializedIdentity}, which holds the organization's
+ * name and the PEM-encoded certificate.
  *
  * @param org the organization
  * @param certificate the certificate
- * @param pem the certificate in PEM
+ * @param pem the PEM-encoded certificate
  * @param serialized the serialized form
  */
 record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerIdentity serialized) {
@@ -34,10 +34,10 @@ record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerId
 
   private static final byte[] LINE_END = {'\n'};
 
-  /** The DER header of a sequence whose length has two bytes, which follow. */
+  /** The DER header of a sequence, to be followed by a two-byte length. */
   private static final byte[] SEQUENCE_HEADER = HexFormat.of().parseHex("3082");
 
-  /** The algorithm Ed25519, and the header of a signature of 64 bytes. */
+  /** The Ed25519 algorithm identifier, followed by the header of a 64-byte signature. */
   private static final byte[] SIGNATURE_HEADER = HexFormat.of().parseHex("300506032b6570034100");
 
   /** Creates the identity of the certificate's holder. */
@@ -50,7 +50,7 @@ record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerId
   }
 
   /**
-   * Encodes a certificate from the part that its issuer signed. The other bytes of a certificate
+   * Re-encodes a certificate from the part that its issuer signed. The other bytes of a certificate
    * can be changed without breaking the signature, which would give its holder several PKI-IDs.
    */
   private static byte[] canonicalDer(X509Certificate certificate) {
@@ -70,7 +70,10 @@ record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerId
     }
   }
 
-  /** Decodes an identity; empty if the bytes are not the only serialized form of one. */
+  /**
+   * Decodes an identity, or returns empty if the bytes are not an identity in its canonical
+   * serialized form.
+   */
   static Optional<Ed25519Identity> parse(PeerIdentity serialized) {
     Bytes bytes = serialized.serialized();
     if (bytes.length() > MAX_BYTES) {
@@ -86,17 +89,20 @@ record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerId
     }
   }
 
-  /** The SHA-256 hash of the organization's name and the certificate in PEM, as in Fabric. */
+  /**
+   * Returns the PKI-ID. As in Fabric, it is the SHA-256 hash of the organization's name and the
+   * PEM-encoded certificate.
+   */
   PkiId pkiId() {
     return new PkiId(Ed25519Signatures.sha256(Bytes.utf8(org.mspId()), pem));
   }
 
-  /** Whether {@code signature} over {@code message} was made with the key of the certificate. */
+  /** Returns whether {@code signature} over {@code message} was made with the certificate's key. */
   boolean hasSigned(Bytes message, Bytes signature) {
     return Ed25519Signatures.verify(certificate.getPublicKey(), signature, message);
   }
 
-  /** The identity for the domain. The caller must have validated it. */
+  /** Converts this identity to the domain type. The caller must have validated it. */
   ValidatedIdentity validated() {
     return new ValidatedIdentity(pkiId(), serialized, org, certificate.getNotAfter().toInstant());
   }

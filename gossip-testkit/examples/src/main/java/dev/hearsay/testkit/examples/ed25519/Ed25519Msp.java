@@ -29,15 +29,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The MSP of one organization: decides which identities are its members. Thread-safe.
+ * The MSP of one organization, which decides whether an identity is a member. Thread-safe.
  *
- * <p>It consists of the root certificates of the organization, and revocation lists that they
- * signed. A channel configuration has them in Fabric's {@code MSPConfig}. In a folder they are the
- * files in {@code cacerts} and {@code crls}.
+ * <p>An MSP consists of the organization's root certificates and the CRLs that those roots signed.
+ * In a channel configuration, they are stored in Fabric's {@code MSPConfig}. In an MSP directory,
+ * they are the files in {@code cacerts} and {@code crls}.
  */
 final class Ed25519Msp {
 
-  /** The cache of valid identities is cleared when it has this size. */
+  /** The cache of valid identities is cleared when it reaches this size. */
   private static final int MAX_CACHED = 1024;
 
   private final OrgId org;
@@ -49,8 +49,8 @@ final class Ed25519Msp {
   /**
    * Reads an MSP.
    *
-   * @throws UnusableMaterialException if there is no root certificate, if one has no Ed25519 key,
-   *     or if no root signed a revocation list
+   * @throws UnusableMaterialException if there is no root certificate, a root does not have an
+   *     Ed25519 key, or a CRL was not signed by any root
    */
   private Ed25519Msp(OrgId org, Stream<Bytes> files, Ed25519Roles roles) {
     this.org = org;
@@ -89,13 +89,13 @@ final class Ed25519Msp {
         list.verify(root.getTrustedCert().getPublicKey(), Ed25519Signatures.provider());
         return true;
       } catch (GeneralSecurityException e) {
-        // another root may have signed it
+        // Another root may have signed it.
       }
     }
     return false;
   }
 
-  /** The MSP of an organization in a channel configuration. */
+  /** Returns the MSP of an organization in a channel configuration. */
   static Ed25519Msp of(Organization organization) {
     try {
       Fields msp = Fields.of(organization.msp()).message(2);
@@ -107,7 +107,7 @@ final class Ed25519Msp {
     }
   }
 
-  /** The MSP in the folder of an organization or of one of its nodes. */
+  /** Reads the MSP from the directory of an organization or of one of its nodes. */
   static Ed25519Msp read(Path mspFolder, OrgId org) {
     return new Ed25519Msp(
         org,
@@ -117,12 +117,12 @@ final class Ed25519Msp {
         Ed25519Roles.NONE);
   }
 
-  /** The roles of a valid member. Only the MSPs of a channel assign roles other than member. */
+  /** Returns the roles of a valid member. Only a channel's MSPs assign roles other than member. */
   Set<Role> rolesOf(Ed25519Identity member) {
     return roles.rolesOf(member.certificate());
   }
 
-  /** Whether a root issued the certificate of the identity and has not revoked it. */
+  /** Checks that a root issued the identity's certificate and has not revoked it. */
   IdentityVerdict validate(Ed25519Identity identity) {
     IdentityVerdict cached = validIdentities.get(identity.serialized());
     if (cached != null) {
@@ -159,7 +159,10 @@ final class Ed25519Msp {
     return new IdentityVerdict.Refused(Rejection.INVALID_IDENTITY, detail);
   }
 
-  /** Validates at the start of the certificate's validity, since the port ignores expiry. */
+  /**
+   * Returns whether a root issued the certificate. The check uses the start of the validity period
+   * as the date, because the port ignores expiration.
+   */
   private boolean isIssuedByRoot(X509Certificate certificate) {
     try {
       PKIXParameters parameters = new PKIXParameters(roots);

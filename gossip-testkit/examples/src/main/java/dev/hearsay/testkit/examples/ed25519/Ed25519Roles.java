@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Assigns roles to the members of one organization. Its MSP lists administrators, or maps
+ * The rules that assign roles to an organization's members. An MSP lists administrators, maps
  * organizational units to roles (Fabric's NodeOUs), or does both. Immutable.
  */
 final class Ed25519Roles {
 
-  /** For an MSP that is never used to evaluate a policy. */
+  /** The rules for an MSP that is never used to evaluate a policy. */
   static final Ed25519Roles NONE = new Ed25519Roles(List.of(), List.of());
 
   /** The roles in the order of fields 2 to 5 of {@code FabricNodeOUs}. */
@@ -32,7 +32,7 @@ final class Ed25519Roles {
   /**
    * An organizational unit that grants a role.
    *
-   * @param issuers the CAs that may grant it; empty if all may
+   * @param issuers the CAs that may grant the role, or an empty list if any CA may
    */
   private record NodeOu(Role role, String unit, List<X509Certificate> issuers) {
 
@@ -68,7 +68,8 @@ final class Ed25519Roles {
   }
 
   /**
-   * The roles of a valid member. A certificate with the units of several roles gets none of them.
+   * Returns the roles of a valid member. A certificate that has the units of several roles gets
+   * none of those roles.
    */
   Set<Role> rolesOf(X509Certificate member) {
     Set<Role> roles = EnumSet.of(Role.MEMBER);
@@ -92,8 +93,8 @@ final class Ed25519Roles {
   }
 
   /**
-   * The OU attributes of the subject. Its name follows RFC 2253, where a backslash escapes the next
-   * character.
+   * Returns the subject's OU attributes. The subject name follows RFC 2253, in which a backslash
+   * escapes the next character.
    */
   private static List<String> unitsOf(X509Certificate certificate) {
     Principal subject = certificate.getSubjectX500Principal();

@@ -14,14 +14,14 @@ import java.security.interfaces.EdECPublicKey;
 import java.security.spec.NamedParameterSpec;
 import java.util.stream.Stream;
 
-/** Ed25519 signatures and SHA-256 hashes of the JDK. */
+/** Helpers for the JDK's Ed25519 signatures and SHA-256 hashes. */
 final class Ed25519Signatures {
 
   private static final String ALGORITHM = "Ed25519";
 
   private Ed25519Signatures() {}
 
-  /** The provider of the JDK, even if another one is preferred in this process. */
+  /** Returns the JDK's own provider, even if this process prefers another provider. */
   static Provider provider() {
     return Security.getProvider("SunEC");
   }
@@ -49,12 +49,12 @@ final class Ed25519Signatures {
     }
   }
 
-  /** The hash of all parts together. */
+  /** Returns the hash of the concatenated parts. */
   static Bytes sha256(Bytes... parts) {
     return sha256(Stream.of(parts));
   }
 
-  /** The hash of all parts together. */
+  /** Returns the hash of the concatenated parts. */
   static Bytes sha256(Stream<Bytes> parts) {
     MessageDigest digest = Sha256.digest();
     Bytes.Window<Integer> update =

@@ -13,17 +13,17 @@ import java.security.PrivateKey;
 import java.time.Instant;
 
 /**
- * The identity of a node or an orderer with its private key.
+ * The identity of a node or orderer, with its private key.
  *
  * @param identity the identity
- * @param key the private key of its certificate
+ * @param key the private key for the identity's certificate
  */
 record Ed25519SigningIdentity(Ed25519Identity identity, PrivateKey key) {
 
   /**
-   * Reads the certificate in the folder {@code signcerts} of an MSP, and its key.
+   * Reads the certificate from an MSP's {@code signcerts} directory, along with its key.
    *
-   * @param now the certificate must not have expired at this time
+   * @param now the current time, used to check that the certificate has not expired
    * @throws UnusableMaterialException if a file cannot be used
    */
   static Ed25519SigningIdentity read(Path mspFolder, Path keystore, OrgId org, Instant now) {

@@ -6,11 +6,11 @@ import java.io.ByteArrayOutputStream;
 import java.util.stream.Stream;
 
 /**
- * The fields of a message in the format of Protocol Buffers, by their numbers: enough of it to read
- * Fabric's identities, organizations and blocks without a library.
+ * The fields of a Protocol Buffers message, accessed by number. This class implements just enough
+ * of the format to read Fabric's identities, organizations and blocks without a library.
  *
- * <p>Fields of a fixed size are rejected. Each lookup reads the message again, so the memory in use
- * does not depend on the number of fields.
+ * <p>Fixed-size fields are rejected. Each lookup rescans the message, so memory use does not depend
+ * on the number of fields.
  */
 final class Fields {
   private static final int VARINT = 0;
@@ -24,9 +24,9 @@ final class Fields {
   }
 
   /**
-   * Reads a message. The bytes in its fields are windows on it.
+   * Reads a message. The byte values of its fields are views of the message.
    *
-   * @throws MalformedMessageException if it is malformed
+   * @throws MalformedMessageException if the message is malformed
    */
   static Fields of(Bytes message) throws MalformedMessageException {
     for (Cursor cursor = new Cursor(message); cursor.hasNext(); ) {
@@ -35,7 +35,7 @@ final class Fields {
     return new Fields(message);
   }
 
-  /** The bytes are not a message in this format. */
+  /** Thrown when the bytes are not a valid message. */
   static final class MalformedMessageException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -44,13 +44,13 @@ final class Fields {
     }
   }
 
-  /** Moves through the fields of a message without allocating memory. */
+  /** A cursor that moves through a message's fields without allocating memory. */
   private static final class Cursor {
     private final Bytes message;
     private int position;
     private long tag;
 
-    /** The number in the current field, or the length of its bytes. */
+    /** The current field's numeric value, or the length of its bytes. */
     private long value;
 
     Cursor(Bytes message) {
@@ -74,7 +74,10 @@ final class Fields {
       }
     }
 
-    /** Moves to the next occurrence of a field in a well-formed message; false if there is none. */
+    /**
+     * Moves to the next occurrence of a field in a well-formed message. Returns false if there is
+     * none.
+     */
     boolean find(int field, int type) {
       try {
         while (hasNext()) {
@@ -106,7 +109,7 @@ final class Fields {
     }
   }
 
-  /** A number; 0 if it is absent. The last one counts. */
+  /** Returns a numeric field, or 0 if it is absent. The last occurrence wins. */
   long number(int field) {
     long last = 0;
     for (Cursor cursor = new Cursor(message); cursor.find(field, VARINT); ) {
@@ -115,7 +118,9 @@ final class Fields {
     return last;
   }
 
-  /** A text or a message; empty if it is absent. The last one counts. */
+  /**
+   * Returns a string or message field, or empty bytes if it is absent. The last occurrence wins.
+   */
   Bytes bytes(int field) {
     int end = 0;
     int length = 0;
@@ -126,22 +131,22 @@ final class Fields {
     return message.slice(end - length, length);
   }
 
-  /** All texts or messages of a repeated field, which are read as the stream is consumed. */
+  /** Returns a lazy stream of all strings or messages in a repeated field. */
   Stream<Bytes> all(int field) {
     Cursor cursor = new Cursor(message);
     return Stream.iterate(cursor, at -> at.find(field, BYTES), at -> at).map(Cursor::bytes);
   }
 
   /**
-   * The fields of a message in this one.
+   * Returns the fields of a nested message.
    *
-   * @throws MalformedMessageException if it is malformed
+   * @throws MalformedMessageException if the nested message is malformed
    */
   Fields message(int field) throws MalformedMessageException {
     return of(bytes(field));
   }
 
-  /** Writes a message with the fields 1, 2 and so on, which are texts or messages. */
+  /** Writes a message that has the given strings or messages as fields 1, 2 and so on. */
   static Bytes write(Bytes... values) {
     ByteArrayOutputStream written = new ByteArrayOutputStream();
     for (int i = 0; i < values.length; i++) {

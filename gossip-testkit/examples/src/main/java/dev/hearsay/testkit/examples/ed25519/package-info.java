@@ -1,23 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * An example of another crypto adapter: identities and signatures with Ed25519 keys and nothing but
- * the JDK. Begin with {@link dev.hearsay.testkit.examples.ed25519.Ed25519Crypto}, which implements
- * all three crypto ports.
+ * An example of an alternative crypto adapter, which implements Ed25519 identities and signatures
+ * using only the JDK. Start with {@link dev.hearsay.testkit.examples.ed25519.Ed25519Crypto}, which
+ * implements all three crypto ports.
  *
- * <p>The rules are simpler than those of Fabric's membership service providers (MSPs):
+ * <p>Its rules are simpler than the rules of Fabric's membership service providers (MSPs):
  *
  * <ul>
- *   <li>An organization has root certificates with Ed25519 keys and revocation lists, but no
- *       intermediate certificates.
- *   <li>Its members are the holders of certificates that a root issued and did not revoke.
- *   <li>Roles come from the channel's configuration: its listed administrators and its NodeOUs.
- *       Policies that require any other organizational unit are never satisfied.
+ *   <li>An organization has Ed25519 root certificates and CRLs, but no intermediate certificates.
+ *   <li>Its members are the holders of certificates that a root has issued and not revoked.
+ *   <li>Roles come from the administrators and NodeOUs in the channel configuration. Policies that
+ *       require any other organizational unit are never satisfied.
  * </ul>
  *
- * <p>The files are those that {@code hearsay crypto generate --algorithm ed25519} writes.
- * Identities, organizations and blocks have Fabric's formats, which {@link
- * dev.hearsay.testkit.examples.ed25519.Fields} reads.
+ * <p>The adapter reads the files that {@code hearsay crypto generate --algorithm ed25519} writes.
+ * Identities, organizations and blocks use Fabric's formats, which {@link
+ * dev.hearsay.testkit.examples.ed25519.Fields} parses.
  */
 @NullMarked
 package dev.hearsay.testkit.examples.ed25519;

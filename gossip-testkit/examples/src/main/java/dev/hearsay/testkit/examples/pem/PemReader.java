@@ -25,8 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads PEM text and files with the classes of the JDK. All methods throw {@link
- * UnusableMaterialException} if something cannot be read.
+ * A reader for PEM text and files that uses only JDK classes. All methods throw {@link
+ * UnusableMaterialException} if the input cannot be read.
  */
 public final class PemReader {
 
@@ -37,17 +37,17 @@ public final class PemReader {
   /**
    * A private key and its certificate.
    *
-   * @param chain the certificate of the key, then those between it and a root certificate
+   * @param chain the key's certificate, followed by any intermediate certificates
    * @param key the private key
    */
   public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
 
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the list. */
     public CertifiedKey {
       chain = List.copyOf(chain);
     }
 
-    /** The certificate of the key. */
+    /** Returns the key's certificate. */
     public X509Certificate certificate() {
       return chain.getFirst();
     }
@@ -58,8 +58,8 @@ public final class PemReader {
   // ---- text ------------------------------------------------------------------------------------
 
   /**
-   * Reads all certificates of a text, at least one, and ignores other PEM blocks. A single
-   * certificate in DER is accepted as well.
+   * Reads all certificates in PEM text, which must contain at least one. Other PEM blocks are
+   * ignored. A single DER-encoded certificate is also accepted.
    */
   public static List<X509Certificate> certificates(Bytes pem) {
     List<byte[]> blocks = blocks(pem, "CERTIFICATE");
@@ -68,19 +68,19 @@ public final class PemReader {
         : blocks.stream().map(PemReader::certificate).toList();
   }
 
-  /** Reads a certificate in DER. */
+  /** Reads a DER-encoded certificate. */
   public static X509Certificate certificate(byte[] der) {
     try {
       return (X509Certificate)
           CertificateFactory.getInstance("X.509")
               .generateCertificate(new ByteArrayInputStream(der));
     } catch (GeneralSecurityException | RuntimeException e) {
-      // the JDK throws unchecked exceptions for some malformed keys
+      // The JDK throws unchecked exceptions for some malformed keys.
       throw new UnusableMaterialException("not a certificate", e);
     }
   }
 
-  /** Reads all revocation lists of a text and ignores other PEM blocks. */
+  /** Reads all CRLs in PEM text, ignoring other PEM blocks. */
   public static List<X509CRL> revocationLists(Bytes pem) {
     return blocks(pem, "X509 CRL").stream().map(PemReader::revocationList).toList();
   }
@@ -132,7 +132,7 @@ public final class PemReader {
     }
   }
 
-  /** Reads all certificates of a file, at least one. */
+  /** Reads all certificates in a file, which must contain at least one. */
   public static List<X509Certificate> certificates(Path file) {
     Bytes pem = read(file);
     try {
@@ -143,7 +143,7 @@ public final class PemReader {
     }
   }
 
-  /** Reads a certificate and its unencrypted private key in PKCS #8. */
+  /** Reads a certificate and its unencrypted PKCS #8 private key. */
   public static CertifiedKey certifiedKey(Path certificateFile, Path keyFile) {
     List<X509Certificate> chain = certificates(certificateFile);
     PublicKey publicKey = chain.getFirst().getPublicKey();
@@ -189,7 +189,10 @@ public final class PemReader {
     }
   }
 
-  /** Lists the files of a folder by name; there are none if the folder does not exist. */
+  /**
+   * Lists the files in a directory, sorted by name. Returns an empty list if the directory does not
+   * exist.
+   */
   public static List<Path> filesIn(Path folder) {
     if (!Files.isDirectory(folder)) {
       return List.of();
@@ -201,7 +204,7 @@ public final class PemReader {
     }
   }
 
-  /** Returns the only file of a folder. */
+  /** Returns the only file in a directory. */
   public static Path onlyFileIn(Path folder) {
     List<Path> files = filesIn(folder);
     if (files.size() != 1) {

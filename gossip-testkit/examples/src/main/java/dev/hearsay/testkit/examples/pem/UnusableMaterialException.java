@@ -2,8 +2,8 @@
 package dev.hearsay.testkit.examples.pem;
 
 /**
- * A certificate, revocation list or key cannot be used. The message is one line; it names the file
- * if there is one, and what to do.
+ * Thrown when a certificate, CRL or key cannot be used. The one-line message identifies the file,
+ * if there is one, and suggests a fix.
  */
 public final class UnusableMaterialException extends IllegalArgumentException {
 
@@ -14,7 +14,7 @@ public final class UnusableMaterialException extends IllegalArgumentException {
     super(message);
   }
 
-  /** Creates an exception with the error of the JDK as its cause. */
+  /** Creates an exception caused by a JDK error. */
   public UnusableMaterialException(String message, Throwable cause) {
     super(message, cause);
   }

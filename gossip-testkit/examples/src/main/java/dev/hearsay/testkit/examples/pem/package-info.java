@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Reads certificates, revocation lists and private keys for the example adapters. */
+/** Utilities that read certificates, CRLs and private keys for the example adapters. */
 @InternalApi
 @NullMarked
 package dev.hearsay.testkit.examples.pem;

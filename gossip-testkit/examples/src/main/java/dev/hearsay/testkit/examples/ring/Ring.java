@@ -13,12 +13,13 @@ import dev.hearsay.domain.routing.PeerMessage;
 import java.util.List;
 
 /**
- * Each node sends each new block to the member with the next higher PKI-ID, and the last one to the
- * first. So each gets one copy, but the last one after as many hops as there are nodes, and a dead
- * member cuts off all that are behind it until they pull.
+ * A strategy in which each node sends each new block to the member with the next higher PKI-ID,
+ * wrapping around from the highest to the lowest. Every node receives exactly one copy, but a block
+ * takes as many hops as there are nodes to reach the last one. A dead member also cuts off all
+ * nodes after it until they pull the block.
  *
- * @param self the node
- * @param batching how blocks are collected
+ * @param self the PKI-ID of the local node
+ * @param batching how blocks are batched
  */
 public record Ring(PkiId self, EmitterSettings batching) implements DisseminationStrategy {
 

@@ -5,7 +5,7 @@ import dev.hearsay.domain.routing.DisseminationStrategy;
 import dev.hearsay.domain.routing.PushingNode;
 import dev.hearsay.domain.routing.StrategyProvider;
 
-/** Makes {@link Ring} known to the program as {@code ring}. */
+/** The plugin that registers {@link Ring} under the name {@code ring}. */
 public final class RingProvider implements StrategyProvider {
 
   @Override

@@ -20,11 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Sends and receives frames on a TLS connection. One thread may send while another one receives.
+ * A stream of frames on a TLS connection. One thread may send while another receives.
  *
- * <p>A frame is its type in one byte, the length of its body in four bytes, and the body: the
- * encoded envelope of a message, the number of a request in four bytes, or the reason of an abort
- * in UTF-8.
+ * <p>A frame consists of a one-byte type, a four-byte body length and the body. The body is the
+ * encoded envelope for a message, a four-byte count for a request, or a UTF-8 reason for an abort.
  */
 final class FrameStream {
 
@@ -49,7 +48,7 @@ final class FrameStream {
     this.out = new DataOutputStream(new BufferedOutputStream(out));
   }
 
-  /** The certificates and the address of the connection. */
+  /** Returns the connection's certificate hashes and remote address. */
   LinkInfo info() {
     return info;
   }
@@ -86,9 +85,9 @@ final class FrameStream {
   /**
    * Waits for the next frame.
    *
-   * @param maxMessageBytes a larger message is rejected before its body is read
-   * @throws InvalidFrameException if the other side sends something else
-   * @throws IOException if the connection ends
+   * @param maxMessageBytes the size limit; a larger message is rejected before its body is read
+   * @throws InvalidFrameException if the remote side sends an invalid frame
+   * @throws IOException if the connection is closed
    */
   TlsFrame receive(int maxMessageBytes) throws IOException {
     int type = in.read();
@@ -135,7 +134,10 @@ final class FrameStream {
     return new TlsFrame.Request(messages);
   }
 
-  /** Allocates memory as the bytes arrive, not by the announced length. */
+  /**
+   * Reads a frame body, allocating memory as the bytes arrive instead of trusting the announced
+   * length.
+   */
   private byte[] body(int length, int maxLength) throws IOException {
     if (length < 0 || length > maxLength) {
       throw new InvalidFrameException("frame with a body of " + length + " bytes");

@@ -4,7 +4,7 @@ package dev.hearsay.testkit.examples.tls;
 import dev.hearsay.domain.port.LinkEnd;
 import java.io.IOException;
 
-/** The other side sent something that the protocol does not allow. The link must end. */
+/** Thrown when the remote side violates the protocol. The link must be closed. */
 final class InvalidFrameException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -21,7 +21,7 @@ final class InvalidFrameException extends IOException {
     this(LinkEnd.GARBAGE, detail);
   }
 
-  /** The cause to report for the end of the link. */
+  /** Returns the cause to report when the link is closed. */
   LinkEnd linkEnd() {
     return linkEnd;
   }

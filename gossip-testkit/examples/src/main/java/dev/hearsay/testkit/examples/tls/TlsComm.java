@@ -24,12 +24,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transport over TLS sockets. Each link and each ping has a connection of its own, on which both
+ * A transport over TLS sockets. Each link and each ping uses its own connection, on which both
  * sides present a certificate.
  *
- * <p>Flow control follows the port: a message is sent only after the other side has requested it,
- * and waits in a queue of its {@link TlsLink} until then. A receiver that requests one message at a
- * time therefore gets one per round trip.
+ * <p>Flow control mirrors the {@link Comm} port: a message waits in the queue of its {@link
+ * TlsLink} until the remote side requests it. A receiver that requests one message at a time
+ * therefore receives one message per round trip.
  */
 public final class TlsComm implements Comm, TlsTrust {
 
@@ -44,10 +44,10 @@ public final class TlsComm implements Comm, TlsTrust {
   private volatile @Nullable TlsServer server;
 
   /**
-   * Creates a transport that is not started yet.
+   * Creates a transport without starting it.
    *
-   * @param codec encodes and decodes envelopes
-   * @throws CommException if a certificate or key cannot be used; the message names the file
+   * @param codec the codec for envelopes
+   * @throws CommException if a certificate or key cannot be used; the message identifies the file
    */
   public TlsComm(TlsSettings settings, MessageCodec codec) {
     this.settings = settings;
@@ -63,9 +63,9 @@ public final class TlsComm implements Comm, TlsTrust {
   }
 
   /**
-   * The port at which this transport serves.
+   * Returns the port on which this transport listens.
    *
-   * @throws IllegalStateException if it was not started
+   * @throws IllegalStateException if the transport has not been started
    */
   public int port() {
     TlsServer started = server;
@@ -183,7 +183,7 @@ public final class TlsComm implements Comm, TlsTrust {
     TlsSocket created = new TlsSocket(socket, context, codec, settings.timeouts().establishment());
     sockets.add(created);
     if (!listener.isOpen()) {
-      created.close(); // the transport was closed at the same time
+      created.close(); // The transport was closed concurrently.
     }
     return created;
   }
@@ -218,7 +218,7 @@ public final class TlsComm implements Comm, TlsTrust {
     return link != null && link.write(envelope);
   }
 
-  /** The largest that other nodes with the same limits receive. */
+  /** Returns the size of the largest message that a node with the same limits accepts. */
   @Override
   public int maxMessageBytes() {
     return settings.limits().messageBytes();

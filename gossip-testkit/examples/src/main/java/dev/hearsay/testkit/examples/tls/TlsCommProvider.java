@@ -6,7 +6,7 @@ import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
 
-/** Makes {@link TlsComm} known to the program as {@code tls-socket}. */
+/** The plugin that registers {@link TlsComm} under the name {@code tls-socket}. */
 public final class TlsCommProvider implements TransportProvider {
 
   @Override

@@ -25,9 +25,9 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Creates TLS sockets with the certificate of the node. Both sides must present a certificate that
- * the other one trusts, and the server's certificate must be valid for the dialled host. The JDK
- * checks this in the handshake. Thread-safe.
+ * A factory for TLS sockets that use the node's certificate. Each side must present a certificate
+ * that the other side trusts, and the server's certificate must be valid for the dialed host. The
+ * JDK checks this during the handshake. Thread-safe.
  */
 final class TlsContext {
 
@@ -41,7 +41,7 @@ final class TlsContext {
   /**
    * Reads the certificates and the key.
    *
-   * @throws CommException if a file cannot be used; the message names it
+   * @throws CommException if a file cannot be used; the message identifies the file
    */
   TlsContext(TlsFiles files, List<String> versions) {
     try {
@@ -76,12 +76,15 @@ final class TlsContext {
     return store;
   }
 
-  /** Replaces the trusted root certificates for all later handshakes. */
+  /** Replaces the trusted root certificates for all future handshakes. */
   void trust(List<X509Certificate> roots) {
     current = contextTrusting(roots);
   }
 
-  /** A new context has no sessions, so nobody can resume one that the former roots allowed. */
+  /**
+   * Creates a context that trusts the given roots. A new context has no sessions, so sessions that
+   * the previous roots allowed cannot be resumed.
+   */
   private SSLContext contextTrusting(List<X509Certificate> roots) {
     try {
       KeyStore store = emptyKeyStore();
@@ -98,7 +101,7 @@ final class TlsContext {
     }
   }
 
-  /** Wraps a socket that is connected to {@code endpoint}. Sends nothing yet. */
+  /** Wraps a socket that is connected to {@code endpoint}, without sending anything yet. */
   SSLSocket clientSocket(Socket socket, Endpoint endpoint) throws IOException {
     SSLSocket tls = wrap(socket, endpoint.host(), endpoint.port());
     SSLParameters parameters = tls.getSSLParameters();
@@ -107,7 +110,7 @@ final class TlsContext {
     return tls;
   }
 
-  /** Wraps a socket that a server has accepted. Sends nothing yet. */
+  /** Wraps a socket that a server has accepted, without sending anything yet. */
   SSLSocket serverSocket(Socket socket) throws IOException {
     SSLSocket tls = wrap(socket, socket.getInetAddress().getHostAddress(), socket.getPort());
     tls.setUseClientMode(false);

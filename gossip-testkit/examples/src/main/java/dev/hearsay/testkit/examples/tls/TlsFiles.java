@@ -5,16 +5,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The PEM files of a node for TLS.
+ * A node's PEM files for TLS.
  *
- * @param certificate the certificate of the node, which it presents as server and as client, and
+ * @param certificate the certificate that the node presents as both server and client, followed by
  *     any intermediate certificates
- * @param key the private key of the certificate in PKCS #8
- * @param roots the trusted root certificates, until {@link TlsComm#replaceTrusted} replaces them
+ * @param key the certificate's private key, in PKCS #8 format
+ * @param roots the root certificates that are trusted until {@link TlsComm#replaceTrusted} replaces
+ *     them
  */
 public record TlsFiles(Path certificate, Path key, List<Path> roots) {
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the list. */
   public TlsFiles {
     roots = List.copyOf(roots);
   }

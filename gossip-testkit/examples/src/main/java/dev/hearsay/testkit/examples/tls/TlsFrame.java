@@ -3,24 +3,28 @@ package dev.hearsay.testkit.examples.tls;
 
 import dev.hearsay.domain.message.Envelope;
 
-/** A message between two transports. {@link FrameStream} describes its encoding. */
+/** A frame exchanged between two transports. See {@link FrameStream} for its encoding. */
 sealed interface TlsFrame {
 
-  /** The first frame of a dialler that wants a link, and the response if it gets one. */
+  /**
+   * The first frame from a dialer that wants to open a link. It is echoed if the link is accepted.
+   */
   record Open() implements TlsFrame {}
 
-  /** The first frame of a dialler that only asks whether a node serves, and the response. */
+  /**
+   * The first frame from a dialer that only checks whether a node is up. It is echoed in response.
+   */
   record Ping() implements TlsFrame {}
 
-  /** An envelope. Each one must have been requested by the other side. */
+  /** An envelope, which the remote side must have requested. */
   record Message(Envelope envelope) implements TlsFrame {}
 
-  /** Permits the other side to send this many more messages. */
+  /** A request that allows the remote side to send this many more messages. */
   record Request(int messages) implements TlsFrame {}
 
-  /** The last frame of a link that ends in good order. */
+  /** The last frame on a link that is closed gracefully. */
   record Finish() implements TlsFrame {}
 
-  /** The last frame of a link that is aborted. */
+  /** The last frame on a link that is aborted. */
   record Abort(String reason) implements TlsFrame {}
 }

@@ -2,16 +2,17 @@
 package dev.hearsay.testkit.examples.tls;
 
 /**
- * How much memory and how many connections other nodes can make a node use.
+ * Limits on the memory and connections that remote nodes can make a node use.
  *
- * <p>Received messages need no limit for their number, because the node requests each of them.
+ * <p>The number of received messages needs no limit, because the node requests each message.
  *
- * @param messageBytes the size of the largest message; a larger one ends its link unread
- * @param firstMessageBytes the size of the largest first message of a link, whose sender is not
- *     authenticated yet
- * @param unsentBytes how much a link queues before {@link TlsComm#write} returns false
- * @param connections the number of inbound connections; further ones are closed
- * @param connectionsPerAddress the number of inbound connections from one IP address
+ * @param messageBytes the maximum message size; a larger message is not read and closes its link
+ * @param firstMessageBytes the maximum size of a link's first message, whose sender is not yet
+ *     authenticated
+ * @param unsentBytes the number of bytes that a link queues before {@link TlsComm#write} returns
+ *     false
+ * @param connections the maximum number of inbound connections; additional connections are closed
+ * @param connectionsPerAddress the maximum number of inbound connections from one IP address
  */
 public record TlsLimits(
     int messageBytes,
@@ -20,7 +21,10 @@ public record TlsLimits(
     int connections,
     int connectionsPerAddress) {
 
-  /** 100 MiB as in Fabric, 64 KiB, 64 KiB, 1000 and 256. */
+  /**
+   * The defaults: 100 MiB per message (as in Fabric), 64 KiB for the first message, 64 KiB of
+   * unsent data, 1000 connections and 256 connections per address.
+   */
   public static final TlsLimits DEFAULTS =
       new TlsLimits(100 * 1024 * 1024, 64 * 1024, 64 * 1024, 1000, 256);
 

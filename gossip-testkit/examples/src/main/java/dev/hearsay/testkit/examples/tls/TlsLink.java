@@ -13,24 +13,28 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One link, from its first connection attempt to its end.
+ * A single link, from its first connection attempt until it is closed.
  *
- * <p>The node loop changes the state and the queue, and never waits for the network. An open link
- * has two threads for that: one receives frames, the other one sends them. A lock guards the state
- * and the calls to the listener, so that these keep the order that {@link CommListener} promises.
+ * <p>The node loop updates the state and the queue, and never waits for the network. Each open link
+ * has two threads for network I/O: one receives frames and the other sends them. A lock guards the
+ * state and the calls to the listener, so that the calls happen in the order that {@link
+ * CommListener} promises.
  */
 final class TlsLink {
 
   private enum State {
     /** There is no connection yet. */
     CONNECTING,
-    /** The listener knows that the link is up. */
+    /** The listener has been notified that the link is up. */
     UP,
-    /** This node finishes the link when its queue is empty. The listener learns only the end. */
+    /**
+     * This node will finish the link when its queue is empty. The listener is notified only when
+     * the link goes down.
+     */
     FINISHING,
-    /** This node aborts the link. The listener knows that it is down. */
+    /** This node is aborting the link. The listener has been notified that it is down. */
     ABORTING,
-    /** The connection has ended. The listener knows that the link is down. */
+    /** The connection is closed. The listener has been notified that the link is down. */
     DOWN
   }
 
@@ -46,7 +50,7 @@ final class TlsLink {
   private State state = State.CONNECTING;
   private String abortReason = "";
 
-  /** What the node has written and the other side has not requested yet. */
+  /** The envelopes that the node has written but the remote side has not requested yet. */
   private final Queue<Envelope> queue = new ArrayDeque<>();
 
   private long queuedBytes;
@@ -57,17 +61,17 @@ final class TlsLink {
   /** How many messages this node may send. */
   private int sendCredit;
 
-  /** How many messages the other side may send. */
+  /** How many messages the remote side may send. */
   private int receiveCredit;
 
-  /** The part of {@link #receiveCredit} that the other side was not told yet. */
+  /** The part of {@link #receiveCredit} that has not been announced to the remote side yet. */
   private int newReceiveCredit;
 
   /**
-   * Creates a link without a connection.
+   * Creates a link that is not connected yet.
    *
-   * @param socket closed when the link ends
-   * @param onDown called once, before the listener learns that the link is down
+   * @param socket the socket, which is closed when the link goes down
+   * @param onDown called once, before the listener is notified that the link is down
    */
   TlsLink(
       LinkId id, TlsSocket socket, TlsSettings settings, CommListener listener, Runnable onDown) {
@@ -98,7 +102,7 @@ final class TlsLink {
     }
   }
 
-  /** Permits the other side to send more messages. */
+  /** Allows the remote side to send more messages. */
   void request(int messages) {
     lock.lock();
     try {
@@ -110,7 +114,7 @@ final class TlsLink {
     }
   }
 
-  /** Ends the link after all that was written. */
+  /** Closes the link after everything that was written has been sent. */
   void finish() {
     lock.lock();
     try {
@@ -126,7 +130,7 @@ final class TlsLink {
     }
   }
 
-  /** Ends the link at once. */
+  /** Closes the link immediately. */
   void abort(String reason) {
     lock.lock();
     try {
@@ -150,9 +154,9 @@ final class TlsLink {
     listener.linkDown(id, cause, detail);
   }
 
-  // ---- called by the threads of the connection -------------------------------------------------
+  // ---- called by the connection's threads ------------------------------------------------------
 
-  /** Serves the link on an established connection; returns when the connection has ended. */
+  /** Runs the link on an established connection, and returns when the connection is closed. */
   void run(FrameStream stream) {
     if (!goUp(stream.info())) {
       return;
@@ -165,7 +169,7 @@ final class TlsLink {
     } catch (IOException e) {
       connectionEnded(LinkEnd.FAILED, TlsSocket.message(e));
     } finally {
-      connectionEnded(LinkEnd.FAILED, "internal error"); // changes nothing if the end is known
+      connectionEnded(LinkEnd.FAILED, "internal error"); // No effect if the link is already down.
     }
   }
 
@@ -183,7 +187,7 @@ final class TlsLink {
     }
   }
 
-  /** The connection has ended or could not be established. */
+  /** Called when the connection has been closed or could not be established. */
   void connectionEnded(LinkEnd cause, String detail) {
     lock.lock();
     try {
@@ -270,7 +274,7 @@ final class TlsLink {
   /**
    * Waits for the next frame to send.
    *
-   * @throws IOException if the connection has ended
+   * @throws IOException if the connection is closed
    */
   private TlsFrame nextFrame() throws IOException, InterruptedException {
     lock.lock();

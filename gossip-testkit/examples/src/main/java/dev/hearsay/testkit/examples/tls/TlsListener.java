@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards calls to the node's listener between {@link #open} and {@link #close}, and drops them at
- * other times. Details become one line of limited length, since they may contain text of other
- * nodes. Thread-safe.
+ * A wrapper that forwards calls to the node's listener between {@link #open} and {@link #close},
+ * and drops them at other times. Detail strings are reduced to one line of limited length, because
+ * they may contain text from remote nodes. Thread-safe.
  */
 final class TlsListener implements CommListener {
 
@@ -27,9 +27,9 @@ final class TlsListener implements CommListener {
   private boolean closed;
 
   /**
-   * Starts to forward calls.
+   * Starts forwarding calls.
    *
-   * @throws IllegalStateException if it was opened or closed before
+   * @throws IllegalStateException if this wrapper has already been opened or closed
    */
   void open(CommListener listener) {
     lock.writeLock().lock();
@@ -43,7 +43,7 @@ final class TlsListener implements CommListener {
     }
   }
 
-  /** Stops to forward calls and waits for those that are running. */
+  /** Stops forwarding calls and waits for calls in progress to return. */
   void close() {
     lock.writeLock().lock();
     try {

@@ -16,12 +16,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Accepts connections and hands each to a virtual thread of its own. Closes those that exceed the
- * limits for all connections or for one address.
+ * A server that accepts connections and handles each on its own virtual thread. Connections that
+ * exceed the total or per-address limit are closed.
  */
 final class TlsServer implements AutoCloseable {
 
-  /** Waits so long after an error such as too many open files. */
+  /** How long to pause after an error such as too many open files. */
   private static final long PAUSE_AFTER_ERROR_NANOS = 50_000_000;
 
   private final ServerSocket serverSocket;
@@ -35,11 +35,12 @@ final class TlsServer implements AutoCloseable {
   private int connections;
 
   /**
-   * Starts to serve.
+   * Starts the server.
    *
-   * @param listener is told of rejected connections
-   * @param handler serves a connection; the connection counts until the handler returns
-   * @throws CommException if the address is in use or does not belong to this machine
+   * @param listener the listener to notify of rejected connections
+   * @param handler serves a connection; the connection counts toward the limits until the handler
+   *     returns
+   * @throws CommException if the address is in use or is not a local address
    */
   TlsServer(TlsSettings settings, CommListener listener, Consumer<Socket> handler) {
     this.limits = settings.limits();
@@ -99,7 +100,10 @@ final class TlsServer implements AutoCloseable {
     }
   }
 
-  /** Counts a connection, unless this exceeds a limit; then returns the limit. */
+  /**
+   * Counts a connection and returns an empty string. If the connection would exceed a limit,
+   * returns a description of that limit instead.
+   */
   private String add(String host) {
     lock.lock();
     try {
@@ -127,12 +131,12 @@ final class TlsServer implements AutoCloseable {
     }
   }
 
-  /** Stops to accept connections, and frees the port. Open connections remain. */
+  /** Stops accepting connections and releases the port. Existing connections stay open. */
   @Override
   public void close() {
     try {
       serverSocket.close();
-      // the JDK leaves it to a virtual thread that accepts to free the port
+      // The JDK does not release the port until the virtual thread blocked in accept() returns.
       acceptor.join();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

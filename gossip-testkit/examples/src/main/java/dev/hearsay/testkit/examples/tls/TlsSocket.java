@@ -15,10 +15,11 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 
 /**
- * A socket, which becomes a TLS connection by {@link #connect} or {@link #accept}. It closes itself
- * unless the connection is {@link #established} in time.
+ * A socket that {@link #connect} or {@link #accept} turns into a TLS connection. It closes
+ * automatically unless the connection is {@link #established} in time.
  *
- * <p>Any thread may close it, which ends all calls that wait for the other side.
+ * <p>Any thread may close the socket, which unblocks all calls that are waiting for the remote
+ * side.
  */
 final class TlsSocket implements AutoCloseable {
 
@@ -29,9 +30,9 @@ final class TlsSocket implements AutoCloseable {
   private final CompletableFuture<Void> establishment = new CompletableFuture<>();
 
   /**
-   * Starts the timeout for establishing the connection.
+   * Wraps a socket and starts the timeout for establishing the connection.
    *
-   * @param socket either not connected yet, or accepted by a server
+   * @param socket a socket that is either not connected yet or was accepted by a server
    */
   TlsSocket(Socket socket, TlsContext context, MessageCodec codec, Duration timeout) {
     this.socket = socket;
@@ -47,7 +48,7 @@ final class TlsSocket implements AutoCloseable {
             });
   }
 
-  /** Connects to a server and makes the TLS handshake. */
+  /** Connects to a server and performs the TLS handshake. */
   FrameStream connect(Endpoint endpoint) throws IOException {
     if (!endpoint.isDialable()) {
       throw new IOException("'" + endpoint + "' is not host:port with a port from 1 to 65535");
@@ -56,7 +57,7 @@ final class TlsSocket implements AutoCloseable {
     return handshake(context.clientSocket(socket, endpoint));
   }
 
-  /** Makes the TLS handshake with a client that has connected. */
+  /** Performs the TLS handshake with a connected client. */
   FrameStream accept() throws IOException {
     return handshake(context.serverSocket(socket));
   }
@@ -69,7 +70,7 @@ final class TlsSocket implements AutoCloseable {
         tls.getInputStream(), tls.getOutputStream(), context.linkInfo(tls), codec);
   }
 
-  /** Stops the timeout. From now on the connection may be idle. */
+  /** Cancels the timeout. From then on, the connection may be idle. */
   void established() {
     establishment.complete(null);
   }
@@ -81,8 +82,8 @@ final class TlsSocket implements AutoCloseable {
   }
 
   /**
-   * Closes the socket below TLS: closing TLS would wait for a thread that is writing to a peer that
-   * does not read.
+   * Closes the underlying socket directly. Closing the TLS layer would block if a thread is stuck
+   * writing to a peer that does not read.
    */
   @Override
   public void close() {
@@ -94,7 +95,7 @@ final class TlsSocket implements AutoCloseable {
     }
   }
 
-  /** Explains why a method of this socket or of its stream failed. */
+  /** Explains why an operation on this socket or its stream failed. */
   String explain(IOException failure) {
     if (establishment.isCompletedExceptionally()) {
       return "timeout after " + timeout.toMillis() + " ms";
@@ -102,7 +103,7 @@ final class TlsSocket implements AutoCloseable {
     return message(failure);
   }
 
-  /** Returns the message of an exception, or its name if there is none. */
+  /** Returns an exception's message, or its class name if it has no message. */
   static String message(IOException failure) {
     String message =
         Objects.requireNonNullElse(failure.getMessage(), failure.getClass().getSimpleName());

@@ -4,18 +4,19 @@ package dev.hearsay.testkit.examples.tls;
 import java.time.Duration;
 
 /**
- * How long a node waits for other nodes. An open link has no timeout.
+ * The timeouts that limit how long a node waits for remote nodes. An open link has no timeout.
  *
- * @param establishment for the connection, the TLS handshake and the first frame together
- * @param ending for the other side to receive what was written before this node ended the link
+ * @param establishment the total time allowed for connecting, the TLS handshake and the first frame
+ * @param ending the time that the remote side has to receive pending data after this node closes
+ *     the link
  */
 public record TlsTimeouts(Duration establishment, Duration ending) {
 
-  /** 5 s each. */
+  /** The defaults, which are 5 s for both timeouts. */
   public static final TlsTimeouts DEFAULTS =
       new TlsTimeouts(Duration.ofSeconds(5), Duration.ofSeconds(5));
 
-  /** Checks that both are positive. */
+  /** Checks that both timeouts are positive. */
   public TlsTimeouts {
     if (!establishment.isPositive() || !ending.isPositive()) {
       throw new IllegalArgumentException(

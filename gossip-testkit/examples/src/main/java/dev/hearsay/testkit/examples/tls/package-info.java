@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * An example of another transport: links over TLS sockets of the JDK. It does not understand
- * Fabric's protocol, so all nodes of a network must use it.
+ * An example of an alternative transport, which provides links over the JDK's TLS sockets. It does
+ * not speak Fabric's protocol, so every node in the network must use it.
  *
- * <p>Begin with {@link dev.hearsay.testkit.examples.tls.TlsComm}, which implements the port. Each
- * link is a {@code TlsLink} with a connection of its own, on which both sides send {@code
- * TlsFrame}s. Code that blocks runs on virtual threads.
+ * <p>Start with {@link dev.hearsay.testkit.examples.tls.TlsComm}, which implements the transport
+ * port. Each link is a {@code TlsLink} with its own connection, on which both sides send {@code
+ * TlsFrame}s. Blocking code runs on virtual threads.
  */
 @NullMarked
 package dev.hearsay.testkit.examples.tls;
