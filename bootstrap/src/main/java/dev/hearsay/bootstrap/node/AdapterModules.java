@@ -248,7 +248,7 @@ final class AdapterModules {
    * Returns the module for private data. All nodes share one store, which is opened on first use.
    */
   Module privateData() {
-    return new PrivateDataModule(transientStore::get, settings.privateData().maxBlockRetention());
+    return new PrivateDataModule(transientStore, settings.privateData().maxBlockRetention());
   }
 
   /**

@@ -74,6 +74,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,11 +127,7 @@ class OverrideTest {
   private final Closer closer = new Closer();
   private final NodeRuntime runtime = closer.register(new NodeRuntime());
   private final GrpcTransports transports = closer.register(new GrpcTransports());
-  private final BcCrypto crypto =
-      BcCrypto.open(
-          CryptoSettings.of(network.peer(0).mspFolder(), "Org1MSP"),
-          SignatureProvider.select(ProviderPreference.AUTO),
-          Instant.now());
+  private BcCrypto crypto;
   private final MemoryOrderers orderers = new MemoryOrderers(Delivery.immediate());
 
   private final Endpoint orderer =
@@ -143,6 +140,15 @@ class OverrideTest {
   static void generateKeys() {
     network = new NodeFolder(keys);
     genesis = network.channels(CHANNEL.toString()).getFirst();
+  }
+
+  @BeforeEach
+  void openKeys() {
+    crypto =
+        BcCrypto.open(
+            CryptoSettings.of(network.peer(0).mspFolder(), "Org1MSP"),
+            SignatureProvider.select(ProviderPreference.AUTO),
+            Instant.now());
   }
 
   @AfterEach
