@@ -119,7 +119,9 @@ final class BenchmarkData {
             LinkId.inbound(1), from, Envelope.unsigned(Bytes.EMPTY), "127.0.0.1:7051"));
   }
 
-  /** Answers no requests for ranges of blocks: its jobs never run. */
+  /**
+   * Returns a responder that never answers requests for block ranges, because its jobs never run.
+   */
   static StateTransferResponder idleResponder(MessageCryptoService crypto) {
     return new StateTransferResponder(
         services(event -> {}),
@@ -130,7 +132,7 @@ final class BenchmarkData {
         1);
   }
 
-  /** Sends nothing, and no timer comes back. */
+  /** Returns node services that send nothing and whose timers never fire. */
   static <T> NodeServices<T> services(GossipMetrics metrics) {
     return new NodeServices<>(
         new NoMessenger(), CODEC, (delay, timer) -> {}, new FixedRandomness(), metrics);

@@ -19,7 +19,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Adding a block to the store of a channel's newest blocks: the next one, or one it has. */
+/**
+ * Measures adding either the next block or a duplicate to the store of a channel's latest blocks.
+ */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 3, time = 1)
@@ -46,7 +48,7 @@ public class BlockWindowBenchmark {
     }
   }
 
-  /** Also removes the oldest block. */
+  /** Adds the next block, which also evicts the oldest block. */
   @Benchmark
   public AddResult addNext() {
     return window.add(++highest, Bytes.EMPTY, BLOCK_BYTES, NOW);

@@ -35,7 +35,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Receiving a block of 1 KiB again that was delivered already, or is being verified. */
+/**
+ * Measures receiving a duplicate of a 1 KiB block that has already been delivered or is being
+ * verified.
+ */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 3, time = 1)
@@ -66,7 +69,7 @@ public class DuplicateBlockBenchmark {
   private ReceivedMessage beingChecked;
   private int checksNeeded;
 
-  /** There is nobody to ask for blocks. */
+  /** An empty set of peers, so no blocks are ever requested. */
   private static final class Nobody implements BlockPeers {
     @Override
     public List<Reachable> ofOwnOrg() {
@@ -136,7 +139,10 @@ public class DuplicateBlockBenchmark {
     blocks.receivePushed(known, NOW);
   }
 
-  /** Includes the decoding, which a thread of the transport does in a node. */
+  /**
+   * Receives a duplicate and includes the cost of decoding it, which a real node does on a
+   * transport thread.
+   */
   @Benchmark
   public void decodedDeliveredBlock() {
     blocks.receivePushed(

@@ -51,7 +51,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Receiving a StateInfo message again that the channel already stores. */
+/** Measures receiving a duplicate of a StateInfo message that the channel has already stored. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 3, time = 1)
@@ -211,7 +211,10 @@ public class DuplicateStateInfoBenchmark {
     channels.receive(known, NOW);
   }
 
-  /** Includes the decoding, which a thread of the transport does in a node. */
+  /**
+   * Receives a duplicate and includes the cost of decoding it, which a real node does on a
+   * transport thread.
+   */
   @Benchmark
   public void decodedStateInfo() {
     SignedMessage copy = BenchmarkData.decode(known.signed().envelope());

@@ -4,7 +4,7 @@ package dev.hearsay.testkit.benchmarks;
 import dev.hearsay.domain.port.Randomness;
 import java.util.Random;
 
-/** The same random numbers in every run. */
+/** A source that produces the same random numbers in every run. */
 final class FixedRandomness implements Randomness {
 
   private final Random random = new Random(1);

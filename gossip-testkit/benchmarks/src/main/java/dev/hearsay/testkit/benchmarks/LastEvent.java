@@ -5,7 +5,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.port.GossipMetrics;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the last event, so that the compiler cannot remove the creation of events. */
+/** Keeps the last event, so that the JIT compiler cannot optimize event creation away. */
 final class LastEvent implements GossipMetrics {
 
   private @Nullable GossipEvent last;

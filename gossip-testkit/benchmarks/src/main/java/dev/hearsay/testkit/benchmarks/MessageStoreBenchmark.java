@@ -25,8 +25,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Operations of a store that holds one alive message of each author. Their cost must not depend on
- * the number of authors.
+ * Measures the operations of a store that holds one heartbeat per author. Their cost must not
+ * depend on the number of authors.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -41,7 +41,10 @@ public class MessageStoreBenchmark {
   @Param({"100", "1000", "10000"})
   private int entries;
 
-  /** The number of authors whose messages are used. Those of 100 authors fit into CPU caches. */
+  /**
+   * The number of authors whose messages are accessed. The messages of 100 authors fit in the CPU
+   * caches.
+   */
   @Param({"100", "10000"})
   private int activeAuthors;
 

@@ -11,7 +11,7 @@ import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
 
-/** Nobody is reached. */
+/** A messenger that discards everything. */
 final class NoMessenger implements Messenger {
 
   @Override

@@ -35,7 +35,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Signing a message of 1 KiB with a P-256 key, and verifying the signature. */
+/** Measures signing a 1 KiB message with a P-256 key and verifying the signature. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 3, time = 1)
@@ -46,7 +46,7 @@ public class SignatureBenchmark {
 
   private static final int MESSAGE_BYTES = 1_024;
 
-  /** The library that makes and verifies the signatures. */
+  /** The library that creates and verifies the signatures. */
   @Param({"AUTO", "BC"})
   private ProviderPreference provider = ProviderPreference.AUTO;
 

@@ -10,8 +10,8 @@ import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.Optional;
 
 /**
- * Accepts every signature and block without work, and counts them. {@link SignatureBenchmark}
- * measures real signatures.
+ * Accepts every signature and block without verifying it, and counts the checks. {@link
+ * SignatureBenchmark} measures real signatures.
  */
 final class TrustingCrypto implements MessageCryptoService {
 
@@ -22,7 +22,7 @@ final class TrustingCrypto implements MessageCryptoService {
     this.self = self;
   }
 
-  /** The number of signatures and blocks that were checked. */
+  /** Returns the number of signatures and blocks that were checked. */
   int checks() {
     return checks;
   }

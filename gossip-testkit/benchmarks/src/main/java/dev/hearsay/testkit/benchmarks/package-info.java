@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * JMH benchmarks of single steps of a node. Run them with {@code mvn -Pbenchmarks -pl
+ * JMH benchmarks of individual node operations. Run them with {@code mvn -Pbenchmarks -pl
  * gossip-testkit/benchmarks -am verify -DskipTests}. The results are in README.md.
  */
 @NullMarked

@@ -4,14 +4,14 @@ package dev.hearsay.testkit.browser;
 import java.util.List;
 import java.util.Map;
 
-/** Writes JSON. A library for it would be larger than the nodes. */
+/** A minimal JSON writer. A JSON library would be larger than the compiled nodes themselves. */
 final class JsonText {
   private static final int HEXADECIMAL = 16;
   private static final int FOUR_DIGITS = 0x10000;
 
   private JsonText() {}
 
-  /** A map, list, text, number or truth value as JSON. */
+  /** Converts a map, list, string, number or boolean to JSON. */
   static String of(Object value) {
     StringBuilder text = new StringBuilder();
     write(value, text);

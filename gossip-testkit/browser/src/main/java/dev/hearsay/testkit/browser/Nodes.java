@@ -7,30 +7,31 @@ import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSExport;
 
 /**
- * What the scripts of the page can call: the global object {@code nodes}. It has one network at a
- * time. A method that changes it returns an empty text, or one line that says what is wrong.
+ * The API that the page's scripts call through the global object {@code nodes}. It holds one
+ * network at a time. Methods that change the network return an empty string on success, or a
+ * one-line error message.
  */
 public final class Nodes {
   private static final AtomicReference<@Nullable PageNetwork> NETWORK = new AtomicReference<>();
 
   private Nodes() {}
 
-  /** Does nothing: the compiler wants it. */
+  /** Does nothing. The TeaVM compiler requires a main method. */
   public static void main(String[] args) {}
 
-  /** Begins a new network, with the script that stands in an address. */
+  /** Starts a new network with the script from a URL. */
   @JSExport
   public static String open(String script) {
     return attempt(() -> NETWORK.set(new PageNetwork(script)));
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time. */
   @JSExport
   public static String run(double millis) {
     return attempt(() -> network().run(millis));
   }
 
-  /** Does something, or changes a setting. */
+  /** Performs an action or changes a setting. */
   @JSExport
   public static String act(String action, String value) {
     return attempt(() -> network().act(action, value));
@@ -49,13 +50,13 @@ public final class Nodes {
     }
   }
 
-  /** What has happened since the last call, as JSON. */
+  /** Returns the events since the last call, as JSON. */
   @JSExport
   public static String events() {
     return network().events();
   }
 
-  /** The time, the settings, the script so far and the trace, as JSON. */
+  /** Returns the time, the settings, the script so far and the trace hash, as JSON. */
   @JSExport
   public static String state() {
     return network().state();

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The network of a page, as its scripts see it: objects go to them as JSON. */
+/** A page's network as its scripts see it. Objects are passed to the scripts as JSON. */
 final class PageNetwork {
   private static final double NANOS_PER_MILLI = 1e6;
 
@@ -23,10 +23,10 @@ final class PageNetwork {
   private final List<Object> events = new ArrayList<>();
 
   /**
-   * A network whose nodes have just started.
+   * Creates a network and starts its nodes.
    *
-   * @param script as in {@link Script#parse}
-   * @throws IllegalArgumentException with one line, if the script cannot be read
+   * @param script the script, in the format of {@link Script#parse}
+   * @throws IllegalArgumentException with a one-line message if the script cannot be parsed
    */
   PageNetwork(String script) {
     network = new InteractiveNetwork(Script.parse(script), new ProtobufCodec());
@@ -44,31 +44,31 @@ final class PageNetwork {
   }
 
   /**
-   * Lets time pass.
+   * Advances virtual time.
    *
-   * @throws IllegalArgumentException with one line, if a step of the script is impossible
+   * @throws IllegalArgumentException with a one-line message if a script step cannot be performed
    */
   void run(double millis) {
     network.run(Duration.ofNanos((long) (millis * NANOS_PER_MILLI)));
   }
 
   /**
-   * Does something: see {@link InteractiveNetwork}.
+   * Performs an action. See {@link InteractiveNetwork}.
    *
-   * @throws IllegalArgumentException with one line, if it is impossible
+   * @throws IllegalArgumentException with a one-line message if the action cannot be performed
    */
   void act(String action, String value) {
     network.act(action, value);
   }
 
-  /** What has happened since the last call: a list of events as the live map gets them. */
+  /** Returns the events since the last call, as a list in the live map's format. */
   String events() {
     String text = JsonText.of(events);
     events.clear();
     return text;
   }
 
-  /** The state of the network that is no event. */
+  /** Returns the network state that is not conveyed by events. */
   String state() {
     Map<String, Object> state = new LinkedHashMap<>();
     state.put("millis", network.simulation().elapsed().toNanos() / NANOS_PER_MILLI);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What a web page can call of the nodes that run in it. */
+/** The API that a web page uses to control the nodes running in it. */
 @NullMarked
 package dev.hearsay.testkit.browser;
 

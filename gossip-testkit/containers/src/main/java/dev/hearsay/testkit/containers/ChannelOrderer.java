@@ -32,15 +32,17 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Makes the genesis block and the further blocks of a network's channel, signed by the generated
- * orderer, and keeps each in a file. Every planned node is an anchor peer, so that organizations
- * can connect even if some nodes are down.
+ * Creates the genesis block and all later blocks of a network's channel, signs them as the
+ * generated orderer, and stores each block in a file. Every planned node is an anchor peer, so
+ * organizations can connect even if some nodes are down.
  */
 final class ChannelOrderer {
   private static final long GENESIS = 0;
   private static final int NONCE_BYTES = 24;
 
-  /** An orderer of Fabric cuts a block for each transaction, and soon leads. */
+  /**
+   * Settings that make a Fabric orderer cut one block per transaction and become leader quickly.
+   */
   private static final OrdererSettings AT_ONCE =
       new OrdererSettings(1, Duration.ofSeconds(1), Duration.ofMillis(100));
 
@@ -51,7 +53,8 @@ final class ChannelOrderer {
   private long height;
 
   /**
-   * Creates a channel, or continues that whose blocks are in the folder.
+   * Creates a channel, or continues the existing channel if the directory already contains its
+   * blocks.
    *
    * @param anchors the planned nodes
    */
@@ -108,7 +111,6 @@ final class ChannelOrderer {
     return Bytes.wrap(bytes);
   }
 
-  /** The name of the channel. */
   String name() {
     return name;
   }
@@ -117,28 +119,28 @@ final class ChannelOrderer {
     return file(GENESIS);
   }
 
-  /** The certificate of the authority that has issued the orderer's TLS certificate. */
+  /** Returns the certificate of the CA that issued the orderer's TLS certificate. */
   Path tlsAuthority() {
     return orderer.tlsFolder().resolve("ca.crt");
   }
 
-  /** Makes the next block, with one transaction; returns its number. */
+  /** Creates the next block, with one transaction, and returns its number. */
   long nextBlock(Bytes payload) {
     append(blocks.next(payload).serialized());
     return height - 1;
   }
 
-  /** Makes a transaction from which an orderer of Fabric makes a block. */
+  /** Creates a transaction to submit to a Fabric orderer, which puts it in a block. */
   Bytes transaction(Bytes payload) {
     return blocks.transaction(payload);
   }
 
-  /** The number of blocks that were made here, including the genesis block. */
+  /** Returns the number of blocks created by this class, including the genesis block. */
   long height() {
     return height;
   }
 
-  /** A block below the height. */
+  /** Returns the block with the given number, which must be less than the height. */
   Bytes block(long number) {
     return read(file(number));
   }

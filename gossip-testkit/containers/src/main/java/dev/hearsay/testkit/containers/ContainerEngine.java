@@ -21,12 +21,12 @@ import org.testcontainers.utility.ImageNameSubstitutor;
 import org.testcontainers.utility.RegistryAuthLocator;
 
 /**
- * The container engine that Testcontainers finds. What is missing there is reported at once and in
- * one line, while Testcontainers tries for minutes to pull an image from a registry that it does
- * not reach.
+ * The container runtime that Testcontainers detects. This class reports a missing runtime or image
+ * immediately, with a one-line message. On its own, Testcontainers would spend minutes trying to
+ * pull an image from an unreachable registry.
  */
 final class ContainerEngine {
-  /** How long a registry may send nothing. */
+  /** How long a pull may go without any response from the registry. */
   private static final int PULL_SECONDS = 60;
 
   private static final AtomicReference<@Nullable DockerClient> CLIENT = new AtomicReference<>();
@@ -34,10 +34,10 @@ final class ContainerEngine {
   private ContainerEngine() {}
 
   /**
-   * Connects to the engine at the first call, and arranges that containers are removed when this
-   * JVM ends.
+   * Returns the Docker client. The first call connects to the runtime and arranges for containers
+   * to be removed when this JVM exits.
    *
-   * @throws IllegalStateException if there is no engine
+   * @throws IllegalStateException if no container runtime is available
    */
   static synchronized DockerClient client() {
     DockerClient known = CLIENT.get();
@@ -64,9 +64,9 @@ final class ContainerEngine {
   }
 
   /**
-   * Checks that the engine has an image, or can pull it.
+   * Checks that the runtime has an image or can pull it.
    *
-   * @throws IllegalStateException if it is missing
+   * @throws IllegalStateException if the image is unavailable
    */
   static void requireImage(DockerImageName image) {
     missing(client(), image)
@@ -83,8 +83,8 @@ final class ContainerEngine {
   }
 
   /**
-   * Returns empty if an image is there, after it was pulled if necessary; otherwise what the
-   * registry said, in brackets, or nothing if it was not asked.
+   * Returns empty if the image is available, pulling it first if necessary. Otherwise, returns the
+   * registry's error in parentheses, or an empty string if no registry was contacted.
    */
   private static Optional<String> missing(DockerClient client, DockerImageName requested) {
     DockerImageName image = ImageNameSubstitutor.instance().apply(requested);
@@ -92,7 +92,7 @@ final class ContainerEngine {
       client.inspectImageCmd(image.asCanonicalNameString()).exec();
       return Optional.empty();
     } catch (NotFoundException absent) {
-      // a name without an owner is that of an image built on this machine
+      // A name without an owner refers to a locally built image.
       return image.getUnversionedPart().contains("/") ? pull(client, image) : Optional.of("");
     }
   }
@@ -115,13 +115,13 @@ final class ContainerEngine {
     }
   }
 
-  /** Keeps the error, which its superclass would log with a stack trace. */
+  /** A pull callback that stores the error, which the superclass would log with a stack trace. */
   private static final class PullResult extends ResultCallback.Adapter<PullResponseItem> {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicBoolean progress = new AtomicBoolean();
     private volatile @Nullable String failure;
 
-    /** Waits as long as there is progress; returns whether the pull has ended. */
+    /** Waits as long as the pull makes progress, and returns whether it finished. */
     boolean awaitEnd() throws InterruptedException {
       while (!ended.await(PULL_SECONDS, TimeUnit.SECONDS)) {
         if (!progress.getAndSet(false)) {

@@ -18,10 +18,11 @@ import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ResourceReaper;
 
 /**
- * Makes sure that the containers of this JVM are removed when it ends. Testcontainers has the
- * container Ryuk for this, and cannot start any other container if it cannot pull Ryuk's image.
- * Then Testcontainers removes the containers in a shutdown hook, as if {@code
- * TESTCONTAINERS_RYUK_DISABLED} were set; a {@link RemovalProcess} does it if the JVM is killed.
+ * Ensures that this JVM's containers are removed when it exits. Testcontainers normally uses its
+ * Ryuk container for this, and cannot start any other container if the Ryuk image cannot be pulled.
+ * In that case, this class makes Testcontainers remove the containers in a shutdown hook, as if
+ * {@code TESTCONTAINERS_RYUK_DISABLED} were set. A {@link RemovalProcess} removes them if the JVM
+ * is killed.
  */
 final class ContainerRemoval {
   private static final Set<String> OPTIONS_FOR_ALL_JAVA =
@@ -33,9 +34,9 @@ final class ContainerRemoval {
   private ContainerRemoval() {}
 
   /**
-   * Must be called before Testcontainers starts anything.
+   * Sets up container removal. Must be called before Testcontainers starts anything.
    *
-   * @param isAvailable whether the engine has an image or can pull it
+   * @param isAvailable tests whether the runtime has an image or can pull it
    */
   static void prepare(URI engine, Predicate<DockerImageName> isAvailable) {
     if (!Boolean.parseBoolean(System.getenv("TESTCONTAINERS_RYUK_DISABLED"))) {
@@ -63,12 +64,12 @@ final class ContainerRemoval {
     return instance;
   }
 
-  /** Whether this JVM has used Testcontainers before. */
+  /** Returns whether Testcontainers has already been used in this JVM. */
   private static boolean isDecided() throws ReflectiveOperationException {
     return reaper().get(null) != null;
   }
 
-  /** The image as this version of Testcontainers and its settings name it. */
+  /** Returns the Ryuk image that this version of Testcontainers uses with the current settings. */
   private static DockerImageName ryukImage() throws ReflectiveOperationException {
     try (GenericContainer<?> ryuk = (GenericContainer<?>) create("RyukContainer")) {
       return DockerImageName.parse(ryuk.withImagePullPolicy(ignored -> false).getDockerImageName());
@@ -85,7 +86,7 @@ final class ContainerRemoval {
     return constructor.newInstance();
   }
 
-  /** Its standard input is closed when this JVM has ended, not before. */
+  /** Starts the removal process. Its standard input stays open until this JVM exits. */
   private static void startRemovalProcess(String socket) {
     ProcessBuilder removal =
         new ProcessBuilder(
@@ -102,7 +103,7 @@ final class ContainerRemoval {
                     + DockerClientFactory.SESSION_ID)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD);
-    // what a platform sets for all Java programs may not fit this small heap
+    // JVM options that the environment sets globally may be incompatible with this small heap.
     removal.environment().keySet().removeAll(OPTIONS_FOR_ALL_JAVA);
     try {
       var ignored = removal.start();

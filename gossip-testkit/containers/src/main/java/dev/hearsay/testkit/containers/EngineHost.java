@@ -18,9 +18,10 @@ import org.testcontainers.dockerclient.DockerClientConfigUtils;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 
 /**
- * The address at which tests that run in a container reach the ports of other containers: the
- * gateway of the engine's default network. An engine does not name it until it has been restarted.
- * Testcontainers then pulls an image to look it up, and tries that for minutes without a registry.
+ * Determines the address at which tests that run inside a container can reach the ports of other
+ * containers. This is the gateway of Docker's default network, which Docker does not report until
+ * it has been restarted. Without the gateway, Testcontainers pulls an image to look the address up,
+ * and retries for minutes if no registry is reachable.
  */
 final class EngineHost {
   private static final Logger LOG = LoggerFactory.getLogger(EngineHost.class);
@@ -29,7 +30,10 @@ final class EngineHost {
 
   private EngineHost() {}
 
-  /** Tells Testcontainers the address, if it would look it up. To be called before it does. */
+  /**
+   * Passes the address to Testcontainers if it would otherwise look it up. Must be called before
+   * that lookup.
+   */
   static void prepare(DockerClient client, URI engine) {
     if (DockerClientConfigUtils.IN_A_CONTAINER
         && "unix".equals(engine.getScheme())
@@ -46,7 +50,10 @@ final class EngineHost {
     }
   }
 
-  /** The first address of the subnet, which the engine takes; empty if it names a gateway. */
+  /**
+   * Returns the subnet's first address, which Docker uses as the gateway, or empty if Docker
+   * reports a gateway.
+   */
   static Optional<String> unnamedGateway(List<Ipam.Config> subnets) {
     if (subnets.stream().anyMatch(subnet -> subnet.getGateway() != null)) {
       return Optional.empty();

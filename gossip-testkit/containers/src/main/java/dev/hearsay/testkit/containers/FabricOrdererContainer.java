@@ -18,15 +18,15 @@ import org.awaitility.Awaitility;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * An orderer of Hyperledger Fabric, for {@link HearsayNetwork#withOrderer}. It has joined the
- * channel of the network when it is started, and cuts a block for each transaction.
+ * A Hyperledger Fabric orderer for use with {@link HearsayNetwork#withOrderer}. It joins the
+ * network's channel during startup and cuts one block per transaction.
  */
 public final class FabricOrdererContainer extends NodeContainer<FabricOrdererContainer> {
   private static final String SERVING = "Beginning to serve requests";
   private static final int ADMIN_PORT = 9444;
   private static final int SUCCESS = 200;
 
-  /** As long as the orderers have no leader. */
+  /** The status that an orderer returns until a leader has been elected. */
   private static final int UNAVAILABLE = 503;
 
   private static final String CHANNELS = "/participation/v1/channels";
@@ -36,22 +36,22 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
   private Path authority = Path.of("");
 
   /**
-   * Creates an orderer that is not started yet.
+   * Creates an orderer without starting it.
    *
-   * @param image such as {@code hyperledger/fabric-orderer:3.1.5}
+   * @param image the image name, such as {@code hyperledger/fabric-orderer:3.1.5}
    */
   public FabricOrdererContainer(String image) {
     this(DockerImageName.parse(image));
   }
 
-  /** Likewise. */
+  /** Creates an orderer from the given image, without starting it. */
   public FabricOrdererContainer(DockerImageName image) {
     super(image, SERVING, RelayedNode.ORDERER.ownPort(), ADMIN_PORT);
     withEnv("ORDERER_GENERAL_LISTENADDRESS", "0.0.0.0");
     withEnv("ORDERER_ADMIN_LISTENADDRESS", "0.0.0.0:" + ADMIN_PORT);
     withEnv("ORDERER_ADMIN_TLS_ENABLED", "false");
     withEnv("ORDERER_OPERATIONS_LISTENADDRESS", "0.0.0.0:" + METRICS_PORT);
-    // not the default of Fabric 2
+    // Fabric 2 has a different default.
     withEnv("ORDERER_GENERAL_BOOTSTRAPMETHOD", "none");
     withEnv("ORDERER_CHANNELPARTICIPATION_ENABLED", "true");
     withEnv("ORDERER_METRICS_PROVIDER", "prometheus");
@@ -84,7 +84,7 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
     }
   }
 
-  /** What {@code osnadmin channel join} does. */
+  /** Joins the channel in the same way as {@code osnadmin channel join}. */
   private void postGenesisBlock() throws IOException {
     HttpURLConnection request = connect(ADMIN_PORT, CHANNELS);
     request.setDoOutput(true);
@@ -106,11 +106,11 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
   }
 
   /**
-   * Has the orderer make a block with a transaction.
+   * Submits a transaction and waits for the orderer to cut a block.
    *
    * @param transaction a signed envelope
-   * @return the height of the channel with this block
-   * @throws IOException if the orderer does not respond or rejects it
+   * @return the channel height, including the new block
+   * @throws IOException if the orderer does not respond or rejects the transaction
    */
   long order(String channel, Bytes transaction) throws IOException {
     long before = height(channel);
@@ -139,7 +139,7 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
     return JSON.std.mapFrom(json).get("height") instanceof Number height ? height.longValue() : 0;
   }
 
-  /** Orderers do not know members. */
+  /** Reports no difference, because orderers do not track membership. */
   @Override
   Optional<String> compareMembers(Set<String> reachable, Set<String> network) {
     return Optional.empty();

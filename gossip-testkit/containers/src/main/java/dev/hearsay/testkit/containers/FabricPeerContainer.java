@@ -11,9 +11,10 @@ import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A peer of Hyperledger Fabric, for {@link HearsayNetwork#withPeer}. It has joined the channel of
- * the network when it is started. Variables such as {@code FABRIC_LOGGING_SPEC} set its options. It
- * runs no chaincode, so it marks the transactions of the test as invalid, and stores their blocks.
+ * A Hyperledger Fabric peer for use with {@link HearsayNetwork#withPeer}. It joins the network's
+ * channel during startup. Configure it with environment variables such as {@code
+ * FABRIC_LOGGING_SPEC}. The peer runs no chaincode, so it marks the test's transactions as invalid,
+ * but it still stores their blocks.
  */
 public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer> {
   private static final String SERVING = "Started peer with ID";
@@ -21,22 +22,22 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
   private String genesisBlock = "";
 
   /**
-   * Creates a peer that is not started yet.
+   * Creates a peer without starting it.
    *
-   * @param image such as {@code hyperledger/fabric-peer:3.1.5}
+   * @param image the image name, such as {@code hyperledger/fabric-peer:3.1.5}
    */
   public FabricPeerContainer(String image) {
     this(DockerImageName.parse(image));
   }
 
-  /** Likewise. */
+  /** Creates a peer from the given image, without starting it. */
   public FabricPeerContainer(DockerImageName image) {
     super(image, SERVING, HearsayContainer.PEER_PORT);
     withEnv("CORE_PEER_ADDRESS", "localhost:" + HearsayContainer.PEER_PORT);
     withEnv("CORE_PEER_LISTENADDRESS", "0.0.0.0:" + HearsayContainer.PEER_PORT);
     withEnv("CORE_OPERATIONS_LISTENADDRESS", "0.0.0.0:" + METRICS_PORT);
     withEnv("CORE_METRICS_PROVIDER", "prometheus");
-    // a peer that is no leader gets the blocks that it has missed in no other way
+    // State transfer is the only way for a non-leader peer to get the blocks it missed.
     withEnv("CORE_PEER_GOSSIP_STATE_ENABLED", "true");
     withEnv("CORE_PEER_GOSSIP_STATE_CHECKINTERVAL", "2s");
     withEnv("CORE_PEER_GOSSIP_MEMBERSHIPTRACKERINTERVAL", "1s");
@@ -70,7 +71,10 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
     return (long) metric("ledger_blockchain_height{channel=\"" + channel + "\"}");
   }
 
-  /** A Fabric peer tells the number of members only, among them those that do not count. */
+  /**
+   * Compares counts, because a Fabric peer reports only its number of members, including any that
+   * should be ignored.
+   */
   @Override
   Optional<String> compareMembers(Set<String> reachable, Set<String> network) throws IOException {
     int members = (int) metrics("gossip_membership_total_peers_known").max().orElse(0);

@@ -25,11 +25,11 @@ import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A node in a container. Set its options as environment variables with Fabric's names, for example
+ * A Hearsay node in a container. Configure it with Fabric's environment variables, for example
  * {@code withEnv("CORE_PEER_GOSSIP_BOOTSTRAP", "peer1:7051")}.
  *
  * <p>A node that was killed or shut down keeps its files and can be restarted. {@link #stop}
- * removes the container for good.
+ * removes the container permanently.
  */
 public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   static final int PEER_PORT = 7051;
@@ -37,10 +37,10 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   private static final String CONFIGURATION = "/etc/hearsay/";
   private static final String BLOCK_LOG = "/var/hearsay/blocks.log";
 
-  /** Where a node with several channels has their blocks. */
+  /** The directory in which a node with multiple channels stores their blocks. */
   private static final String LEDGERS = "/var/hyperledger/production/hearsay-7051/ledgers/";
 
-  /** The last words before a node takes part. */
+  /** The text that a node logs just before it starts gossiping. */
   private static final String SERVING = "serving at ";
 
   private final Set<String> channels = new LinkedHashSet<>();
@@ -51,17 +51,18 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
     super(image, SERVING, ADMIN_PORT);
     withEnv("CORE_HEARSAY_ADMINADDRESS", "0.0.0.0:" + ADMIN_PORT);
     withEnv("CORE_HEARSAY_ADMINPUBLIC", "true");
-    // starts faster; the optimizing compiler does not pay off in a short test
+    // Skipping the optimizing compiler speeds up startup. It does not pay off in a short test.
     withEnv("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -Xmx96m");
   }
 
   /**
-   * Creates a node that is not started yet.
+   * Creates a node without starting it.
    *
-   * @param image the image of the node, built with the Dockerfile of this project
-   * @param mspId the organization of the node
-   * @param msp the MSP folder of the node
-   * @param tls the folder with {@code ca.crt}, {@code server.crt} and {@code server.key}
+   * @param image the node image, built from this project's Dockerfile
+   * @param mspId the MSP ID of the node's organization
+   * @param msp the node's MSP directory
+   * @param tls the directory that contains {@code ca.crt}, {@code server.crt} and {@code
+   *     server.key}
    */
   public HearsayContainer(DockerImageName image, String mspId, Path msp, Path tls) {
     this(image);
@@ -82,10 +83,10 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   }
 
   /**
-   * Makes the node join a channel when it starts, and store the blocks of the channel. Call it for
-   * each channel.
+   * Configures the node to join a channel at startup and store its blocks. Call this method once
+   * per channel.
    *
-   * @param genesisBlock the genesis block of the channel
+   * @param genesisBlock the channel's genesis block
    * @return this container
    */
   public HearsayContainer withChannel(String name, Bytes genesisBlock) {
@@ -99,7 +100,7 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   }
 
   /**
-   * Adds command line options of {@code hearsay node}.
+   * Adds command-line options for {@code hearsay node}.
    *
    * @return this container
    */
@@ -128,11 +129,11 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   // ---- state -----------------------------------------------------------------------------------
 
   /**
-   * Runs a command of {@code hearsay} that asks the node, such as {@code members}, {@code channels}
-   * or {@code rejections}, within its container.
+   * Runs a {@code hearsay} command that queries the node, such as {@code members}, {@code channels}
+   * or {@code rejections}, inside the container.
    *
-   * @return what the command prints
-   * @throws IllegalStateException if it fails
+   * @return the command's output
+   * @throws IllegalStateException if the command fails
    */
   public String ask(String... command) {
     ExecResult result = hearsay(List.of(command));
@@ -147,7 +148,8 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   }
 
   /**
-   * Returns what {@code hearsay doctor} finds in the configuration of the node, and at its peers.
+   * Returns the output of {@code hearsay doctor}, which checks the node's configuration and its
+   * peers.
    */
   public String doctor() {
     ExecResult result = hearsay(withConfiguration("doctor"));
@@ -155,7 +157,7 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   }
 
   /**
-   * Returns how many other nodes are alive according to this one.
+   * Returns the number of other nodes that this node considers alive.
    *
    * @throws IOException if the node does not respond
    */
@@ -186,15 +188,15 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
     return (long) metric("gossip_state_height{channel=\"" + channel + "\"}");
   }
 
-  /** Returns the numbers of the received blocks of the first channel, in the order of delivery. */
+  /** Returns the numbers of the blocks received on the node's first channel, in delivery order. */
   public List<Long> blocks() {
     return blocks(channels.stream().findFirst().orElse(""));
   }
 
   /**
-   * Likewise, for any channel of the node.
+   * Returns the numbers of the blocks received on the given channel, in delivery order.
    *
-   * @throws IllegalArgumentException if the node does not have it
+   * @throws IllegalArgumentException if the node is not configured with that channel
    */
   public List<Long> blocks(String channel) {
     if (!channels.contains(channel)) {
@@ -203,16 +205,16 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
     }
     String file =
         channels.size() == 1 ? BLOCK_LOG : LEDGERS + FileNames.withSuffix(channel, ".blocks");
-    // a ledger begins with the genesis block, which the node has not received
+    // A ledger starts with the genesis block, which the node did not receive from the network.
     return copyFileFromContainer(file, HearsayContainer::blockNumbers).stream()
         .filter(number -> number != 0)
         .toList();
   }
 
   /**
-   * Reads a file that {@code hearsay node --block-log} writes: eight bytes of header, then for each
-   * block its number, its length, the block and four bytes of checksum. The highest bit of the
-   * length is a mark. Ignores an incomplete last block.
+   * Reads the block numbers from a file written by {@code hearsay node --block-log}. The file has
+   * an eight-byte header followed by one record per block: number, length, block and a four-byte
+   * checksum. The highest bit of the length is a flag. An incomplete last record is ignored.
    */
   static List<Long> blockNumbers(InputStream file) throws IOException {
     List<Long> numbers = new ArrayList<>();

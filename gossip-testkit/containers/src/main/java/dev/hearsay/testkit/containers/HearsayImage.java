@@ -29,9 +29,9 @@ import org.testcontainers.utility.ImageNameSubstitutor;
 import org.testcontainers.utility.PathUtils;
 
 /**
- * Builds the image of the node from the program on the class path of the test, without the sources
- * of the project. On Linux with glibc it contains the JDK that runs the test, and no registry is
- * needed. Elsewhere the container engine pulls a JDK.
+ * Builds the node image from the Hearsay JARs on the test's class path, so the project's sources
+ * are not needed. On Linux with glibc, the image contains the JDK that runs the test, and no
+ * registry is needed. On other platforms, Docker pulls a JDK image.
  */
 public final class HearsayImage {
   private static final Logger LOG = LoggerFactory.getLogger(HearsayImage.class);
@@ -44,7 +44,7 @@ public final class HearsayImage {
   private static final String CONFIGURATION = "core.yaml";
   private static final int TAG_BYTES = 6;
 
-  /** The Java version that knows all options in the Dockerfile. */
+  /** The first Java version that supports all the JVM options in the Dockerfile. */
   private static final int NEWEST_OPTIONS = 25;
 
   private static final String TRAINING =
@@ -58,13 +58,13 @@ public final class HearsayImage {
   }
 
   /**
-   * Returns the name of the image, which a {@link HearsayNetwork} uses unless it gets another one.
-   * Builds the image if the container engine does not have that of this program and this JDK, and
-   * then removes the one that this project has built of an earlier state. If Testcontainers
-   * substitutes names of images, as for a private registry, the image has that name, too.
+   * Returns the name of the image that a {@link HearsayNetwork} uses by default. If Docker has no
+   * image for this Hearsay build and this JDK, this method builds one and then removes the outdated
+   * image that the same project built earlier. If Testcontainers substitutes image names, for
+   * example for a private registry, the image is also tagged with the substituted name.
    *
-   * @throws IllegalStateException if there is no container engine, if the program is not on the
-   *     class path, or if the image cannot be built; the message says why
+   * @throws IllegalStateException if no container runtime is available, Hearsay is not on the class
+   *     path, or the image cannot be built; the message gives the reason
    */
   public static synchronized String local() {
     DockerClient engine = ContainerEngine.client();
@@ -95,7 +95,10 @@ public final class HearsayImage {
     }
   }
 
-  /** Who has built an image: other projects may need other libraries, or another JDK. */
+  /**
+   * Identifies the project that builds the image. Other projects may need different libraries or a
+   * different JDK.
+   */
   private String project() {
     return String.join(
         " ",
@@ -104,7 +107,7 @@ public final class HearsayImage {
         program.main().toString());
   }
 
-  /** The same for the same content, whenever the jars were made. */
+  /** Returns a tag that depends only on the image's content, not on when the JARs were built. */
   private String tag() throws IOException {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -171,7 +174,7 @@ public final class HearsayImage {
     }
   }
 
-  /** The image that the Dockerfile names, as Testcontainers substitutes it. */
+  /** Returns the JDK image specified in the Dockerfile, after Testcontainers' name substitution. */
   private static String imageOfTheJdk() throws IOException {
     String argument = "ARG JDK=";
     String named =
@@ -186,7 +189,10 @@ public final class HearsayImage {
         .asCanonicalNameString();
   }
 
-  /** Whether the JDK of this machine runs in a container that has the machine's C library. */
+  /**
+   * Returns whether the host uses glibc, so that its JDK can run in a container along with the
+   * host's C library.
+   */
   private static boolean hasGlibc() {
     return Stream.of("/lib64/ld-linux-x86-64.so.2", "/lib/ld-linux-aarch64.so.1")
         .anyMatch(loader -> Files.exists(Path.of(loader)));
@@ -225,8 +231,8 @@ public final class HearsayImage {
   }
 
   /**
-   * The stage of the project's Dockerfile that takes the files as they are. An older Java makes no
-   * ahead-of-time cache, so it needs no training run.
+   * Returns the last stage of the project's Dockerfile, which copies in the prepared files. Older
+   * Java versions do not create an ahead-of-time cache, so they skip the training run.
    */
   private static String lastStage() throws IOException {
     String dockerfile = resource(DOCKERFILE);
@@ -242,7 +248,7 @@ public final class HearsayImage {
         : stage;
   }
 
-  /** Removes what the engine has kept of earlier images, and of the first stage of this one. */
+  /** Removes earlier images and any leftovers from the first build stage of this image. */
   private void removeOthers(DockerClient engine, String name) {
     List<Image> built =
         engine.listImagesCmd().withLabelFilter(Map.of(PROJECT_LABEL, project())).exec();
@@ -253,7 +259,7 @@ public final class HearsayImage {
         try {
           names.forEach(each -> engine.removeImageCmd(each).exec());
         } catch (ConflictException | NotFoundException used) {
-          // by the containers of another test that is running, or removed by that test
+          // Another running test is still using the image or has already removed it.
         }
       }
     }

@@ -18,19 +18,20 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
 /**
- * The jar of the program and those that it needs, as a class loader finds them. The manifest of the
- * program names the latter.
+ * The Hearsay JAR and its dependencies, as found by a class loader. The dependencies are listed in
+ * the Hearsay JAR's manifest.
  *
- * @param main the jar with the main class
- * @param libraries the others by the file names in the manifest, in the versions that are there
+ * @param main the JAR that contains the main class
+ * @param libraries the dependencies, in whichever versions are on the class path, keyed by their
+ *     file names in the manifest
  */
 record HearsayJars(Path main, Map<String, Path> libraries) {
   private static final String MAIN_CLASS = "dev/hearsay/bootstrap/Main.class";
 
   /**
-   * Finds the jars.
+   * Finds the JARs.
    *
-   * @throws IllegalStateException if the program is not there, or not as a jar
+   * @throws IllegalStateException if Hearsay is not on the class path or is not packaged as a JAR
    */
   static HearsayJars find(ClassLoader loader) {
     URL program = loader.getResource(MAIN_CLASS);
@@ -50,7 +51,10 @@ record HearsayJars(Path main, Map<String, Path> libraries) {
     }
   }
 
-  /** Finds also jars that are named by the manifest of another one, as build tools do it. */
+  /**
+   * Finds all JARs, including those referenced only from another JAR's manifest, which is common
+   * with build tools.
+   */
   private static Map<String, Path> jarsWithManifest(ClassLoader loader) throws IOException {
     Map<String, Path> jars = new LinkedHashMap<>();
     for (URL manifest : Collections.list(loader.getResources(JarFile.MANIFEST_NAME))) {
@@ -67,7 +71,10 @@ record HearsayJars(Path main, Map<String, Path> libraries) {
     return Path.of(URI.create(connection.getJarFileURL().toString()));
   }
 
-  /** Leaves out what is missing: not all that the program can use comes with its artifact. */
+  /**
+   * Finds the dependencies. Missing ones are skipped, because the Hearsay artifact does not pull in
+   * every library it can use.
+   */
   private static Map<String, Path> libraries(Path main, Map<String, Path> jars) throws IOException {
     Map<String, Path> libraries = new LinkedHashMap<>();
     for (String wanted : classPath(main)) {
@@ -93,7 +100,10 @@ record HearsayJars(Path main, Map<String, Path> libraries) {
     }
   }
 
-  /** The name of a jar without its version: the project of the test may manage another one. */
+  /**
+   * Returns a JAR's name without its version, because the test's project may use a different
+   * version.
+   */
   private static String artifact(String file) {
     return file.replaceFirst("-\\d.*", "");
   }

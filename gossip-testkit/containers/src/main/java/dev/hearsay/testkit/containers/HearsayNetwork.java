@@ -29,7 +29,7 @@ import org.testcontainers.lifecycle.Startable;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * Nodes of several organizations that share a channel, each in a container:
+ * A network of containerized nodes from one or more organizations that share a channel.
  *
  * <pre>{@code
  * @Container
@@ -37,10 +37,9 @@ import org.testcontainers.utility.DockerImageName;
  *     new HearsayNetwork().withOrganization("Org1MSP", 3).withOrganization("Org2MSP", 3);
  * }</pre>
  *
- * <p>All connections between nodes lead through a relay in a container of its own, which can
- * interrupt and delay them. The methods that begin with {@code with} throw an {@link
- * IllegalStateException} while the network runs, and most others while it does not. Not
- * thread-safe.
+ * <p>All connections between nodes go through a relay, which runs in its own container and can
+ * block or delay them. The {@code with} methods throw an {@link IllegalStateException} if the
+ * network is running, and most other methods throw one if it is not. This class is not thread-safe.
  */
 public final class HearsayNetwork implements Startable, AutoCloseable {
   private static final int PAYLOAD_BYTES = 1024;
@@ -48,25 +47,28 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   private final NetworkSettings settings = new NetworkSettings();
   private @Nullable RunningNetwork running;
 
-  /** A network whose nodes run the program on the class path: see {@link HearsayImage#local}. */
+  /**
+   * Creates a network whose nodes run the Hearsay version on the class path. See {@link
+   * HearsayImage#local}.
+   */
   public HearsayNetwork() {}
 
-  /** A network whose nodes run an image of this project. */
+  /** Creates a network whose nodes run the Hearsay image with the given name. */
   public HearsayNetwork(String image) {
     this(DockerImageName.parse(image));
   }
 
-  /** Likewise. */
+  /** Creates a network whose nodes run the given Hearsay image. */
   public HearsayNetwork(DockerImageName image) {
     settings.image = image;
   }
 
-  /** Begins a network whose nodes run {@code image}. */
+  /** Returns a builder for a network whose nodes run {@code image}. */
   public static HearsayNetworkPlan of(String image) {
     return new HearsayNetworkPlan(image);
   }
 
-  // ---- before the start ------------------------------------------------------------------------
+  // ---- configuration ---------------------------------------------------------------------------
 
   private NetworkSettings planned() {
     if (running != null) {
@@ -78,11 +80,11 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Adds an organization, or more nodes to it.
+   * Adds an organization, or adds more nodes to an existing one.
    *
-   * @param mspId the MSP ID, for example {@code Org1MSP}; its nodes are then {@code peer0.org1},
-   *     {@code peer1.org1} and so on
-   * @param nodes the number of nodes; 0 for an organization whose members all join later
+   * @param mspId the MSP ID, for example {@code Org1MSP}, whose nodes are then named {@code
+   *     peer0.org1}, {@code peer1.org1} and so on
+   * @param nodes the number of nodes, or 0 if all of the organization's members join later
    */
   public HearsayNetwork withOrganization(String mspId, int nodes) {
     OrganizationPlan checked = OrganizationPlan.of(mspId, nodes == 0 ? 1 : nodes);
@@ -94,9 +96,9 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Adds a container of your own to an organization, which starts with the network: a {@link
-   * FabricPeerContainer}, or any program as {@link #newMember(String, GenericContainer)} describes.
-   * It gets the next name of the organization.
+   * Adds your own container to an organization. The container starts with the network and gets the
+   * organization's next node name. It can be a {@link FabricPeerContainer} or any other program, as
+   * described in {@link #newMember(String, GenericContainer)}.
    */
   public HearsayNetwork withPeer(String mspId, GenericContainer<?> peer) {
     withOrganization(mspId, 0);
@@ -105,27 +107,33 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Has an orderer of Fabric make the blocks, which an elected node of each organization fetches.
-   * Without one, the test makes them.
+   * Adds a Fabric orderer that creates the blocks. Each organization elects a leader to fetch them.
+   * Without an orderer, the test creates the blocks itself.
    */
   public HearsayNetwork withOrderer(FabricOrdererContainer orderer) {
     planned().orderer = orderer;
     return this;
   }
 
-  /** Changes the container of one of our nodes, such as {@code peer0.org1}, before it starts. */
+  /** Customizes the container of a Hearsay node, such as {@code peer0.org1}, before it starts. */
   public HearsayNetwork withNode(String name, Consumer<HearsayContainer> change) {
     planned().changes.merge(name, change, Consumer::andThen);
     return this;
   }
 
-  /** Changes the containers of all our nodes, also of later ones, before {@link #withNode} does. */
+  /**
+   * Customizes the container of every Hearsay node, including nodes that join later. Applied before
+   * {@link #withNode}.
+   */
   public HearsayNetwork withEachNode(Consumer<HearsayContainer> change) {
     planned().changeOfAll = settings.changeOfAll.andThen(change);
     return this;
   }
 
-  /** Passes on the logs of all containers, with the name of the node before each line. */
+  /**
+   * Forwards the logs of all containers to {@code consumer}, prefixing each line with the node's
+   * name.
+   */
   public HearsayNetwork withLogConsumer(Consumer<OutputFrame> consumer) {
     planned().logConsumers.add(consumer);
     return this;
@@ -143,8 +151,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Sets the algorithm of identity keys; the default is ECDSA on P-256. The image must have it, or
-   * a plugin with it must be {@linkplain #withEachNode mounted}.
+   * Sets the algorithm for identity keys. The default is ECDSA on P-256. Either the image must
+   * support the algorithm, or a plugin that provides it must be {@linkplain #withEachNode mounted}.
    */
   public HearsayNetwork withAlgorithm(SignatureAlgorithm identities) {
     planned().algorithm = identities;
@@ -152,8 +160,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Sets how often a node sends alive messages; the default is 1 s. A node without alive messages
-   * for five intervals counts as dead.
+   * Sets the heartbeat interval. The default is 1 s. A node is declared dead after five intervals
+   * without a heartbeat.
    */
   public HearsayNetwork withAliveInterval(Duration interval) {
     if (interval.toMillis() < 1) {
@@ -171,23 +179,26 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Lets a network that is not stopped outlast the JVM, and the next run continue with it, its keys
-   * and its blocks. As for any container, {@code testcontainers.reuse.enable} must be set.
+   * Sets whether the network is reused across runs. A reusable network that is not stopped outlives
+   * the JVM, and the next run continues with the same containers, keys and blocks. As with any
+   * container, {@code testcontainers.reuse.enable} must be set.
    */
   public HearsayNetwork withReuse(boolean reuse) {
     planned().reuse = reuse;
     return this;
   }
 
-  // ---- start and end ---------------------------------------------------------------------------
+  // ---- lifecycle -------------------------------------------------------------------------------
 
   /**
-   * Starts the network; returns when all nodes serve and have joined the channel. Does nothing if
-   * it runs.
+   * Starts the network and waits until all nodes are serving and have joined the channel. Does
+   * nothing if the network is already running.
    *
-   * @throws IllegalArgumentException if {@link #withNode} names a node that is not planned
-   * @throws IllegalStateException if there is no container engine, or no image of a node
-   * @throws ContainerLaunchException if a node does not start; the message has the end of its log
+   * @throws IllegalArgumentException if {@link #withNode} was called for a node that is not part of
+   *     the network
+   * @throws IllegalStateException if no container runtime is available or a node's image is missing
+   * @throws ContainerLaunchException if a node fails to start; the message includes its last log
+   *     lines
    */
   @Override
   public void start() {
@@ -196,7 +207,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
     }
   }
 
-  /** Removes all containers. Nodes of the test's own process are to be closed before. */
+  /** Removes all containers. Close any nodes embedded in the test process first. */
   @Override
   public void stop() {
     RunningNetwork ending = running;
@@ -223,9 +234,9 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   // ---- nodes -----------------------------------------------------------------------------------
 
   /**
-   * Returns one of our nodes by its name.
+   * Returns the Hearsay node with the given name.
    *
-   * @param name for example {@code peer0.org1} for the first node of Org1MSP
+   * @param name the node name, for example {@code peer0.org1} for the first node of Org1MSP
    */
   public HearsayContainer node(String name) {
     return nodes().stream()
@@ -238,7 +249,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
                 : NodeNames.unknown(name, names(nodes())));
   }
 
-  /** Returns all our nodes in the order in which they were added. */
+  /** Returns all Hearsay nodes in the order in which they were added. */
   public List<HearsayContainer> nodes() {
     return running().nodes().stream()
         .filter(HearsayContainer.class::isInstance)
@@ -246,13 +257,13 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
         .toList();
   }
 
-  /** Returns our nodes of an organization. */
+  /** Returns the Hearsay nodes of an organization. */
   public List<HearsayContainer> organization(String mspId) {
     running().names().requireOrganization(mspId);
     return nodes().stream().filter(node -> node.mspId().equals(mspId)).toList();
   }
 
-  /** The generated keys and certificates, and the authorities that can issue more. */
+  /** Returns the generated keys and certificates, along with the CAs that can issue more. */
   public GeneratedNetwork material() {
     return running().keys().planned();
   }
@@ -260,56 +271,67 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   // ---- joining a running network ---------------------------------------------------------------
 
   /**
-   * Describes a node within this process, such as that of an application under test. Give it the
-   * {@linkplain #getGenesisBlock genesis block} of the channel, and start it:
+   * Returns a builder for a node that runs in this process, such as a node embedded in the
+   * application under test. Give it the channel's {@linkplain #getGenesisBlock genesis block} and
+   * start it:
    *
    * <pre>{@code
    * network.newMember("Org1MSP").channel(network.getGenesisBlock(), blocks::add).start()
    * }</pre>
    *
-   * <p>It has a certificate of the organization and the times of the other nodes. Its connections
-   * lead through the relay, so that {@link #isolate} and {@link #slow} reach it, too. Eight nodes
-   * that have joined an organization in this or another way can run at a time.
+   * <p>The node has a certificate from the organization and the same timing settings as the other
+   * nodes. Its connections go through the relay, so {@link #isolate} and {@link #slow} affect it
+   * too. Each organization supports up to eight running nodes that joined after startup, whether
+   * through this method or another.
    */
   public NodeBuilder newMember(String mspId) {
     NodeBuilder builder = newMemberSettings(mspId).builder();
     return running().hasOwnAlgorithm() ? builder.algorithm(settings.algorithm) : builder;
   }
 
-  /** Likewise, as single values for an application that configures its node by itself. */
+  /**
+   * Returns the settings for a new in-process member as individual values, for an application that
+   * configures its own node.
+   */
   public MemberSettings newMemberSettings(String mspId) {
     return running().newMember(running().nextName(mspId));
   }
 
   /**
-   * Prepares a container of your own to join when you start it. It gets the variables of a Fabric
-   * peer, with its keys and the genesis block in {@code /etc/hyperledger/fabric}. Others reach it
-   * at its port 7051.
+   * Prepares your own container to join the network when you start it. The container gets the
+   * environment variables of a Fabric peer, and its keys and the genesis block are copied to {@code
+   * /etc/hyperledger/fabric}. Other members connect to it on port 7051.
    *
-   * @return the container, whose variable {@code CORE_PEER_ID} has its name
+   * @return the container, with its node name in the environment variable {@code CORE_PEER_ID}
    */
   public <C extends GenericContainer<?>> C newMember(String mspId, C container) {
     return running().add(running().nextName(mspId), container);
   }
 
-  /** Adds one of our nodes in a container, which joins when you start it, until you stop it. */
+  /**
+   * Adds a Hearsay node in a container. The node joins the network when you start it and leaves
+   * when you stop it.
+   */
   public HearsayContainer newNode(String mspId) {
     return running().newNode(running().nextName(mspId));
   }
 
-  /** A file with the genesis block of the channel. */
+  /** Returns the file that contains the channel's genesis block. */
   public Path getGenesisBlock() {
     return running().channel().genesisBlock();
   }
 
-  /** The network of all containers, where each node has its name, such as {@code peer0.org1}. */
+  /**
+   * Returns the Docker network of all containers, on which each node is reachable by its name, such
+   * as {@code peer0.org1}.
+   */
   public Network getNetwork() {
     return running().network();
   }
 
   /**
-   * Where a client in this process reaches the orderer, as {@code host:port}. In containers it is
-   * {@code orderer0.orderer:7050}.
+   * Returns the orderer's address, as {@code host:port}, for clients in this process. Clients in
+   * containers use {@code orderer0.orderer:7050}.
    *
    * @throws IllegalStateException if the network has no orderer
    */
@@ -320,7 +342,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
     return running().ordererAddress();
   }
 
-  /** A PEM file with the authority of the orderer's TLS certificate. */
+  /** Returns a PEM file with the certificate of the orderer's TLS CA. */
   public Path getOrdererTlsAuthority() {
     return running().channel().tlsAuthority();
   }
@@ -328,9 +350,10 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   // ---- membership and blocks -------------------------------------------------------------------
 
   /**
-   * Waits until each running node knows those running nodes that it can reach. That is about our
-   * nodes and Fabric's peers in containers; other members do not count. Fails after two minutes, or
-   * if the process of a node has ended, with the last log lines of the nodes concerned.
+   * Waits until every running node has discovered all the running nodes that it can reach. Only
+   * Hearsay nodes and Fabric peers in containers are considered; other members are ignored. Fails
+   * after two minutes, or as soon as a node's process has exited. The failure includes the last log
+   * lines of the affected nodes.
    */
   public void awaitMembership() {
     Set<String> all = Set.copyOf(names(running().nodes()));
@@ -350,23 +373,24 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Publishes new blocks. Without an orderer, the first of our running nodes in each organization
-   * gets them, and earlier ones that it lacks: nodes push blocks within their own organization
-   * only.
+   * Publishes new blocks. Without an orderer, the blocks are given to the first running Hearsay
+   * node of each organization, because nodes push blocks only within their own organization. That
+   * node also receives any earlier blocks it is missing.
    */
   public void publish(int blocks) {
     running().publisher().publish(randomPayloads(blocks));
   }
 
-  /** Likewise, one block whose transaction has this text as its payload. */
+  /** Publishes one block whose transaction has the given text as its payload. */
   public void publish(String payload) {
     running().publisher().publish(List.of(Bytes.utf8(payload)));
   }
 
   /**
-   * Publishes new blocks through these nodes.
+   * Publishes new blocks through the given nodes.
    *
-   * @throws IllegalStateException if there is an orderer, which nodes get the blocks from
+   * @throws IllegalStateException if the network has an orderer, because nodes then get their
+   *     blocks from it
    */
   public void publish(int blocks, List<HearsayContainer> through) {
     running().publisher().publish(randomPayloads(blocks), through);
@@ -380,7 +404,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Waits until each running node has all published blocks. Fails as {@link #awaitMembership} does.
+   * Waits until every running node has all published blocks. Fails in the same way as {@link
+   * #awaitMembership}.
    */
   public void awaitBlocks() {
     long published = running().publisher().height();
@@ -395,9 +420,10 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Ends all interruptions and delays, continues or starts all nodes that do not run, and waits
-   * until all nodes know each other and have all blocks. So tests can share a network. A node that
-   * has joined later and was stopped stays away.
+   * Restores the network to a healthy state so that tests can share it. This method removes all
+   * partitions and delays, resumes or starts every node that is not running, and waits until all
+   * nodes have discovered each other and have all blocks. A node that joined after startup and was
+   * then stopped is not restarted.
    */
   public void recover() {
     heal();
@@ -411,18 +437,19 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   // ---- connections -----------------------------------------------------------------------------
 
   /**
-   * Interrupts all connections between two groups of nodes. A member that is in neither reaches
-   * both, and passes messages on; {@link #isolate} leaves no such way.
+   * Blocks all connections between two groups of nodes. A member that is in neither group can still
+   * reach both and forwards messages between them. Use {@link #isolate} to cut a group off
+   * completely.
    */
   public void partition(Collection<HearsayContainer> one, Collection<HearsayContainer> other) {
     running().connections().interrupt(names(one), names(other));
   }
 
   /**
-   * Interrupts all connections between a group of members and the rest of the network.
+   * Blocks all connections between a group of members and the rest of the network.
    *
-   * @param group their names or endpoints: {@code peer0.org1}, {@code orderer0.orderer}, or what
-   *     {@link EmbeddedNode#endpoint()} returns
+   * @param group the members' names or endpoints, such as {@code peer0.org1}, {@code
+   *     orderer0.orderer} or the result of {@link EmbeddedNode#endpoint()}
    */
   public void isolate(String... group) {
     List<String> inside = find(Stream.of(group));
@@ -430,23 +457,23 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
     running().connections().interrupt(inside, rest);
   }
 
-  /** Ends all interruptions and delays. */
+  /** Removes all partitions and delays. */
   public void heal() {
     running().connections().heal();
   }
 
   /**
-   * Delays all connections of some nodes, or of all members if none is given.
+   * Delays all connections of the given nodes, or of all members if no node is given.
    *
    * @param latency the delay in each direction
-   * @param loss the share of packets that are lost and sent again by TCP, from 0 to 1
+   * @param loss the fraction of packets that are lost and retransmitted by TCP, from 0 to 1
    */
   public void slow(Duration latency, double loss, HearsayContainer... slowed) {
     List<String> some = slowed.length == 0 ? allNames() : names(List.of(slowed));
     running().connections().delay(some, allNames(), latency, loss);
   }
 
-  /** Likewise, for any members, which are named as for {@link #isolate}. */
+  /** Delays all connections of the given members, which are identified as in {@link #isolate}. */
   public void slow(Duration latency, double loss, String member, String... others) {
     List<String> some = find(Stream.concat(Stream.of(member), Stream.of(others)));
     running().connections().delay(some, allNames(), latency, loss);

@@ -11,8 +11,8 @@ import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * Describes a {@link HearsayNetwork} and starts it, in one expression. Each start makes another
- * network.
+ * A builder that configures and starts a {@link HearsayNetwork} in a single expression. Each start
+ * creates a new network.
  */
 public final class HearsayNetworkPlan {
   private final DockerImageName image;
@@ -22,42 +22,44 @@ public final class HearsayNetworkPlan {
     this.image = DockerImageName.parse(image);
   }
 
-  /** See {@link HearsayNetwork#withOrganization}. */
+  /** Adds an organization. See {@link HearsayNetwork#withOrganization}. */
   public HearsayNetworkPlan organization(String mspId, int nodes) {
     steps.add(network -> network.withOrganization(mspId, nodes));
     return this;
   }
 
-  /** See {@link HearsayNetwork#withAlgorithm}. */
+  /** Sets the algorithm for identity keys. See {@link HearsayNetwork#withAlgorithm}. */
   public HearsayNetworkPlan algorithm(SignatureAlgorithm identities) {
     steps.add(network -> network.withAlgorithm(identities));
     return this;
   }
 
-  /** See {@link HearsayNetwork#withChannelName}. */
+  /** Sets the channel name. See {@link HearsayNetwork#withChannelName}. */
   public HearsayNetworkPlan channel(String name) {
     steps.add(network -> network.withChannelName(name));
     return this;
   }
 
-  /** See {@link HearsayNetwork#withAliveInterval}. */
+  /** Sets the heartbeat interval. See {@link HearsayNetwork#withAliveInterval}. */
   public HearsayNetworkPlan aliveInterval(Duration interval) {
     steps.add(network -> network.withAliveInterval(interval));
     return this;
   }
 
-  /** See {@link HearsayNetwork#withNode}. */
+  /** Customizes a node's container. See {@link HearsayNetwork#withNode}. */
   public HearsayNetworkPlan change(String node, Consumer<HearsayContainer> change) {
     steps.add(network -> network.withNode(node, change));
     return this;
   }
 
   /**
-   * Starts the network; returns when all nodes serve and have joined the channel.
+   * Starts the network and waits until all nodes are serving and have joined the channel.
    *
-   * @throws IllegalArgumentException if {@link #change} names a node that is not planned
-   * @throws IllegalStateException if there is no container engine, or no image of the node
-   * @throws ContainerLaunchException if a node does not start; the message has the end of its log
+   * @throws IllegalArgumentException if {@link #change} was called for a node that is not part of
+   *     the network
+   * @throws IllegalStateException if no container runtime is available or the node image is missing
+   * @throws ContainerLaunchException if a node fails to start; the message includes its last log
+   *     lines
    */
   public HearsayNetwork start() {
     HearsayNetwork network = new HearsayNetwork(image);

@@ -17,12 +17,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a node on the machine of the test needs to join a {@link HearsayNetwork}, for an application
- * that configures its node by itself. Each getter is for the method of {@link NodeBuilder} with the
- * same name.
+ * The settings that a node on the test host needs to join a {@link HearsayNetwork}, for an
+ * application that configures its own node. Each getter corresponds to the {@link NodeBuilder}
+ * method of the same name.
  *
- * <p>Neither side can resolve the names of the other one, so all connections lead through the
- * network's relay: to the containers as through an HTTP proxy, and back through a tunnel.
+ * <p>The host and the containers cannot resolve each other's names, so all connections go through
+ * the network's relay. It acts as an HTTP proxy for connections to the containers, and uses a
+ * tunnel for connections back to the host.
  */
 public final class MemberSettings {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -49,38 +50,47 @@ public final class MemberSettings {
     }
   }
 
-  /** The MSP ID of the organization, for {@link EmbeddedNode#member}. */
+  /** Returns the organization's MSP ID, to pass to {@link EmbeddedNode#member}. */
   public String getMspId() {
     return place.node().mspId();
   }
 
-  /** The folder with {@code msp} and {@code tls}, for {@link EmbeddedNode#member}. */
+  /**
+   * Returns the directory that contains {@code msp} and {@code tls}, to pass to {@link
+   * EmbeddedNode#member}.
+   */
   public Path getFolder() {
     return Objects.requireNonNull(place.keys().mspFolder().getParent());
   }
 
-  /** Where other nodes reach this one, such as {@code peer3.org1:7057}. */
+  /** Returns the endpoint at which other nodes reach this node, such as {@code peer3.org1:7057}. */
   public String getEndpoint() {
     return place.node().externalEndpoint().text();
   }
 
-  /** The address on this machine at which the node must listen. */
+  /** Returns the local address that the node must listen on. */
   public String getListen() {
     return Endpoint.of(LOOPBACK.getHostAddress(), port).text();
   }
 
-  /** The URL of the HTTP proxy through which the node reaches the others, and the orderer. */
+  /**
+   * Returns the URL of the HTTP proxy through which the node reaches the other nodes and the
+   * orderer.
+   */
   public String getProxy() {
     Endpoint address = Endpoint.of(relay.getHostString(), relay.getPort());
     return "http://" + place.node().name() + "@" + address.text();
   }
 
-  /** The endpoints of the planned nodes of the organization. */
+  /** Returns the endpoints of the organization's nodes that start with the network. */
   public List<String> getBootstrap() {
     return place.bootstrap().stream().map(Endpoint::text).toList();
   }
 
-  /** The times of the other nodes. With longer ones, this node would count as dead now and then. */
+  /**
+   * Returns the timing settings that the other nodes use. With longer intervals, this node would
+   * occasionally be declared dead.
+   */
   public NodeSettings getSettings() {
     NodeSettings defaults = NodeSettings.defaults();
     return defaults.with(
@@ -93,7 +103,7 @@ public final class MemberSettings {
             }));
   }
 
-  /** A node with all these settings. */
+  /** Returns a node builder with all of these settings applied. */
   NodeBuilder builder() {
     return EmbeddedNode.member(getMspId(), getFolder())
         .endpoint(getEndpoint())
@@ -103,7 +113,7 @@ public final class MemberSettings {
         .settings(getSettings());
   }
 
-  /** Whether a node with these settings runs. */
+  /** Returns whether a node with these settings is running. */
   boolean isInUse() {
     try {
       return freePort(port) != port;
@@ -112,7 +122,7 @@ public final class MemberSettings {
     }
   }
 
-  /** Lets no further connections reach the node. */
+  /** Closes the tunnel, so that no new connections reach the node. */
   void close() {
     tunnel.close();
   }

@@ -14,16 +14,16 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.MountableFile;
 
 /**
- * What a node needs to join a network.
+ * Everything a node needs to join a network.
  *
- * @param node its names and endpoints
- * @param keys its keys and certificates
- * @param admin the administrator of its organization
- * @param bootstrap internal endpoints of other nodes of its organization
- * @param channel the channel, with its genesis block
- * @param ordered whether an orderer has the blocks, so that each organization elects a node to
- *     fetch them
- * @param aliveInterval how often the nodes of the network send alive messages
+ * @param node the node's names and endpoints
+ * @param keys the node's keys and certificates
+ * @param admin the administrator of the node's organization
+ * @param bootstrap the internal endpoints of the other nodes in the organization
+ * @param channel the channel and its genesis block
+ * @param ordered whether blocks come from an orderer, in which case each organization elects a
+ *     leader to fetch them
+ * @param aliveInterval the heartbeat interval of the network's nodes
  */
 record Membership(
     RelayedNode node,
@@ -34,13 +34,16 @@ record Membership(
     boolean ordered,
     Duration aliveInterval) {
 
-  /** Where Fabric's images have their configuration. */
+  /** The configuration directory in Fabric images. */
   static final String FOLDER = "/etc/hyperledger/fabric/";
 
-  /** Not all programs run as root, so other users must be able to read the copied files. */
+  /**
+   * The mode of copied files. Not all programs run as root, so other users must be able to read
+   * them.
+   */
   static final int READABLE = 0755;
 
-  /** The ratio of Fabric's defaults for the alive interval and the expiration timeout. */
+  /** The ratio of Fabric's default expiration timeout to its default heartbeat interval. */
   private static final int INTERVALS_UNTIL_EXPIRATION = 5;
 
   private static final String GOSSIP = "CORE_PEER_GOSSIP_";
@@ -50,7 +53,8 @@ record Membership(
   }
 
   /**
-   * Sets the variables of a Fabric peer. Times and roles that the container has already are kept.
+   * Sets the environment variables of a Fabric peer. Timing and leadership settings that the
+   * container already has are kept.
    */
   void setVariables(GenericContainer<?> container) {
     container.addEnv("CORE_PEER_ID", node.name());
@@ -85,7 +89,10 @@ record Membership(
     return duration.toMillis() + "ms";
   }
 
-  /** Copies keys and the genesis block to where Fabric's programs look for them, and names them. */
+  /**
+   * Copies the keys and the genesis block to where Fabric programs expect them, and sets the
+   * environment variables that point to the keys.
+   */
   void copyFiles(GenericContainer<?> container) {
     copy(container, keys.mspFolder(), FOLDER + "msp");
     copy(container, keys.tlsFolder(), FOLDER + "tls");
@@ -103,13 +110,16 @@ record Membership(
     }
   }
 
-  /** Where {@link #copyFiles} puts the genesis block. */
+  /** Returns the path to which {@link #copyFiles} copies the genesis block. */
   String genesisBlockInContainer() {
     return FOLDER + channel.name() + ".block";
   }
 
-  /** Copies a file or folder when the container starts, in place of that of an earlier network. */
-  @SuppressWarnings("deprecation") // nothing else takes a file back
+  /**
+   * Copies a file or directory when the container starts, replacing any copy set up by an earlier
+   * network.
+   */
+  @SuppressWarnings("deprecation") // There is no other way to cancel a copy.
   static void copy(GenericContainer<?> container, Path file, String target) {
     container.getCopyToFileContainerPathMap().values().remove(target);
     container.withCopyFileToContainer(MountableFile.forHostPath(file, READABLE), target);

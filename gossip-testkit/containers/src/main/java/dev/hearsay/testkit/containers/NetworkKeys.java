@@ -16,18 +16,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The keys and certificates for all {@link NodeNames} of a network.
+ * The keys and certificates for all of a network's {@link NodeNames}.
  *
- * @param all with the members that have spare names
+ * @param all the generated keys, including keys for the spare names
  */
 record NetworkKeys(GeneratedNetwork all) {
   private static final OrganizationPlan ORDERERS =
       new OrganizationPlan(RelayedNode.ORDERER.mspId(), "orderer", 1);
 
   /**
-   * Generates the keys, or opens those that are in the folder.
+   * Generates the keys, or loads them if the directory already contains them.
    *
-   * @param engineHost where the test reaches ports of containers
+   * @param engineHost the host on which the test reaches container ports
    */
   static NetworkKeys in(
       Path folder, NodeNames names, SignatureAlgorithm algorithm, String engineHost) {
@@ -46,7 +46,10 @@ record NetworkKeys(GeneratedNetwork all) {
             : generator.generate(settings, algorithm));
   }
 
-  /** The keys without those of spare names, unless an organization has no others. */
+  /**
+   * Returns the keys of the planned nodes. Spare names are included only for an organization that
+   * has no planned nodes.
+   */
   GeneratedNetwork planned() {
     return new GeneratedNetwork(
         all.folder(),

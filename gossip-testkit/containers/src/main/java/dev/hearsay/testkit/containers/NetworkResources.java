@@ -10,34 +10,34 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.utility.PathUtils;
 
-/** What the containers of a network need around them. */
+/** The supporting resources that a network's containers need. */
 interface NetworkResources extends AutoCloseable {
 
-  /** The folder for keys and blocks. */
+  /** Returns the directory for keys and blocks. */
   Path folder();
 
-  /** The network of the container engine. */
+  /** Returns the Docker network. */
   Network network();
 
-  /** Lets a container that starts with the network last as long as these resources. */
+  /** Gives a container that starts with the network the same lifetime as these resources. */
   void keep(GenericContainer<?> container);
 
-  /** Removes folder and network; the containers are stopped before. */
+  /** Removes the directory and the Docker network. The containers are stopped first. */
   @Override
   void close();
 
   /**
-   * Resources that end with the JVM at the latest.
+   * Resources that are removed no later than when the JVM exits.
    *
-   * @param folder a temporary one
-   * @param network one that Testcontainers removes
+   * @param folder a temporary directory
+   * @param network a Docker network that Testcontainers removes
    */
   record Temporary(Path folder, Network network) implements NetworkResources {
 
     static Temporary create() {
       try {
         Path folder = Files.createTempDirectory("hearsay-network");
-        // for a network that is never closed
+        // Clean up even if the network is never closed.
         Runtime.getRuntime()
             .addShutdownHook(new Thread(() -> PathUtils.recursiveDeleteDir(folder)));
         return new Temporary(folder, Network.newNetwork());
@@ -46,7 +46,7 @@ interface NetworkResources extends AutoCloseable {
       }
     }
 
-    /** Testcontainers removes it. */
+    /** Does nothing, because Testcontainers removes the container. */
     @Override
     public void keep(GenericContainer<?> container) {}
 

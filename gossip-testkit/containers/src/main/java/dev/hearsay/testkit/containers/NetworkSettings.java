@@ -17,7 +17,10 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.output.OutputFrame;
 import org.testcontainers.utility.DockerImageName;
 
-/** What a network starts with. The methods of {@link HearsayNetwork} describe the fields. */
+/**
+ * A network's startup configuration. The fields are documented on the corresponding {@link
+ * HearsayNetwork} methods.
+ */
 final class NetworkSettings {
   final Set<String> organizations = new LinkedHashSet<>();
   final List<Peer> peers = new ArrayList<>();
@@ -33,17 +36,18 @@ final class NetworkSettings {
   boolean reuse;
 
   /**
-   * A planned node.
+   * A planned node, meaning one that starts with the network.
    *
-   * @param mspId its organization
-   * @param container that of the test; null for a {@link HearsayContainer} of the network's own
+   * @param mspId the node's organization
+   * @param container the container supplied by the test, or null if the network creates a {@link
+   *     HearsayContainer}
    */
   record Peer(String mspId, @Nullable GenericContainer<?> container) {}
 
   /**
-   * Names the nodes.
+   * Assigns names to the nodes.
    *
-   * @throws IllegalArgumentException if a change is for none of them
+   * @throws IllegalArgumentException if a customization refers to an unknown node
    * @throws IllegalStateException if there is no organization
    */
   NodeNames names() {

@@ -29,10 +29,10 @@ import org.testcontainers.containers.output.OutputFrame;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A node of a network in a container. After it was killed or shut down it keeps its files and can
- * be restarted; {@link #stop} removes the container for good.
+ * A network node in a container. A node that was killed or shut down keeps its files and can be
+ * restarted. {@link #stop} removes the container permanently.
  *
- * @param <S> the class of the node
+ * @param <S> the concrete container type
  */
 @InternalApi
 public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericContainer<S> {
@@ -51,10 +51,10 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   private boolean wasStarted;
 
   /**
-   * Creates a node that is not started yet.
+   * Creates a node without starting it.
    *
-   * @param serving what the node logs when it begins to take part
-   * @param ports those that the module asks, beside that of metrics
+   * @param serving the text that the node logs when it starts serving
+   * @param ports the ports that this module connects to, in addition to the metrics port
    */
   NodeContainer(DockerImageName image, String serving, Integer... ports) {
     super(image);
@@ -65,14 +65,14 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     waitingFor(new LogLineWaitStrategy(serving).withStartupTimeout(NodeWait.TIMEOUT));
   }
 
-  /** Sets the name and the organization that the node has in a network. */
+  /** Sets the node's name and organization within a network. */
   final S named(RelayedNode node) {
     name = node.name();
     mspId = node.mspId();
     return self();
   }
 
-  /** The name of the node in its network, such as {@code peer0.org1}. */
+  /** Returns the node's name within its network, such as {@code peer0.org1}. */
   public final String getNodeName() {
     return name;
   }
@@ -81,7 +81,10 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     return mspId;
   }
 
-  /** For nodes that get their keys in no other way than from a network, by this method of it. */
+  /**
+   * Checks that the node was added to a network, for nodes that have no other source of keys. The
+   * error message points to the given method of the network.
+   */
   final void requireNetwork(String method) {
     if (mspId.isEmpty()) {
       throw new IllegalStateException(
@@ -90,10 +93,10 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     }
   }
 
-  /** Gives the node, before it is started, what it needs to join a network. */
+  /** Configures the node to join a network. Called before the node starts. */
   abstract void join(Membership place);
 
-  /** Exposes further ports; those that the module needs always are. */
+  /** Exposes additional ports. The ports that this module needs are always exposed. */
   @Override
   public void setExposedPorts(List<Integer> ports) {
     super.setExposedPorts(Stream.concat(ownPorts.stream(), ports.stream()).distinct().toList());
@@ -102,10 +105,11 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   // ---- starting --------------------------------------------------------------------------------
 
   /**
-   * Starts the node, and waits until it serves.
+   * Starts the node and waits until it is serving.
    *
-   * @throws IllegalStateException if there is no container engine, or no image of the node
-   * @throws ContainerLaunchException if the node does not start; the message has the end of its log
+   * @throws IllegalStateException if no container runtime is available or the node image is missing
+   * @throws ContainerLaunchException if the node fails to start; the message includes its last log
+   *     lines
    */
   @Override
   public void start() {
@@ -120,7 +124,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     }
   }
 
-  /** The innermost exception that says why a start has failed. */
+  /** Returns the innermost exception that explains why startup failed. */
   private static Throwable firstCause(Throwable failure) {
     Throwable reason = failure;
     while (reason.getCause() != null && !(reason.getCause() instanceof ConditionTimeoutException)) {
@@ -138,10 +142,13 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     wasStarted = true;
   }
 
-  /** Lets a node that serves join the channel, if it does not by itself. */
+  /**
+   * Joins the channel once the node is serving. Overridden for nodes that do not join
+   * automatically.
+   */
   void joinChannel() {}
 
-  /** Testcontainers removes a container that does not start. */
+  /** Saves the log, because Testcontainers removes a container that fails to start. */
   @Override
   protected void containerIsStopping(InspectContainerResponse containerInfo) {
     if (!wasStarted) {
@@ -156,13 +163,16 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     afterRestart = null;
   }
 
-  /** A restarted container has other ports on this machine than Testcontainers knows. */
+  /**
+   * Returns the container information. A restart changes the mapped ports, so the copy that
+   * Testcontainers cached is replaced afterward.
+   */
   @Override
   public InspectContainerResponse getContainerInfo() {
     return afterRestart == null ? super.getContainerInfo() : afterRestart;
   }
 
-  /** The last lines that the node logged, without the indented ones of stack traces. */
+  /** Returns the node's last log lines, omitting the indented lines of stack traces. */
   final String lastLines() {
     List<String> lines = getLogs().lines().filter(line -> !line.startsWith("\t")).toList();
     return String.join(
@@ -170,7 +180,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
         lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
   }
 
-  /** How the process ended; empty if it runs. */
+  /** Describes how the process exited, or returns empty if it is still running. */
   final Optional<String> end() {
     InspectContainerResponse.ContainerState state = getCurrentContainerInfo().getState();
     return Boolean.TRUE.equals(state.getRunning())
@@ -180,26 +190,26 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
 
   // ---- stopping and starting -------------------------------------------------------------------
 
-  /** Whether the node was started and is not killed, shut down or paused. */
+  /** Returns whether the node has been started and is not currently killed, shut down or paused. */
   public boolean takesPart() {
     return running;
   }
 
-  /** Kills the process, so that the node cannot close its connections. */
+  /** Kills the process without giving the node a chance to close its connections. */
   public void kill() {
     String id = idIf(State.RUNNING, State.PAUSED);
     running = false;
     getDockerClient().killContainerCmd(id).exec();
   }
 
-  /** Asks the process to end, and waits until it has. */
+  /** Shuts the process down gracefully and waits for it to exit. */
   public void shutDown() {
     String id = idIf(State.RUNNING, State.PAUSED);
     running = false;
     getDockerClient().stopContainerCmd(id).exec();
   }
 
-  /** Starts a node that was killed or shut down, and waits until it serves. */
+  /** Restarts a node that was killed or shut down, and waits until it is serving. */
   public void restart() {
     String id = idIf(State.ENDED);
     int startsBefore = loggedStarts();
@@ -218,7 +228,10 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     return (int) getLogs().lines().filter(line -> line.contains(serving)).count();
   }
 
-  /** A log is followed from its beginning, and only until its process ends. */
+  /**
+   * Skips lines that were already forwarded. Following a log stops when the process exits and
+   * always starts over from the beginning.
+   */
   private static Consumer<OutputFrame> skipping(long lines, Consumer<OutputFrame> consumer) {
     AtomicLong seen = new AtomicLong();
     return line -> {
@@ -228,7 +241,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     };
   }
 
-  /** What a container can be, and how a test goes on from there. */
+  /** The states of a container, each with a hint about what the test should call next. */
   private enum State {
     ABSENT("has no container: call start()"),
     RUNNING("is running: call kill(), shutDown() or pause() first"),
@@ -253,7 +266,10 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     return Boolean.TRUE.equals(state.getRunning()) ? State.RUNNING : State.ENDED;
   }
 
-  /** The engine would name neither the node nor what to do. */
+  /**
+   * Returns the container ID if the state is permitted. Docker's own error would mention neither
+   * the node nor the fix.
+   */
   private String idIf(State... permitted) {
     State state = state();
     if (!List.of(permitted).contains(state)) {
@@ -269,18 +285,18 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     getDockerClient().pauseContainerCmd(id).exec();
   }
 
-  /** Continues a paused process. */
+  /** Resumes a paused process. */
   public void resume() {
     getDockerClient().unpauseContainerCmd(idIf(State.PAUSED)).exec();
     running = true;
   }
 
-  /** Lets the node take part, whatever keeps it from that. */
+  /** Brings the node back by starting, resuming or restarting it as needed. */
   void recover() {
     switch (state()) {
       case ABSENT -> start();
       case PAUSED -> resume();
-      // one that has ended by itself is to be reported
+      // A node that exited on its own is not restarted, so that the failure is reported.
       case ENDED -> {
         if (!running) {
           restart();
@@ -300,12 +316,12 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   public abstract long height(String channel) throws IOException;
 
   /**
-   * Returns how the living members that this node knows differ from those that it can reach, as a
-   * text that follows its name; empty if they do not. Members that are not of the network do not
-   * count.
+   * Compares the members that this node considers alive with the members it can reach. Returns a
+   * description of the difference, worded to follow the node's name, or empty if they match.
+   * Members outside the network are ignored.
    *
-   * @param reachable the names of those that it can reach
-   * @param network the names of all nodes of the network
+   * @param reachable the names of the nodes that this node can reach
+   * @param network the names of all nodes in the network
    * @throws IOException if the node does not respond
    */
   abstract Optional<String> compareMembers(Set<String> reachable, Set<String> network)
@@ -314,14 +330,14 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   /**
    * Returns the value of a metric, or 0 if the node has no such series.
    *
-   * @param series name and labels as Prometheus writes them
+   * @param series the metric name and labels, in Prometheus text format
    * @throws IOException if the node does not respond
    */
   public double metric(String series) throws IOException {
     return metrics(series + " ").findFirst().orElse(0);
   }
 
-  /** The values of all series whose text begins like this. */
+  /** Returns the values of all series that start with the given prefix. */
   final DoubleStream metrics(String beginning) throws IOException {
     return response(connect(METRICS_PORT, "/metrics"))
         .lines()
@@ -332,7 +348,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   /**
    * Runs a command in the container.
    *
-   * @throws UncheckedIOException if it cannot be run
+   * @throws UncheckedIOException if the command cannot be run
    */
   final ExecResult execute(Map<String, String> variables, List<String> command) {
     var ignored = idIf(State.RUNNING);
@@ -357,7 +373,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     return connection;
   }
 
-  /** Asks the engine, since the process may have ended. */
+  /** Returns the mapped port. Queries Docker each time, because the process may have exited. */
   final int currentPort(int port) throws IOException {
     State state = state();
     if (state != State.RUNNING) {

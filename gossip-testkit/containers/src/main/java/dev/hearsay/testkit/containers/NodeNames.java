@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Names and ports for the nodes of a network: {@code peer0.org1} and so on. The relay and the
- * certificates need them before it is known who joins later, so each organization has spare ones,
- * which are given out in turn.
+ * The names and ports of a network's nodes, such as {@code peer0.org1}. The relay and the
+ * certificates need all names up front, before it is known which nodes will join later. Each
+ * organization therefore has spare names, which are assigned in rotation.
  */
 final class NodeNames {
-  /** How many nodes that have joined an organization later can run at a time. */
+  /** The maximum number of running nodes per organization that joined after startup. */
   static final int SPARE = 8;
 
   private static final int FIRST_PORT = 7051;
@@ -28,10 +28,10 @@ final class NodeNames {
   private final Map<String, Deque<RelayedNode>> spare = new LinkedHashMap<>();
 
   /**
-   * Names the nodes of a network.
+   * Assigns names to a network's nodes.
    *
-   * @param mspIds all organizations
-   * @param nodes the organization of each planned node
+   * @param mspIds the MSP IDs of all organizations
+   * @param nodes the MSP ID of each planned node
    */
   NodeNames(Iterable<String> mspIds, List<String> nodes) {
     nodes.forEach(mspId -> planned.add(add(mspId)));
@@ -56,26 +56,26 @@ final class NodeNames {
     return (int) all.stream().filter(node -> node.mspId().equals(mspId)).count();
   }
 
-  /** The nodes that start with the network, in the order in which they were planned. */
+  /** Returns the nodes that start with the network, in the order in which they were added. */
   List<RelayedNode> planned() {
     return planned;
   }
 
-  /** The planned nodes, the spare names, and the orderer. */
+  /** Returns the planned nodes, the spare names and the orderer. */
   List<RelayedNode> all() {
     return all;
   }
 
-  /** All organizations, with as many members as there are names. */
+  /** Returns all organizations, each with one member per name. */
   List<OrganizationPlan> organizations() {
     return organizations;
   }
 
   /**
-   * The name of a node.
+   * Looks up the name of a node.
    *
-   * @param text its name or one of its endpoints
-   * @throws IllegalArgumentException if no node has it
+   * @param text the node's name or one of its endpoints
+   * @throws IllegalArgumentException if no node matches
    */
   String find(String text) {
     return all.stream()
@@ -87,17 +87,17 @@ final class NodeNames {
         .orElseThrow(() -> unknown(text, planned.stream().map(RelayedNode::name).toList()));
   }
 
-  /** The exception for a name that no node has. */
+  /** Creates the exception for an unknown node name. */
   static IllegalArgumentException unknown(String name, List<String> known) {
     return new IllegalArgumentException("there is no node " + name + "; the nodes are " + known);
   }
 
   /**
-   * Gives out the spare name of an organization that has not been given out for the longest time.
+   * Assigns the organization's least recently assigned spare name that is not in use.
    *
-   * @param isInUse whether a node that got the name earlier still runs
+   * @param isInUse tests whether the node that previously had a name is still running
    * @throws IllegalArgumentException if there is no such organization
-   * @throws IllegalStateException if all its names are in use
+   * @throws IllegalStateException if all of the organization's spare names are in use
    */
   RelayedNode next(String mspId, Predicate<RelayedNode> isInUse) {
     Deque<RelayedNode> names = spareNames(mspId);
@@ -115,9 +115,9 @@ final class NodeNames {
   }
 
   /**
-   * Checks the name of an organization.
+   * Checks that an organization exists.
    *
-   * @throws IllegalArgumentException if there is none with it
+   * @throws IllegalArgumentException if no organization has the given MSP ID
    */
   void requireOrganization(String mspId) {
     var ignored = spareNames(mspId);

@@ -13,14 +13,17 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Waits up to two minutes until nodes are in a certain state. If they are not, or if the process of
- * one has ended, the exception says what is missing at which node, with the last lines of its log.
+ * Waits up to two minutes for nodes to reach an expected state. If the wait times out or a node's
+ * process exits, the exception explains what each node is missing and includes its last log lines.
  */
 final class NodeWait {
   static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  /** What a node lacks, as a text that follows its name; empty if it lacks nothing. */
+  /**
+   * A check that describes what a node is missing, worded to follow the node's name, or returns
+   * empty if the node passes.
+   */
   interface Check {
     Optional<String> missing(NodeContainer<?> node) throws IOException;
   }
@@ -36,9 +39,9 @@ final class NodeWait {
   }
 
   /**
-   * Waits until no node lacks anything.
+   * Waits until every node passes the check.
    *
-   * @throws ConditionTimeoutException if that takes too long, or a process has ended
+   * @throws ConditionTimeoutException if the wait times out or a process exits
    */
   static void until(Collection<? extends NodeContainer<?>> nodes, Check check) {
     NodeWait wait = new NodeWait(nodes, check);

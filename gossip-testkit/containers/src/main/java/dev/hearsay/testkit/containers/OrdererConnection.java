@@ -36,9 +36,9 @@ final class OrdererConnection implements AutoCloseable {
   private final ManagedChannel channel;
 
   /**
-   * Creates a connection, which is opened when it is used.
+   * Creates a connection that is opened on first use.
    *
-   * @param authority the certificate of the authority for the orderer's TLS certificate
+   * @param authority the certificate of the orderer's TLS CA
    */
   OrdererConnection(String host, int port, Path authority) throws IOException {
     channel =
@@ -52,9 +52,9 @@ final class OrdererConnection implements AutoCloseable {
   }
 
   /**
-   * Sends a transaction, and waits for the response.
+   * Sends a transaction and waits for the response.
    *
-   * @throws IOException if there is none
+   * @throws IOException if no response arrives
    */
   BroadcastResponse send(Bytes transaction) throws IOException {
     ClientCall<Bytes, Bytes> call = channel.newCall(BROADCAST, CallOptions.DEFAULT);

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import org.testcontainers.containers.output.OutputFrame;
 
 /**
- * Passes on the lines of one container among others.
+ * Forwards one container's log lines to a consumer that is shared with other containers.
  *
- * @param name stands before each line
- * @param consumer gets the lines of all containers
+ * @param name the prefix for each line
+ * @param consumer receives the lines of all containers
  */
 record PrefixedLogConsumer(String name, Consumer<OutputFrame> consumer)
     implements Consumer<OutputFrame> {

@@ -11,13 +11,16 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Brings new blocks into a running network: by its orderer, or else in the orderer's place. */
+/**
+ * Publishes new blocks to a running network, either through its orderer or by acting as the
+ * orderer.
+ */
 final class Publisher {
   private final ChannelOrderer channel;
   private final @Nullable FabricOrdererContainer orderer;
   private final Supplier<List<NodeContainer<?>>> nodes;
 
-  /** What the orderer had when it was asked last. */
+  /** The orderer's height when it was last queried. */
   private long ordererHeight = 1;
 
   Publisher(
@@ -29,7 +32,7 @@ final class Publisher {
     this.nodes = nodes;
   }
 
-  /** Publishes a block for each payload in all organizations. */
+  /** Publishes one block per payload to all organizations. */
   void publish(Iterable<Bytes> payloads) {
     try {
       if (orderer != null) {
@@ -48,7 +51,7 @@ final class Publisher {
     }
   }
 
-  /** The first of our running nodes in each organization. */
+  /** Returns the first running Hearsay node of each organization. */
   private List<HearsayContainer> leaders() {
     if (nodes.get().stream().noneMatch(HearsayContainer.class::isInstance)) {
       throw new IllegalStateException(
@@ -64,7 +67,8 @@ final class Publisher {
   }
 
   /**
-   * Begins at the node's height, as an orderer does: an earlier leader may have died with blocks.
+   * Delivers blocks starting at the node's height, as an orderer does. A previous leader may have
+   * died before forwarding some of them.
    */
   private void deliver(HearsayContainer leader) throws IOException {
     long first = Math.max(1, leader.height(channel.name()));
@@ -73,7 +77,7 @@ final class Publisher {
     }
   }
 
-  /** Delivers the blocks that no node has, since none ran when they were published. */
+  /** Delivers the blocks that no node has, because no node was running when they were published. */
   void deliverWhatNobodyHas() {
     if (orderer != null || channel.height() == 1) {
       return;
@@ -91,9 +95,9 @@ final class Publisher {
   }
 
   /**
-   * Publishes a block for each payload through these nodes.
+   * Publishes one block per payload through the given nodes.
    *
-   * @throws IllegalStateException if there is an orderer
+   * @throws IllegalStateException if the network has an orderer
    */
   void publish(Iterable<Bytes> payloads, List<HearsayContainer> through) {
     if (orderer != null) {
@@ -112,7 +116,10 @@ final class Publisher {
     }
   }
 
-  /** The number of blocks so far, including the genesis block and those of others' transactions. */
+  /**
+   * Returns the number of blocks so far, including the genesis block and blocks with other clients'
+   * transactions.
+   */
   long height() {
     if (orderer == null) {
       return channel.height();

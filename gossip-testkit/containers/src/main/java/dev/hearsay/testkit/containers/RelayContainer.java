@@ -15,14 +15,16 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
-/** Runs the {@link Relay} of a network. It uses the image of the nodes, which contains Java. */
+/**
+ * The container that runs a network's {@link Relay}. It uses the node image, which includes Java.
+ */
 final class RelayContainer extends GenericContainer<RelayContainer> {
   private static final String CLASSES = "/relay";
 
   /**
-   * Creates a relay that is not started yet.
+   * Creates a relay without starting it.
    *
-   * @param nodes the nodes whose connections lead through the relay
+   * @param nodes the nodes whose connections go through the relay
    */
   RelayContainer(DockerImageName image, Collection<RelayedNode> nodes) {
     super(image);
@@ -39,7 +41,7 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     waitingFor(new LogLineWaitStrategy(Relay.READY).withStartupTimeout(NodeWait.TIMEOUT));
   }
 
-  /** The folder or jar with the classes of this module. */
+  /** Returns the directory or JAR that contains this module's classes. */
   static Path classesOfThisModule() {
     try {
       return Path.of(Relay.class.getProtectionDomain().getCodeSource().getLocation().toURI());
@@ -48,12 +50,12 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     }
   }
 
-  /** Controls the running relay. */
+  /** Returns a client that controls the running relay. */
   RelayControl control() {
     return new RelayControl(new InetSocketAddress(getHost(), getMappedPort(Relay.OUTER_PORT)));
   }
 
-  /** Where this process reaches the orderer. */
+  /** Returns the address at which this process can reach the orderer. */
   String ordererAddress() {
     return Endpoint.of(getHost(), getMappedPort(RelayedNode.ORDERER.port())).text();
   }

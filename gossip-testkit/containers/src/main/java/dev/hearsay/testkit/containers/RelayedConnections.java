@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The connections between the nodes of a network, which are named by their nodes. */
+/** The connections between a network's nodes, identified by node name. */
 final class RelayedConnections {
   private final RelayControl relay;
   private final Set<RelayRoute> interrupted = new HashSet<>();
@@ -21,7 +21,7 @@ final class RelayedConnections {
     this.relay = relay;
   }
 
-  /** Interrupts those between two groups of nodes. */
+  /** Blocks the connections between two groups of nodes. */
   void interrupt(Collection<String> one, Collection<String> other) {
     List<RelayRoute> directions = between(one, other);
     relay.impair(directions, new Impairment.Interruption());
@@ -32,14 +32,14 @@ final class RelayedConnections {
     return interrupted.contains(new RelayRoute(one, other));
   }
 
-  /** Delays those between two groups of nodes, also in place of an interruption. */
+  /** Delays the connections between two groups of nodes, replacing any partition between them. */
   void delay(Collection<String> one, Collection<String> other, Duration latency, double loss) {
     List<RelayRoute> directions = between(one, other);
     relay.impair(directions, new Impairment.Delay(latency, loss));
     directions.forEach(interrupted::remove);
   }
 
-  /** Ends all interruptions and delays. */
+  /** Removes all partitions and delays. */
   void heal() {
     relay.heal();
     interrupted.clear();

@@ -6,24 +6,22 @@ import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.id.Endpoint;
 
 /**
- * The names and endpoints of a node in a {@link HearsayNetwork}. All connections to it lead through
- * the relay, which has the names of the internal and the external endpoint; only the relay uses the
- * node's own name.
+ * The names and endpoints of a node in a {@link HearsayNetwork}. The host names of the internal and
+ * external endpoints both resolve to the relay, so all connections to the node go through it. Only
+ * the relay uses the container's own host name.
  *
- * @param name the name of the node, for example {@code peer0.org1}
- * @param mspId the organization of the node
- * @param port the port of the relay for this node
- * @param ownPort the port at which the node itself listens
+ * @param name the node's name, for example {@code peer0.org1}
+ * @param mspId the node's organization
+ * @param port the port on which the relay accepts connections for this node
+ * @param ownPort the port on which the node itself listens
  */
 record RelayedNode(String name, String mspId, int port, int ownPort) {
-  /**
-   * The orderer that the genesis block names, whether the network has a container for it or not.
-   */
+  /** The orderer listed in the genesis block, whether or not the network has a container for it. */
   static final RelayedNode ORDERER = new RelayedNode("orderer0.orderer", "OrdererMSP", 7050, 7050);
 
   private static final String INTERNAL = ".inside";
 
-  /** The endpoint for nodes of the same organization. */
+  /** Returns the endpoint used by nodes in the same organization. */
   Endpoint internalEndpoint() {
     return Endpoint.of(internalName(), port);
   }
@@ -32,17 +30,20 @@ record RelayedNode(String name, String mspId, int port, int ownPort) {
     return name + INTERNAL;
   }
 
-  /** The internal names of all nodes of an organization, as certificates have them. */
+  /**
+   * Returns the wildcard that certificates use to cover the internal names of all of an
+   * organization's nodes.
+   */
   static String internalNames(OrganizationPlan organization) {
     return "*." + organization.domain() + INTERNAL;
   }
 
-  /** The endpoint for nodes of other organizations. */
+  /** Returns the endpoint used by nodes in other organizations. */
   Endpoint externalEndpoint() {
     return Endpoint.of(name, port);
   }
 
-  /** The network name of the node's container. */
+  /** Returns the host name of the node's container. */
   String containerName() {
     return name + ".hidden";
   }

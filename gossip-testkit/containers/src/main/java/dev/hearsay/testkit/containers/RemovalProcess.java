@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A process that removes the containers and networks of another one after that has ended, however
- * it ended. It notices the end by its standard input. It needs nothing but the JDK, and speaks with
- * the container engine through a Unix socket.
+ * A process that removes its parent's containers and networks after the parent exits, for whatever
+ * reason. It detects the exit when its standard input closes. It depends only on the JDK and talks
+ * to Docker over a Unix socket.
  */
 final class RemovalProcess {
   private static final Pattern CONTAINER = Pattern.compile("\"Id\":\"([0-9a-f]{64})\"");
@@ -31,13 +31,13 @@ final class RemovalProcess {
   }
 
   /**
-   * Runs until the other process has ended.
+   * Waits for the parent process to exit, then cleans up.
    *
-   * @param args the path of the engine's socket, and the label of what is to be removed
+   * @param args the path of the Docker socket, followed by the label of the resources to remove
    */
   public static void main(String[] args) {
-    // A JVM that has begun to shut down cannot be interrupted any more: Ctrl+C in a terminal ends
-    // all of its processes, also this one.
+    // Ctrl+C in a terminal stops all of the terminal's processes, including this one. Run in a
+    // shutdown hook, because a JVM that is already shutting down cannot be interrupted.
     Runtime.getRuntime()
         .addShutdownHook(new Thread(new RemovalProcess(args[0], args[1])::awaitEndAndRemove));
   }
@@ -55,7 +55,10 @@ final class RemovalProcess {
     }
   }
 
-  /** Sends a request as HTTP/1.0, so that the response ends with the connection. */
+  /**
+   * Sends a request using HTTP/1.0, so that the server closes the connection at the end of the
+   * response.
+   */
   private String request(String method, String path) throws IOException {
     try (SocketChannel connection = SocketChannel.open(engine)) {
       String request = "%s %s HTTP/1.0\r\nHost: engine\r\n\r\n".formatted(method, path);

@@ -22,12 +22,12 @@ import org.testcontainers.containers.Network;
 import org.testcontainers.utility.PathUtils;
 
 /**
- * Resources that outlast the JVM. A later run of the same project finds them if its network has the
- * same organizations, nodes, channel and algorithm. Whether the containers are the same is for
- * Testcontainers to say.
+ * Resources that outlive the JVM. A later run of the same project reuses them if its network has
+ * the same organizations, nodes, channel and algorithm. Testcontainers decides whether the
+ * containers themselves can be reused.
  */
 final class ReusedResources implements NetworkResources, Network {
-  /** Marks the containers and the network of the engine. */
+  /** The label on the containers and the Docker network. */
   private static final String LABEL = "dev.hearsay.network";
 
   private static final int NAME_BYTES = 6;
@@ -51,8 +51,8 @@ final class ReusedResources implements NetworkResources, Network {
   }
 
   /**
-   * Lets the containers of an earlier run continue, since Testcontainers reuses only those that
-   * run. If there are none, their keys and blocks are removed.
+   * Resumes the containers of an earlier run, because Testcontainers reuses only running
+   * containers. If there are none, deletes the earlier run's keys and blocks.
    */
   void resume() {
     List<Container> containers = containers();
@@ -68,7 +68,7 @@ final class ReusedResources implements NetworkResources, Network {
     }
   }
 
-  /** The IDs of the containers that are kept. */
+  /** Returns the IDs of the reusable containers. */
   Set<String> containerIds() {
     return containers().stream().map(Container::getId).collect(Collectors.toSet());
   }
@@ -109,7 +109,10 @@ final class ReusedResources implements NetworkResources, Network {
     container.withLabels(label).withReuse(true);
   }
 
-  /** Also removes the containers that an earlier run has left, and this one has not used. */
+  /**
+   * Removes the resources, including containers left over from an earlier run that this run did not
+   * use.
+   */
   @Override
   public void close() {
     containerIds()

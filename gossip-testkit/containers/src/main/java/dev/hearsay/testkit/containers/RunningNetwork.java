@@ -24,7 +24,7 @@ import org.testcontainers.lifecycle.Startables;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
-/** The keys, containers and members of a {@link HearsayNetwork} from its start to its end. */
+/** The keys, containers and members of a {@link HearsayNetwork} while it is running. */
 final class RunningNetwork implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunningNetwork.class);
 
@@ -40,13 +40,13 @@ final class RunningNetwork implements AutoCloseable {
   private final RelayControl control;
   private final RelayedConnections connections;
 
-  /** The containers of peers and applications, also those that were stopped. */
+  /** The containers of peers and applications, including stopped ones. */
   private final Map<RelayedNode, GenericContainer<?>> containers = new LinkedHashMap<>();
 
-  /** The members on the machine of the test. */
+  /** The members that run on the test host. */
   private final Map<RelayedNode, MemberSettings> outside = new HashMap<>();
 
-  /** Starts the relay; it is the first, since nodes connect at once. */
+  /** Starts the relay. It must start first, because nodes connect as soon as they start. */
   private RunningNetwork(
       NetworkSettings settings, DockerImageName image, NetworkResources resources, Closer closer) {
     this.settings = settings;
@@ -71,7 +71,7 @@ final class RunningNetwork implements AutoCloseable {
 
   // ---- start
 
-  /** Starts all containers, or removes them if one cannot be started. */
+  /** Starts all containers. If any of them fails to start, all are removed. */
   static RunningNetwork start(NetworkSettings settings) {
     NodeNames names = settings.names();
     DockerImageName image =
@@ -87,7 +87,7 @@ final class RunningNetwork implements AutoCloseable {
     if (earlier.isEmpty() || earlier.equals(resources.containerIds())) {
       return network;
     }
-    // some containers are new, and may lack blocks that no other one has
+    // Some containers are new and may be missing blocks that no other container has, so start over.
     network.close();
     return start(settings, image, resources);
   }
@@ -126,7 +126,8 @@ final class RunningNetwork implements AutoCloseable {
       planned.add(given == null ? newNode(node) : add(node, given));
     }
     planned.stream().filter(NodeContainer.class::isInstance).forEach(resources::keep);
-    // also if one fails, since none can be removed while it is started
+    // Wait for all containers even if one fails, because a container cannot be removed while it is
+    // starting.
     CompletableFuture.allOf(
             planned.stream().map(Startables::deepStart).toArray(CompletableFuture<?>[]::new))
         .join();
@@ -173,7 +174,8 @@ final class RunningNetwork implements AutoCloseable {
   }
 
   /**
-   * Our nodes and Fabric's peers: those that were planned, and later ones until they are stopped.
+   * Returns the Hearsay nodes and Fabric peers: all planned nodes, plus those that joined later and
+   * have not been stopped.
    */
   List<NodeContainer<?>> nodes() {
     List<NodeContainer<?>> nodes = new ArrayList<>();
@@ -188,7 +190,7 @@ final class RunningNetwork implements AutoCloseable {
 
   // ---- joining
 
-  /** Gives out a name for a node that joins now. */
+  /** Assigns a name to a node that is about to join. */
   RelayedNode nextName(String mspId) {
     RelayedNode name = names.next(mspId, this::isInUse);
     containers.remove(name);
@@ -203,7 +205,7 @@ final class RunningNetwork implements AutoCloseable {
         || (member != null && member.isInUse());
   }
 
-  /** Adds one of our nodes, which is not started yet. */
+  /** Adds a Hearsay node without starting it. */
   HearsayContainer newNode(RelayedNode node) {
     HearsayContainer container = add(node, new HearsayContainer(image));
     if (hasOwnAlgorithm()) {
@@ -214,12 +216,12 @@ final class RunningNetwork implements AutoCloseable {
     return container;
   }
 
-  /** Whether the algorithm of identity keys is none of Fabric's. */
+  /** Returns whether the identity keys use an algorithm that Fabric does not support. */
   boolean hasOwnAlgorithm() {
     return Scheme.of(settings.algorithm).isEmpty();
   }
 
-  /** Adds a container of any kind, which is not started yet. */
+  /** Adds a container of any kind without starting it. */
   <C extends GenericContainer<?>> C add(RelayedNode node, C container) {
     containers.put(node, container);
     membershipOf(node).setVariables(container);
@@ -246,7 +248,7 @@ final class RunningNetwork implements AutoCloseable {
         each -> container.withLogConsumer(new PrefixedLogConsumer(name, each)));
   }
 
-  /** Adds a member on the machine of the test. */
+  /** Adds a member that runs on the test host. */
   MemberSettings newMember(RelayedNode node) {
     MemberSettings member = new MemberSettings(membershipOf(node), control.address());
     outside.put(node, member);

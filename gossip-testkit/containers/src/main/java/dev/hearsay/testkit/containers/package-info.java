@@ -2,8 +2,8 @@
 
 /**
  * Real nodes in containers, for integration tests. {@link
- * dev.hearsay.testkit.containers.HearsayNetwork} starts the nodes of several organizations, which
- * share a channel, and can interrupt or slow down the connections between them. {@link
+ * dev.hearsay.testkit.containers.HearsayNetwork} starts nodes from several organizations on a
+ * shared channel, and can block or slow down the connections between them. {@link
  * dev.hearsay.testkit.containers.HearsayContainer} is a single node.
  */
 @NullMarked

@@ -24,15 +24,15 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link BlockFormat}. The test of an adapter extends this class and provides three
- * blocks in its format. Their signatures need not be valid.
+ * Contract tests for {@link BlockFormat}. To test an adapter, extend this class and provide three
+ * blocks in the adapter's format. Their signatures need not be valid.
  */
 public abstract class BlockFormatContract {
 
-  /** The number of {@link Chain#update}. */
+  /** The block number of {@link Chain#update}. */
   protected static final long UPDATE_NUMBER = 4;
 
-  /** The number of {@link Chain#ordinary}, which is negative as a signed number. */
+  /** The block number of {@link Chain#ordinary}. It is negative when read as a signed number. */
   protected static final long ORDINARY_NUMBER = Long.MIN_VALUE + 5;
 
   private static final String APPLICATION = ConfigElements.ROOT + "/" + ChannelRules.APPLICATION;

@@ -16,13 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The contract of {@link BlockReader}: each block of the ledger is found by its number. */
+/** Contract tests for {@link BlockReader}: every block in the ledger can be read by its number. */
 public abstract class BlockReaderContract {
 
   private static final int THREADS = 4;
   private static final int BLOCKS = 100;
 
-  /** Creates a ledger with these blocks, given in the order of their numbers. */
+  /** Creates a ledger that contains the given blocks, which are sorted by block number. */
   protected abstract BlockReader ledger(Map<Long, Bytes> blocks);
 
   private static Map<Long, Bytes> blocks(LongStream numbers) {

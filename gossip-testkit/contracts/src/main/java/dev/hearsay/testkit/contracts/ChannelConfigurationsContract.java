@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link ChannelConfigurations}: the crypto of the same node validates identities
- * and signatures by the newest configuration of each channel.
+ * Contract tests for {@link ChannelConfigurations}: a node's crypto service validates identities
+ * and signatures against the latest configuration of each channel.
  */
 public abstract class ChannelConfigurationsContract {
 
@@ -30,14 +30,15 @@ public abstract class ChannelConfigurationsContract {
   private static final Bytes MESSAGE = Bytes.utf8("state info");
 
   /**
-   * The objects of one test.
+   * The fixture for one test.
    *
-   * @param channels the port under test, without any channel
-   * @param crypto the crypto of the same node, which trusts the node's own organization only
-   * @param own the node's organization, as a channel configuration describes it
-   * @param foreign another organization, as a channel configuration describes it
-   * @param member the crypto of a node of the foreign organization
-   * @param unusable the foreign organization with MSPs that must be rejected, at least one
+   * @param channels the port under test, initially without channels
+   * @param crypto the same node's crypto service, which initially trusts only the local
+   *     organization
+   * @param own the local organization, as it appears in a channel configuration
+   * @param foreign another organization, as it appears in a channel configuration
+   * @param member the crypto service of a node in the foreign organization
+   * @param unusable one or more variants of the foreign organization whose MSPs must be rejected
    */
   public record World(
       ChannelConfigurations channels,
@@ -48,7 +49,7 @@ public abstract class ChannelConfigurationsContract {
       List<Organization> unusable) {
 
     /**
-     * The crypto of the node.
+     * Returns the node's crypto service.
      *
      * @deprecated use {@link #crypto()}
      */
@@ -71,7 +72,7 @@ public abstract class ChannelConfigurationsContract {
     }
   }
 
-  /** Returns new objects for each test, since tests change them. */
+  /** Returns a new fixture on each call, because the tests modify it. */
   protected abstract World world();
 
   @Test

@@ -13,11 +13,11 @@ import dev.hearsay.domain.port.LinkInfo;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link Comm}: links open, end and fail as the port says. The inherited tests of
- * {@link CommFlowContract} are about the envelopes on an open link.
+ * Contract tests for {@link Comm}: links open, close and fail as the port specifies. The tests
+ * inherited from {@link CommFlowContract} cover the envelopes sent over an open link.
  *
- * <p>It tests nothing that {@link Comm} does not promise, such as durations or an order between
- * links.
+ * <p>Behavior that {@link Comm} does not promise, such as timing or ordering across links, is not
+ * tested.
  */
 public abstract class CommContract extends CommFlowContract {
 

@@ -12,12 +12,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The part of {@link CommContract} about the envelopes on an open link: order, size and flow
- * control.
+ * The part of {@link CommContract} that covers the envelopes sent over an open link: ordering, size
+ * limits and flow control.
  */
 public abstract class CommFlowContract extends CommTestBed {
 
-  /** More messages than a test sends. */
+  /** A message count larger than any test sends. */
   static final int PLENTY = 1000;
 
   private static final Envelope ENVELOPE_OF_32_KIB =
@@ -156,16 +156,16 @@ public abstract class CommFlowContract extends CommTestBed {
   }
 
   /**
-   * A link that takes no more envelopes until the other side reads.
+   * A link that accepts no more envelopes until the other side reads.
    *
    * @param written the number of envelopes written
-   * @param pauses how often {@code write} returned false
+   * @param pauses the number of times {@code write} returned false
    */
   private record FullLink(int written, int pauses) {}
 
   /**
-   * Writes until the link stays full. A transport may report {@code writable} a few times before,
-   * as its buffers fill one after the other.
+   * Writes until the link stays full. The transport may report {@code writable} a few times first,
+   * because its buffers fill up one after another.
    */
   private FullLink writeUntilFull(LinkId link) {
     int pauses = 0;

@@ -20,14 +20,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * A listener that records the calls of a transport and lets a test wait for them.
+ * A listener that records a transport's callbacks and lets a test wait for them.
  *
- * <p>It also checks the order that {@link CommListener} promises for each link: up first, down once
- * and last, and never two calls at the same time. {@link #assertOrderly} fails if it was broken.
+ * <p>It also checks the ordering that {@link CommListener} promises for each link: up comes first,
+ * down comes last and only once, and calls never overlap. {@link #assertOrderly} fails if the
+ * transport violated this ordering.
  */
 public final class CommRecorder implements CommListener {
 
-  /** Long, since only a failing test waits that long. */
+  /** A generous timeout, because only a failing test waits this long. */
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
   private final Duration timeout;
@@ -100,7 +101,9 @@ public final class CommRecorder implements CommListener {
     }
   }
 
-  /** Releases the lock in between, so that a second call at the same time can be seen. */
+  /**
+   * Records a callback. The lock is released midway so that an overlapping call can be detected.
+   */
   private void record(LinkId link, CommReport report, Runnable check) {
     withLock(() -> {
       if (!inCall.add(link)) {
@@ -120,19 +123,19 @@ public final class CommRecorder implements CommListener {
     changed.signalAll();
   }
 
-  /** All calls until now, in their order. */
+  /** Returns all callbacks recorded so far, in order. */
   public List<CommReport> reports() {
     List<CommReport> copy = new ArrayList<>();
     withLock(() -> copy.addAll(reports));
     return copy;
   }
 
-  /** All calls of one kind until now. */
+  /** Returns all callbacks of the given kind recorded so far. */
   public <T extends CommReport> List<T> reports(Class<T> kind) {
     return reports().stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
-  /** The envelopes that {@code link} delivered until now. */
+  /** Returns the envelopes received on {@code link} so far. */
   public List<Envelope> envelopes(LinkId link) {
     return reports(CommReport.Received.class).stream()
         .filter(report -> report.link().equals(link))
@@ -140,7 +143,7 @@ public final class CommRecorder implements CommListener {
         .toList();
   }
 
-  /** Waits for the first link that another node opened. */
+  /** Waits for the first link opened by another node. */
   public CommReport.Up awaitInbound() {
     return await(CommReport.Up.class, report -> report.link().isInbound());
   }
@@ -155,7 +158,9 @@ public final class CommRecorder implements CommListener {
     return await(CommReport.Down.class, report -> report.link().equals(link));
   }
 
-  /** Waits until {@code link} is up or could not be dialled; returns whether it came up. */
+  /**
+   * Waits until {@code link} is up or the dial has failed, and returns whether the link came up.
+   */
   public boolean awaitDialled(LinkId link) {
     awaitThat("the end of dialling " + link, () -> isReported(up, link) || isReported(down, link));
     return isReported(up, link);
@@ -176,16 +181,20 @@ public final class CommRecorder implements CommListener {
     return envelopes(link);
   }
 
-  /** Waits for a call of one kind that satisfies {@code condition}, and returns the first. */
+  /**
+   * Waits for a callback of the given kind that satisfies {@code condition}, and returns the first
+   * match.
+   */
   public <T extends CommReport> T await(Class<T> kind, Predicate<? super T> condition) {
     awaitThat(kind.getSimpleName(), () -> reports(kind).stream().anyMatch(condition));
     return reports(kind).stream().filter(condition).findFirst().orElseThrow();
   }
 
   /**
-   * Waits until a condition on the recorded calls is true. It is checked after each call.
+   * Waits until a condition on the recorded callbacks holds. The condition is checked after each
+   * callback.
    *
-   * @param what describes the condition in the message of a failure
+   * @param what a description of the condition, used in the failure message
    */
   public void awaitThat(String what, BooleanSupplier condition) {
     long remaining = timeout.toNanos();
@@ -206,7 +215,7 @@ public final class CommRecorder implements CommListener {
     }
   }
 
-  /** Fails if the transport called the listener in a wrong order. */
+  /** Fails if the transport called the listener in the wrong order. */
   public void assertOrderly() {
     withLock(() -> assertThat(violations).as("calls in a wrong order").isEmpty());
   }

@@ -8,24 +8,24 @@ import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 
-/** A call of a transport to its {@link CommListener}, as a value. */
+/** A recorded call from a transport to its {@link CommListener}. */
 public sealed interface CommReport {
 
-  /** {@link CommListener#linkUp}. */
+  /** A call to {@link CommListener#linkUp}. */
   record Up(LinkId link, LinkInfo info) implements CommReport {}
 
-  /** {@link CommListener#received}. */
+  /** A call to {@link CommListener#received}. */
   record Received(LinkId link, Envelope envelope) implements CommReport {}
 
-  /** {@link CommListener#writable}. */
+  /** A call to {@link CommListener#writable}. */
   record Writable(LinkId link) implements CommReport {}
 
-  /** {@link CommListener#linkDown}. */
+  /** A call to {@link CommListener#linkDown}. */
   record Down(LinkId link, LinkEnd cause, String detail) implements CommReport {}
 
-  /** {@link CommListener#pinged}. */
+  /** A call to {@link CommListener#pinged}. */
   record Pinged(long token, boolean answered, String detail) implements CommReport {}
 
-  /** {@link CommListener#refused}. */
+  /** A call to {@link CommListener#refused}. */
   record Refused(Rejection reason, String remoteHost, String detail) implements CommReport {}
 }

@@ -8,17 +8,17 @@ import dev.hearsay.domain.port.Comm;
 import java.util.function.Supplier;
 
 /**
- * A transport under test and the recorder that is its listener. Only the thread of the test calls
- * the transport, as only the node loop does in a node.
+ * A transport under test, together with the recorder that listens to it. Only the test thread calls
+ * the transport, just as only the node loop does in a real node.
  *
  * @param comm the transport
- * @param recorder records the calls to the listener
- * @param address returns the endpoint of the transport; called after the start, which may choose
- *     the port
+ * @param recorder the listener that records the transport's callbacks
+ * @param address supplies the transport's endpoint; called only after startup, because the port may
+ *     not be chosen until then
  */
 public record CommStation(Comm comm, CommRecorder recorder, Supplier<Endpoint> address) {
 
-  /** Adds a recorder to a transport that is not started yet. */
+  /** Pairs a transport that has not been started yet with a new recorder. */
   public static CommStation of(Comm comm, Supplier<Endpoint> address) {
     return new CommStation(comm, new CommRecorder(), address);
   }
@@ -29,12 +29,12 @@ public record CommStation(Comm comm, CommRecorder recorder, Supplier<Endpoint> a
     return this;
   }
 
-  /** The endpoint at which other transports dial this one. */
+  /** Returns the endpoint that other transports dial to reach this transport. */
   public Endpoint endpoint() {
     return address.get();
   }
 
-  /** Opens the outbound link {@code number} to {@code other} and waits until it is up here. */
+  /** Opens outbound link {@code number} to {@code other} and waits until it is up on this side. */
   public LinkId connect(long number, CommStation other) {
     LinkId link = LinkId.outbound(number);
     comm.dial(link, other.endpoint());
@@ -42,7 +42,7 @@ public record CommStation(Comm comm, CommRecorder recorder, Supplier<Endpoint> a
     return link;
   }
 
-  /** Writes all envelopes, without waiting when the link is full. */
+  /** Writes all the envelopes without waiting, even if the link is full. */
   public void writeAll(LinkId link, Iterable<Envelope> envelopes) {
     envelopes.forEach(envelope -> comm.write(link, envelope));
   }

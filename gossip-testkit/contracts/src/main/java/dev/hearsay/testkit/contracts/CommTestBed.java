@@ -12,11 +12,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * Starts two transports, Alice's and Bob's, before each test of {@link CommContract}. Closes them
- * after the test and fails if one of them called its listener in a wrong order.
+ * The fixture for {@link CommContract}. It starts two transports, Alice's and Bob's, before each
+ * test. Afterward, it closes them and fails the test if either called its listener in the wrong
+ * order.
  *
- * <p>Methods such as {@link #secured()} name capabilities that not every transport has. The tests
- * expect each of them. If a subclass overrides the method, they expect the opposite.
+ * <p>Methods such as {@link #secured()} describe optional capabilities of a transport. By default,
+ * the tests expect every capability. If a subclass overrides one of these methods, the tests expect
+ * that capability to be absent.
  */
 public abstract class CommTestBed {
 
@@ -24,35 +26,32 @@ public abstract class CommTestBed {
   private CommStation alice;
   private CommStation bob;
 
-  /**
-   * Creates a transport for the node {@code name}, not started yet, at an address that is not in
-   * use.
-   */
+  /** Creates an unstarted transport for the node {@code name} at an unused address. */
   protected abstract CommStation newStation(String name);
 
-  /** Creates a transport, not started yet, at the address where {@code running} serves. */
+  /** Creates an unstarted transport at the address that {@code running} is already listening on. */
   protected abstract CommStation rivalOf(CommStation running);
 
-  /** Returns a dialable endpoint at which nobody serves. */
+  /** Returns a valid endpoint on which nothing is listening. */
   protected abstract Endpoint nobody();
 
   /**
-   * The size of the largest message that the transports of {@link #newStation} accept, in bytes
-   * without framing. Must be 8 MiB or more, and small enough for a test to exceed it.
+   * Returns the maximum message size that the transports from {@link #newStation} accept, in bytes
+   * and excluding framing. It must be at least 8 MiB, but small enough for a test to exceed it.
    */
   protected abstract int largestMessage();
 
   /**
-   * Whether links use TLS, so that both sides know the hash of each other's certificate; true
-   * unless overridden.
+   * Returns whether links use TLS, in which case each side knows the hash of the other's
+   * certificate. The default is true.
    */
   protected boolean secured() {
     return true;
   }
 
   /**
-   * Whether the dialled side receives the reason when the dialler aborts a link; true unless
-   * overridden. In the other direction the reason must always arrive.
+   * Returns whether the accepting side receives the reason when the dialing side aborts a link. The
+   * default is true. In the other direction, the reason must always arrive.
    */
   protected boolean tellsTheDialledSideWhy() {
     return true;
@@ -78,15 +77,15 @@ public abstract class CommTestBed {
     return bob;
   }
 
-  /** Has {@code station} closed after the test. */
+  /** Registers {@code station} to be closed after the test. */
   final CommStation added(CommStation station) {
     stations.add(station);
     return station;
   }
 
   /**
-   * Opens another link and sends an envelope each way. What the transports had to do before is done
-   * when this returns, so that a test can check that something did not happen.
+   * Opens another link and sends an envelope in each direction. By the time this returns, the
+   * transports have finished all earlier work, so a test can check that something did not happen.
    */
   final void awaitRoundTripOnAnotherLink() {
     long linksBefore = bob.recorder().reports(CommReport.Up.class).size();

@@ -28,19 +28,20 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link DisseminationStrategy}: blocks go only to members that may have them, and
- * the same random numbers lead to the same copies. Whether all members get a block is no part of
- * it: {@code hearsay simulate --strategy} shows that, and how long it takes.
+ * Contract tests for {@link DisseminationStrategy}: blocks are sent only to eligible members, and
+ * the same random numbers produce the same copies. The contract does not require that every member
+ * receives a block. Use {@code hearsay simulate --strategy} to see whether they do and how long it
+ * takes.
  */
 public abstract class DisseminationStrategyContract {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final int MOST_MEMBERS = 12;
   private static final int BLOCKS = 20;
 
-  /** Creates the strategies under test. */
+  /** Returns the provider of the strategies under test. */
   protected abstract StrategyProvider strategies();
 
-  /** The node of the strategy; half of its peers take part in the prefix tree. */
+  /** The node that runs the strategy. Half of its peers are in the prefix tree. */
   private record TestedNode(PushSettings settings) implements PushingNode {
     @Override
     public PkiId self() {
@@ -62,7 +63,9 @@ public abstract class DisseminationStrategyContract {
     return strategies().create(new TestedNode(PushSettings.defaults()));
   }
 
-  /** The order of the PKI-IDs is not that of the numbers. */
+  /**
+   * Returns a PKI-ID for a peer. The IDs deliberately sort in a different order than the numbers.
+   */
   private static PkiId peer(int number) {
     byte[] id = new byte[PkiId.LENGTH];
     id[0] = (byte) (number * 101);
@@ -90,7 +93,7 @@ public abstract class DisseminationStrategyContract {
         from);
   }
 
-  /** Blocks of this node and of each of its peers. */
+  /** Returns blocks that come from this node and from each of its peers. */
   private static List<OutgoingMessage> blocks(int members) {
     return IntStream.range(0, BLOCKS)
         .mapToObj(number -> {
@@ -139,7 +142,10 @@ public abstract class DisseminationStrategyContract {
     assertThat(create().selectTargets(blocks(0), List.of(), new SeededNumbers(1))).isEmpty();
   }
 
-  /** Simulations are repeated by their seed, and recorded nodes by their random numbers. */
+  /**
+   * Simulations are reproduced from their seed, and recordings are replayed from their random
+   * numbers.
+   */
   @Test
   void sameRandomNumbersLeadToTheSameCopies() {
     DisseminationStrategy one = create();
@@ -160,7 +166,7 @@ public abstract class DisseminationStrategyContract {
         .toList();
   }
 
-  /** As {@code peer.gossip.propagateIterations: 0} demands. */
+  /** This is what {@code peer.gossip.propagateIterations: 0} requires. */
   @Test
   void nothingIsPushedIfTheSettingsSwitchItOff() {
     PushSettings usual = PushSettings.defaults();

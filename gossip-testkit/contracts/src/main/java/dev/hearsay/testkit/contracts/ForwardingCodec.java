@@ -9,7 +9,10 @@ import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCodec;
 
-/** Forwards every call to another codec. A test overrides the method that it wants to change. */
+/**
+ * A codec that forwards every call to another codec. Tests override the methods they want to
+ * change.
+ */
 public class ForwardingCodec implements MessageCodec {
 
   private final MessageCodec codec;

@@ -29,7 +29,10 @@ public final class GossipEvents {
     return new PkiId(Bytes.hex(String.format(Locale.ROOT, "%064x", number)));
   }
 
-  /** Returns at least one event of each kind, and one for each cause that the kind can have. */
+  /**
+   * Returns at least one event of each kind. For kinds that have a cause, there is one event per
+   * cause.
+   */
   public static List<GossipEvent> everyKind() {
     List<GossipEvent> events = new ArrayList<>();
     addMessages(events);
@@ -88,7 +91,10 @@ public final class GossipEvents {
     }
   }
 
-  /** The channel is left first, so that it is joined when the other events happen. */
+  /**
+   * Adds the channel events. The leave event comes first, so that the channel is joined during the
+   * others.
+   */
   private static void addChannels(List<GossipEvent> events) {
     events.add(new GossipEvent.ChannelLeft(CHANNEL));
     events.add(new GossipEvent.ChannelConfigured(CHANNEL, 1));

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link GossipMetrics}: a listener accepts every event from any thread, without
- * throwing and without making its caller wait.
+ * Contract tests for {@link GossipMetrics}: a listener accepts every event from any thread, and
+ * never throws or blocks its caller.
  */
 public abstract class GossipMetricsContract {
   private static final int THREADS = 4;
@@ -34,12 +34,12 @@ public abstract class GossipMetricsContract {
   protected abstract GossipMetrics listener();
 
   /**
-   * Returns how many {@link GossipEvent.MessageSent} events the listener has counted or written, as
-   * its users see it.
+   * Returns the number of {@link GossipEvent.MessageSent} events that the listener has counted or
+   * written, as seen by its users.
    */
   protected abstract long messagesSent(GossipMetrics listener);
 
-  /** The time after which a call counts as blocked; 20 s unless overridden. */
+  /** Returns how long a call may take before it is considered blocked. The default is 20 s. */
   protected Duration patience() {
     return TIMEOUT;
   }

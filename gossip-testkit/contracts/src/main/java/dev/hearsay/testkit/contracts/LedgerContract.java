@@ -15,14 +15,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The contract of {@link Ledger}: blocks are appended in order, and are there after a restart. */
+/** Contract tests for {@link Ledger}: blocks are appended in order and survive a restart. */
 public abstract class LedgerContract {
 
   private static final int BLOCKS = 2_000;
 
   /**
-   * Opens the ledger of this test: with the blocks from before, or empty the first time. The one
-   * before is closed.
+   * Opens this test's ledger. It is empty on the first call, and contains the previously stored
+   * blocks on later calls. The previous instance has already been closed.
    */
   protected abstract Ledger open();
 

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link MessageCodec}: decoding returns what was encoded, the received bytes are
- * kept, and no input makes the codec throw.
+ * Contract tests for {@link MessageCodec}: decoding returns what was encoded, the received bytes
+ * are preserved, and no input makes the codec throw.
  */
 public abstract class MessageCodecContract {
 
@@ -33,8 +33,9 @@ public abstract class MessageCodecContract {
   protected abstract MessageCodec codec();
 
   /**
-   * Whether a decoded block shares the array of the received bytes; true unless overridden. If not,
-   * it must be the block that was encoded, as in a codec that passes objects within one process.
+   * Returns whether a decoded block shares its backing array with the received bytes. The default
+   * is true. Otherwise, the decoded block must be the very block that was encoded, as with a codec
+   * that passes objects within one process.
    */
   protected boolean readsBlocksWhereTheyArrived() {
     return true;
@@ -101,11 +102,14 @@ public abstract class MessageCodecContract {
     });
   }
 
-  /** Newer peers may send more fields. Their signature covers them, so they must be kept. */
+  /**
+   * Newer peers may send additional fields. The signature covers those fields, so they must be
+   * preserved.
+   */
   @Test
   public void unknownFieldsSurviveInTheBytesAndDoNotDisturbTheKnownOnes() {
     for (GossipMessage message : new MessageGenerator(11).oneOfEach()) {
-      // field 126: bytes, field 127: varint
+      // Add the unknown fields 126 (bytes) and 127 (varint).
       Bytes payload = Bytes.hex("f20702cafe" + codec().encode(message).toHex() + "f8072a");
       Envelope envelope = Envelope.signed(payload, Bytes.utf8("signature"));
       assertThat(codec().decode(envelope))

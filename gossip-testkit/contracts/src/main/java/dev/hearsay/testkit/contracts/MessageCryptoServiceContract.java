@@ -29,40 +29,40 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link MessageCryptoService}: which identities, signatures and blocks are valid.
- * The test of an adapter extends this class and creates the {@link World} that the tests use.
+ * Contract tests for {@link MessageCryptoService}: which identities, signatures and blocks are
+ * valid. To test an adapter, extend this class and create the {@link World} that the tests use.
  *
- * <p>If the adapter lacks a {@link SecurityCheck}, the tests of that check are skipped with the
- * reason. Some of them also need input from an optional method of this class, and are skipped with
- * the name of that method until it is overridden.
+ * <p>If the adapter does not implement a {@link SecurityCheck}, the tests for that check are
+ * skipped with an explanation. Some tests also need input from an optional method of this class.
+ * They are skipped, with a message that says which method, until you override it.
  */
 public abstract class MessageCryptoServiceContract {
 
-  /** The channel that the services of a {@link World} know. */
+  /** The channel that the services in a {@link World} are configured with. */
   protected static final ChannelId CHANNEL = ChannelId.of("contract");
 
-  /** A channel that no service knows. */
+  /** A channel that no service is configured with. */
   protected static final ChannelId NOWHERE = ChannelId.of("nowhere");
 
-  /** The number of {@link World#block}. */
+  /** The block number of {@link World#block}. */
   protected static final long BLOCK_NUMBER = 7;
 
   private static final Bytes MESSAGE = Bytes.utf8("signed message");
 
   /**
-   * The objects of one test: nodes of two organizations, which trust each other and are the
-   * application organizations of {@link #CHANNEL}.
+   * The test fixture: nodes of two organizations that trust each other and are the application
+   * organizations of {@link #CHANNEL}.
    *
    * @param own the service under test
-   * @param colleague the service of another node of the same organization
-   * @param other the service of a node of the other organization
-   * @param strange an identity that an organization issued which is not trusted
-   * @param revoked an identity that the own organization issued and revoked
-   * @param expired an identity that the own organization issued and that expired at {@code
-   *     expiredAt}
+   * @param colleague the service of another node in the same organization
+   * @param other the service of a node in the other organization
+   * @param strange an identity issued by an untrusted organization
+   * @param revoked an identity that the local organization issued and then revoked
+   * @param expired an identity issued by the local organization that expired at {@code expiredAt}
    * @param expiredAt a time in the past
-   * @param forged an identity that claims to be of the own organization, which did not issue it
-   * @param block the valid block {@link #BLOCK_NUMBER} of {@link #CHANNEL}
+   * @param forged an identity that claims to belong to the local organization but was not issued by
+   *     it
+   * @param block a valid block of {@link #CHANNEL}, numbered {@link #BLOCK_NUMBER}
    */
   public record World(
       MessageCryptoService own,
@@ -75,34 +75,38 @@ public abstract class MessageCryptoServiceContract {
       PeerIdentity forged,
       Bytes block) {}
 
-  /** Returns the objects under test. Tests do not change them, so all may share them. */
+  /** Returns the fixture. The tests do not modify it, so they can all share one instance. */
   protected abstract World world();
 
   /**
-   * The block after {@link World#block}, if the service knows the hashes that link blocks. Without
-   * it, the service must know none.
+   * Returns the block that follows {@link World#block}, if the service supports the hashes that
+   * chain blocks together. If this is empty, the service must not report any such hashes.
    */
   protected Optional<Bytes> nextBlock() {
     return Optional.empty();
   }
 
-  /** {@link World#block} without its data, as an orderer sends it when asked for headers. */
+  /**
+   * Returns {@link World#block} without its data, as an orderer sends it when only headers are
+   * requested.
+   */
   protected Optional<Bytes> blockWithoutData() {
     return Optional.empty();
   }
 
   /**
-   * A valid signature over any data by an administrator of the organization of {@link World#own}.
-   * The administrator must be a reader of {@link #CHANNEL}, and must not be a peer.
+   * Returns a valid signature over arbitrary data by an administrator of the organization of {@link
+   * World#own}. The administrator must be a reader of {@link #CHANNEL} and must not be a peer.
    */
   protected Optional<SignedData> signatureOfAdministrator() {
     return Optional.empty();
   }
 
   /**
-   * A configuration of {@link #CHANNEL} that has neither the organization that signed {@link
-   * World#block} nor the organization of {@link World#other}. The test that uses it changes {@link
-   * World#own} temporarily, so it must not run concurrently with other tests of the same world.
+   * Returns a configuration of {@link #CHANNEL} that contains neither the organization that signed
+   * {@link World#block} nor the organization of {@link World#other}. The test that uses it modifies
+   * {@link World#own} temporarily, so it must not run concurrently with other tests that share the
+   * fixture.
    */
   protected Optional<ChannelConfig> configurationWithOtherMembers() {
     return Optional.empty();

@@ -21,11 +21,11 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
- * Generates random messages of every content type. The same seed gives the same messages.
+ * Generates random messages of every content type. The same seed produces the same messages.
  *
- * <p>It prefers edge cases: numbers at the ends of the unsigned range, empty byte strings, text
- * outside ASCII, empty lists, tags that do not fit the content. Mandatory fields are always set.
- * Not thread-safe.
+ * <p>The generator favors edge cases: numbers at the limits of the unsigned range, empty byte
+ * strings, non-ASCII text, empty lists, and tags that do not match the content. Mandatory fields
+ * are always set. This class is not thread-safe.
  */
 public final class MessageGenerator {
 
@@ -108,7 +108,7 @@ public final class MessageGenerator {
     return Bytes.wrap(array);
   }
 
-  /** Returns a random number from 0 to {@code bound} exclusive. */
+  /** Returns a random number from 0 (inclusive) to {@code bound} (exclusive). */
   public int below(int bound) {
     return random.nextInt(bound);
   }
@@ -209,7 +209,7 @@ public final class MessageGenerator {
     return new Content.PrivateDataDigest(text(), text(), text(), number(), number());
   }
 
-  /** A serialized {@code CollectionConfigPackage} of collections that have a name only. */
+  /** Returns a serialized {@code CollectionConfigPackage} whose collections have only a name. */
   private Bytes collectionConfigs() {
     ByteArrayOutputStream configs = new ByteArrayOutputStream();
     list(() -> Bytes.utf8("collection" + below(10)))
@@ -217,7 +217,7 @@ public final class MessageGenerator {
     return Bytes.wrap(configs.toByteArray());
   }
 
-  /** Encodes {@code inner}, of at most 127 bytes, as field 1 of a protobuf message. */
+  /** Encodes {@code inner}, which must not exceed 127 bytes, as field 1 of a protobuf message. */
   private static Bytes nest(Bytes inner) {
     ByteArrayOutputStream outer = new ByteArrayOutputStream();
     outer.write(0x0a);

@@ -15,17 +15,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link Offload}: each job gives one answer, the answers of a lane keep their
+ * Contract tests for {@link Offload}: each job produces one result, results within a lane stay in
  * order, and exceptions are reported.
  *
- * <p>It tests nothing that the port does not promise, such as durations or an order between lanes.
+ * <p>Behavior that the port does not promise, such as timing or ordering across lanes, is not
+ * tested.
  */
 public abstract class OffloadContract {
 
   private static final int JOBS = 300;
   private static final int LANES = 7;
 
-  /** The thread that is inside of {@link Offload#submit}. */
+  /** The thread that is currently executing {@link Offload#submit}. */
   private final AtomicReference<@Nullable Thread> submitter = new AtomicReference<>();
 
   private final List<String> answersWithinSubmit = new ArrayList<>();
@@ -37,22 +38,23 @@ public abstract class OffloadContract {
   /**
    * Creates the offload under test.
    *
-   * @param answers receives the answers
-   * @param failures receives the exceptions of jobs, unless {@link Offload#submit} throws them
+   * @param answers receives the job results
+   * @param failures receives the exceptions thrown by jobs, unless {@link Offload#submit} throws
+   *     them itself
    */
   protected abstract Offload<String> offload(
       Consumer<? super String> answers, Consumer<? super Throwable> failures);
 
   /**
-   * For an adapter in virtual time: lets the next event happen.
+   * Runs the next event, for an adapter that uses virtual time.
    *
-   * @return whether there was an event; false in real time, unless overridden
+   * @return whether there was an event to run; the default of false is for real-time adapters
    */
   protected boolean letTimePass() {
     return false;
   }
 
-  /** How long a test waits for an answer in real time; 20 s unless overridden. */
+  /** Returns how long a test waits for a result, in real time. The default is 20 s. */
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }
@@ -161,7 +163,10 @@ public abstract class OffloadContract {
     onAnswer.accept(answer);
   }
 
-  /** Since lanes keep their order, all earlier answers have arrived when this returns. */
+  /**
+   * Waits for one more result per lane. Lanes are ordered, so all earlier results have arrived by
+   * then.
+   */
   private void awaitOneMoreAnswerOfEachLane() {
     for (int lane = 0; lane < LANES; lane++) {
       submit("lane " + lane, "last of " + lane);
@@ -169,6 +174,8 @@ public abstract class OffloadContract {
     assertThat(answers.next(LANES)).allMatch(answer -> answer.startsWith("last of"));
   }
 
-  /** Each job is submitted with a new object, since lanes are compared by {@code equals}. */
+  /**
+   * A lane key. Each job gets a new instance, because lanes must be compared with {@code equals}.
+   */
   private record Lane(int number) {}
 }

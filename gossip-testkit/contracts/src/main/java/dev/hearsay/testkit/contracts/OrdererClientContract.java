@@ -18,14 +18,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link OrdererClient}: which blocks arrive, how many, and which end is reported.
+ * Contract tests for {@link OrdererClient}: which blocks arrive, how many arrive, and how the end
+ * of a delivery is reported.
  */
 public abstract class OrdererClientContract {
 
-  /** The channel that orderers serve. */
+  /** The channel that the orderers serve. */
   protected static final ChannelId CHANNEL = ChannelId.of("contract");
 
-  /** The ends that an orderer chooses. */
+  /** The statuses with which an orderer can end a delivery. */
   private static final List<DeliveryEnd> STATUSES =
       List.of(
           DeliveryEnd.SUCCESS,
@@ -35,7 +36,7 @@ public abstract class OrdererClientContract {
           DeliveryEnd.SERVICE_UNAVAILABLE,
           DeliveryEnd.OTHER_STATUS);
 
-  /** The number of a delivery beside those that a test is about. */
+  /** The ID of an auxiliary delivery, distinct from the deliveries under test. */
   private static final long ANOTHER = 1_000;
 
   private static final int SMALL = 100;
@@ -45,16 +46,16 @@ public abstract class OrdererClientContract {
   private OrdererClient client;
   private OrdererStation station;
 
-  /** Creates a client that is not started yet. */
+  /** Creates a client that has not been started yet. */
   protected abstract OrdererClient newClient();
 
   /** Starts an orderer. */
   protected abstract OrdererStation newStation();
 
-  /** An address at which nobody serves. */
+  /** Returns an orderer address on which nothing is listening. */
   protected abstract Orderer nobody();
 
-  /** Lets the next event of virtual time happen; returns false if there is none. */
+  /** Runs the next event in virtual time. Returns false if there is none. */
   protected boolean advance() {
     return false;
   }
@@ -251,8 +252,8 @@ public abstract class OrdererClientContract {
   }
 
   /**
-   * Has a new block delivered. What client and orderer had to do before is done then, so that a
-   * test can check that something did not happen.
+   * Waits for a new block on a separate delivery. By then, the client and the orderer have finished
+   * all earlier work, so a test can check that something did not happen.
    */
   private void awaitAnotherDelivery() {
     deliverOneOfMany(ANOTHER);

@@ -11,25 +11,25 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/** A listener that records what a client reports, and lets a test wait for it. */
+/** A listener that records an orderer client's callbacks and lets a test wait for them. */
 @InternalApi
 public final class OrdererRecorder implements OrdererListener {
 
-  /** Long, since only a failing test waits that long. */
+  /** A generous timeout, because only a failing test waits this long. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final Map<Long, ResultQueue<Report>> reports = new ConcurrentHashMap<>();
   private final BooleanSupplier advance;
 
-  /** A recorder for a client in real time. */
+  /** Creates a recorder for a client that runs in real time. */
   public OrdererRecorder() {
     this(() -> false);
   }
 
   /**
-   * A recorder for a client in virtual time.
+   * Creates a recorder for a client that runs in virtual time.
    *
-   * @param advance lets the next event happen; returns false if there is none
+   * @param advance runs the next event, or returns false if there is none
    */
   public OrdererRecorder(BooleanSupplier advance) {
     this.advance = advance;
@@ -39,7 +39,7 @@ public final class OrdererRecorder implements OrdererListener {
 
   private record Received(Bytes block) implements Report {}
 
-  /** The end of a delivery, as it was reported. */
+  /** A report that a delivery has ended. */
   public record Ended(DeliveryEnd cause, String detail) implements Report {}
 
   private ResultQueue<Report> reports(long delivery) {
@@ -56,7 +56,7 @@ public final class OrdererRecorder implements OrdererListener {
     reports(delivery).accept(new Ended(cause, detail));
   }
 
-  /** Waits for the next blocks of a delivery. Fails if it ends before. */
+  /** Waits for the next {@code count} blocks of a delivery. Fails if the delivery ends first. */
   public List<Bytes> awaitBlocks(long delivery, int count) {
     return reports(delivery).next(count).stream()
         .map(report ->
@@ -67,7 +67,7 @@ public final class OrdererRecorder implements OrdererListener {
         .toList();
   }
 
-  /** Waits for the end of a delivery. Fails if a block comes instead. */
+  /** Waits for a delivery to end. Fails if a block arrives instead. */
   public Ended awaitEnd(long delivery) {
     return switch (reports(delivery).next()) {
       case Received received -> throw new AssertionError("no end, but " + received);
@@ -75,7 +75,7 @@ public final class OrdererRecorder implements OrdererListener {
     };
   }
 
-  /** Whether everything that was reported about a delivery was waited for. */
+  /** Returns whether the test has consumed every report about a delivery. */
   public boolean hasNoMore(long delivery) {
     return reports(delivery).remaining().isEmpty();
   }

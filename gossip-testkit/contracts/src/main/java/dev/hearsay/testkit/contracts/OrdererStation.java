@@ -6,28 +6,31 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.DeliveryEnd;
 
 /**
- * An orderer for the tests of {@link OrdererClientContract}, which lets this client read {@link
- * OrdererClientContract#CHANNEL}.
+ * An orderer for the tests in {@link OrdererClientContract}. It allows the client under test to
+ * read {@link OrdererClientContract#CHANNEL}.
  */
 public interface OrdererStation {
 
-  /** Where it serves, and whom to trust. */
+  /** Returns the orderer's address and the certificates to trust when connecting to it. */
   Orderer orderer();
 
-  /** The number of the block that {@link #order} creates next. */
+  /** Returns the number of the block that {@link #order} will create next. */
   long height();
 
   /**
    * Creates a block.
    *
-   * @param bytes how large its data are, at least
-   * @return the block as it is sent
+   * @param bytes the minimum size of the block's data
+   * @return the block as it is sent to clients
    */
   Bytes order(int bytes);
 
-  /** Ends all deliveries with a status of orderers, and answers each new request with it. */
+  /**
+   * Ends all deliveries with the given orderer status, and responds to every new request with the
+   * same status.
+   */
   void refuse(DeliveryEnd status);
 
-  /** Cuts all connections, and accepts no more. */
+  /** Drops all connections and stops accepting new ones. */
   void stop();
 }

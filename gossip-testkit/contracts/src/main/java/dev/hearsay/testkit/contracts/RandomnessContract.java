@@ -15,21 +15,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link Randomness}: uniform numbers, independent streams, and the same numbers in
- * each run if there is a seed.
+ * Contract tests for {@link Randomness}: numbers are uniformly distributed, streams are
+ * independent, and a seeded source produces the same numbers in every run.
  *
- * <p>The statistical tests fail for a correct source less than once in 10<sup>15</sup> runs.
+ * <p>For a correct source, the statistical tests fail less than once in 10<sup>15</sup> runs.
  */
 public abstract class RandomnessContract {
 
   private static final int DRAWS = 6_000;
 
-  /** Creates a stream that nothing was drawn from. If there is a seed, it is always the same. */
+  /** Creates a fresh stream. A seeded source must use the same seed on every call. */
   protected abstract Randomness randomness();
 
   /**
-   * Whether each stream of {@link #randomness()} has the same numbers; true unless overridden. If
-   * not, the numbers must be different each time.
+   * Returns whether every stream from {@link #randomness()} produces the same numbers. The default
+   * is true. Otherwise, the numbers must be different each time.
    */
   protected boolean isReproducible() {
     return true;
@@ -168,7 +168,7 @@ public abstract class RandomnessContract {
     assertUniform(6, second);
   }
 
-  /** Allows for a deviation from the mean of nine times its standard deviation. */
+  /** Asserts that each count is within nine standard deviations of the mean. */
   private static void assertUniform(int values, List<Integer> drawn) {
     Map<Integer, Integer> counts = new LinkedHashMap<>();
     drawn.forEach(value -> counts.merge(value, 1, Integer::sum));

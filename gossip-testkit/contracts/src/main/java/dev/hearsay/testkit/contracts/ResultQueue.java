@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives what an adapter delivers, from any thread, and lets a test wait for it. An adapter in
- * virtual time is advanced meanwhile.
+ * Collects an adapter's results from any thread and lets a test wait for them. If the adapter uses
+ * virtual time, waiting advances the clock.
  */
 final class ResultQueue<T> implements Consumer<T> {
 
@@ -26,8 +26,8 @@ final class ResultQueue<T> implements Consumer<T> {
   /**
    * Creates an empty queue.
    *
-   * @param advance lets the next event of virtual time happen; returns false if there is none
-   * @param timeout how long to wait for a result in real time
+   * @param advance runs the next event in virtual time, or returns false if there is none
+   * @param timeout how long to wait for a result, in real time
    */
   ResultQueue(BooleanSupplier advance, Duration timeout) {
     this.advance = advance;
@@ -59,7 +59,7 @@ final class ResultQueue<T> implements Consumer<T> {
     return taken;
   }
 
-  /** The results that were not removed yet. */
+  /** Returns the results that have not been removed yet. */
   List<T> remaining() {
     return List.copyOf(results);
   }

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link Scheduler}: each timer comes back once, never early, and never within the
- * call that sets it.
+ * Contract tests for {@link Scheduler}: each timer fires exactly once, never early, and never from
+ * within the call that schedules it.
  *
- * <p>It does not test punctuality, which the port does not promise.
+ * <p>The port does not promise that timers fire on time, so that is not tested.
  */
 public abstract class SchedulerContract {
 
@@ -27,29 +27,29 @@ public abstract class SchedulerContract {
 
   private record FiredTimer(String timer, Duration at, boolean withinSchedule) {}
 
-  /** The thread that is inside of {@link Scheduler#schedule}. */
+  /** The thread that is currently executing {@link Scheduler#schedule}. */
   private final AtomicReference<@Nullable Thread> setter = new AtomicReference<>();
 
   private volatile Consumer<String> onTimer = timer -> {};
   private ResultQueue<FiredTimer> fired;
   private Scheduler<String> scheduler;
 
-  /** Creates the scheduler under test, which hands its timers to {@code sink}. */
+  /** Creates the scheduler under test, which must pass each timer to {@code sink} when it fires. */
   protected abstract Scheduler<String> scheduler(Consumer<? super String> sink);
 
-  /** Returns the current time of the scheduler, counted from any fixed moment. */
+  /** Returns the scheduler's current time, measured from an arbitrary fixed origin. */
   protected abstract Duration elapsed();
 
   /**
-   * For an adapter in virtual time: lets the next event happen.
+   * Runs the next event, for an adapter that uses virtual time.
    *
-   * @return whether there was an event; false in real time, unless overridden
+   * @return whether there was an event to run; the default of false is for real-time adapters
    */
   protected boolean letTimePass() {
     return false;
   }
 
-  /** How long a test waits for a timer in real time; 20 s unless overridden. */
+  /** Returns how long a test waits for a timer, in real time. The default is 20 s. */
   protected Duration patience() {
     return Duration.ofSeconds(20);
   }

@@ -9,19 +9,22 @@ import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import org.junit.jupiter.api.Test;
 
-/** The contract of {@link SecurityAdvisor}: it knows the organization of each trusted identity. */
+/**
+ * Contract tests for {@link SecurityAdvisor}: it returns the organization of every trusted
+ * identity.
+ */
 public abstract class SecurityAdvisorContract {
 
   /**
-   * The objects of one test.
+   * The test fixture.
    *
    * @param advisor the advisor under test, which trusts two organizations
-   * @param ownOrg the node's organization
-   * @param own an identity that {@code ownOrg} issued
-   * @param revoked an identity that {@code ownOrg} issued and revoked
+   * @param ownOrg the local organization
+   * @param own an identity issued by {@code ownOrg}
+   * @param revoked an identity that {@code ownOrg} issued and then revoked
    * @param otherOrg the other trusted organization
-   * @param other an identity that {@code otherOrg} issued
-   * @param strange an identity that an organization issued which is not trusted
+   * @param other an identity issued by {@code otherOrg}
+   * @param strange an identity issued by an untrusted organization
    */
   public record World(
       SecurityAdvisor advisor,
@@ -32,7 +35,7 @@ public abstract class SecurityAdvisorContract {
       PeerIdentity other,
       PeerIdentity strange) {}
 
-  /** Returns the objects under test. Tests do not change them, so all may share them. */
+  /** Returns the fixture. The tests do not modify it, so they can all share one instance. */
   protected abstract World world();
 
   @Test

@@ -12,35 +12,37 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link TlsTrust}: a new link is accepted if a certificate that was set last
- * issued the server's certificate, and only then.
+ * Contract tests for {@link TlsTrust}: a new link is accepted if and only if the server's
+ * certificate was issued by one of the most recently configured CAs.
  *
- * <p>It does not test links that are open when the certificates change, about which the port
- * promises nothing.
+ * <p>The port makes no promises about links that are already open when the certificates change, so
+ * those are not tested.
  */
 public abstract class TlsTrustContract {
 
-  /** A certificate authority that issues certificates for TLS servers. */
+  /** A CA that issues TLS server certificates. */
   public enum Authority {
-    /** Trusted at the beginning. */
+    /** The CA that is trusted initially. */
     FIRST,
-    /** Not trusted at the beginning. */
+    /** The CA that is not trusted initially. */
     SECOND
   }
 
-  /** A transport, and a server with a certificate of each {@link Authority}. */
+  /** A transport, plus one server for each {@link Authority} with a certificate from that CA. */
   public interface Site {
 
-    /** The port under test. It trusts {@link Authority#FIRST} only. */
+    /** Returns the port under test. Initially, it trusts only {@link Authority#FIRST}. */
     TlsTrust trust();
 
-    /** The certificate of the authority as PEM text. */
+    /** Returns the CA's certificate in PEM format. */
     Bytes pem(Authority authority);
 
-    /** The certificate of the authority in DER. */
+    /** Returns the CA's certificate in DER format. */
     Bytes der(Authority authority);
 
-    /** Dials the server with a certificate of the authority; returns whether the link opened. */
+    /**
+     * Dials the server whose certificate the given CA issued, and returns whether the link opened.
+     */
     boolean links(Authority authority);
   }
 

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract of {@link TransientStore}: what is kept, for how long, and what is removed first.
- * The test of an implementation extends this class and opens the stores.
+ * Contract tests for {@link TransientStore}: what is stored, for how long, and what is evicted
+ * first. To test an implementation, extend this class and implement the method that opens a store.
  */
 public abstract class TransientStoreContract {
 
@@ -39,7 +39,7 @@ public abstract class TransientStoreContract {
   private static final Lifetime LONG = new Lifetime(1_000, 0);
   private static final long SPACE = 100_000;
 
-  /** Data of which only two fit into {@link #SPACE}. */
+  /** A data size chosen so that only two entries fit into {@link #SPACE}. */
   private static final int LARGE = 40_000;
 
   /** Opens an empty store. The caller closes it. */
@@ -313,7 +313,10 @@ public abstract class TransientStoreContract {
     }
   }
 
-  /** Their endorser was slower than the others, and they are in a block already. */
+  /**
+   * The endorser was slower than the others, so its data arrives after the transaction is already
+   * in a block.
+   */
   @Test
   public void dataThatComeAfterTheirBlockArePurgedAndRemovedWithTheOthers() {
     try (TransientStore store = open(SPACE)) {
@@ -347,7 +350,7 @@ public abstract class TransientStoreContract {
     }
   }
 
-  /** Private data in a format for people: {@code key=value key=value}. */
+  /** Private data in a human-readable format: {@code key=value key=value}. */
   private static final class TextWrites implements WriteSets {
     @Override
     public List<Purge> purges(Bytes block) {
@@ -386,16 +389,16 @@ public abstract class TransientStoreContract {
   }
 
   /**
-   * Keeps the data of a transaction in collection {@code secrets}.
+   * Stores a transaction's data in the collection {@code secrets}.
    *
-   * @param writes {@code key=value key=value}
+   * @param writes the writes, in the format {@code key=value key=value}
    */
   protected static void putWrites(TransientStore store, long height, String txId, String writes) {
     assertThat(store.put(CHANNEL, writes(height, txId, "secrets", writes), LONG, new TextWrites()))
         .isEqualTo(new Outcome.Kept());
   }
 
-  /** What is left of the data that {@link #putWrites} has put. */
+  /** Returns what remains of the data stored by {@link #putWrites}. */
   protected static String writes(TransientStore store, String txId) {
     List<PrivatePayload> found = find(store, txId, "secrets");
     assertThat(found).hasSize(1);
@@ -403,9 +406,10 @@ public abstract class TransientStoreContract {
   }
 
   /**
-   * Reports a block that purges keys. Skips the test if the store cannot do so.
+   * Reports a committed block that purges keys. Skips the test if the store does not support
+   * purging.
    *
-   * @param keys with the positions of their transactions
+   * @param keys the keys to purge, each mapped to the position of its transaction in the block
    */
   protected static void purge(
       TransientStore store,
@@ -452,7 +456,10 @@ public abstract class TransientStoreContract {
     }
   }
 
-  /** Data of a collection of chaincode {@code chaincode}; the same for the same size. */
+  /**
+   * Returns data for a collection of the chaincode {@code chaincode}. The same size always gives
+   * the same bytes.
+   */
   protected static PrivatePayload data(String txId, String collection, long height, int size) {
     byte[] rwset = new byte[size];
     new Random(size).nextBytes(rwset);
@@ -460,7 +467,10 @@ public abstract class TransientStoreContract {
         collection, "chaincode", txId, Bytes.wrap(rwset), height, Bytes.utf8("configuration"));
   }
 
-  /** The data of a collection of chaincode {@code chaincode} in {@link #CHANNEL}. */
+  /**
+   * Returns the stored data for a collection of the chaincode {@code chaincode} in {@link
+   * #CHANNEL}.
+   */
   protected static List<PrivatePayload> find(TransientStore store, String txId, String collection) {
     return store.find(CHANNEL, txId, "chaincode", collection);
   }

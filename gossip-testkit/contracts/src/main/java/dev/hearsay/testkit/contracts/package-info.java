@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The contract tests of the ports in {@code dev.hearsay.domain.port}: one abstract class for each
- * port. To test an adapter, extend the contract of its port and implement the abstract methods,
- * which create the adapter. The inherited tests check everything that the domain relies on.
+ * Contract tests for the ports in {@code dev.hearsay.domain.port}, with one abstract class per
+ * port. To test an adapter, extend its port's contract and implement the abstract methods that
+ * create the adapter. The inherited tests check everything that the domain relies on.
  */
 @NullMarked
 package dev.hearsay.testkit.contracts;

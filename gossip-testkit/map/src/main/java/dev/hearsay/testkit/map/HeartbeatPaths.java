@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Records the first copy of each heartbeat of one node that reaches each other node. */
+/**
+ * Traces one node's heartbeats by recording the first copy that reaches each of the other nodes.
+ */
 public final class HeartbeatPaths implements SimulationListener {
   private final SimulatedNode author;
   private final SimulationObserver observer;
@@ -31,7 +33,10 @@ public final class HeartbeatPaths implements SimulationListener {
 
   private record Link(String node, LinkId id) {}
 
-  /** Follows the heartbeats of one node, and tells the observer about them. */
+  /**
+   * Creates a listener that traces the heartbeats of {@code author} and reports them to the
+   * observer.
+   */
   public HeartbeatPaths(SimulatedNode author, SimulationObserver observer) {
     this.author = author;
     this.observer = observer;

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Passes on every message of a simulation: when it arrives, what it says, and who refuses it. */
+/**
+ * Reports every message in a simulation: its content, when it arrives, and whether the receiver
+ * rejects it.
+ */
 public final class MessageObserver implements SimulationListener {
   private static final double NANOS_PER_MILLI = 1e6;
 
@@ -27,16 +30,19 @@ public final class MessageObserver implements SimulationListener {
   private final SimulationObserver observer;
   private final MessageText text;
 
-  /** When the last that one node has sent to another one arrives, by their names. */
+  /** For each sender and receiver, by name, the arrival time of the last message sent. */
   private final Map<Way, Double> arrivals = new HashMap<>();
 
-  /** What is on its way to each node, in the order of sending. */
+  /** The messages in flight to each node, in the order in which they were sent. */
   private final Map<String, List<Underway>> underway = new HashMap<>();
 
-  /** The last message that a node has received from a peer, as rejections name it. */
+  /**
+   * The last message that each node received from each peer, with the peer identified as it is in
+   * rejections.
+   */
   private final Map<Way, Long> received = new HashMap<>();
 
-  /** What was written last, until it is known when it arrives. */
+  /** The most recently written message, held until its arrival time is known. */
   private @Nullable SentMessage written;
 
   private boolean isLost;
@@ -46,7 +52,9 @@ public final class MessageObserver implements SimulationListener {
 
   private record Underway(long id, String from, Envelope envelope) {}
 
-  /** Tells an observer of the same simulation about its messages. */
+  /**
+   * Creates a listener that reports a simulation's messages to an observer of the same simulation.
+   */
   public MessageObserver(Simulation simulation, SimulationObserver observer) {
     this.simulation = simulation;
     this.observer = observer;
@@ -59,7 +67,7 @@ public final class MessageObserver implements SimulationListener {
     written = message;
   }
 
-  /** The message that was just sent is lost on its way. */
+  /** Marks the message that was just sent as lost in transit. */
   public void lost() {
     isLost = true;
   }
@@ -71,7 +79,10 @@ public final class MessageObserver implements SimulationListener {
     complete();
   }
 
-  /** What travels together with something before it has the same arrival. */
+  /**
+   * Reports the pending message. If it travels together with an earlier message, it has the same
+   * arrival time.
+   */
   private void complete() {
     SentMessage message = written;
     if (message == null) {
@@ -101,7 +112,10 @@ public final class MessageObserver implements SimulationListener {
     return simulation.elapsed().toNanos() / NANOS_PER_MILLI;
   }
 
-  /** What the same peer has sent before was lost with its link, or has arrived. */
+  /**
+   * Records an arrival. All earlier messages from the same peer have either arrived or been lost
+   * with their link.
+   */
   @Override
   public void received(SimulatedNode node, Envelope envelope) {
     List<Underway> messages = underway.getOrDefault(node.name(), List.of());
@@ -115,7 +129,10 @@ public final class MessageObserver implements SimulationListener {
         });
   }
 
-  /** Peers are named by those who reject their messages, right after these were received. */
+  /**
+   * Attributes a rejection to the last message from the peer that it identifies. Rejections occur
+   * right after a message is received.
+   */
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {
     if (event instanceof GossipEvent.Rejected rejected) {

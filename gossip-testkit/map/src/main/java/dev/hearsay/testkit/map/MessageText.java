@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Messages of a simulation as text for people. */
+/** Describes a simulation's messages in human-readable form. */
 final class MessageText {
   private final Simulation simulation;
 
@@ -23,7 +23,7 @@ final class MessageText {
     this.simulation = simulation;
   }
 
-  /** What a message is for, by which the map can show or hide it. */
+  /** Returns a message's category, which the map uses to show or hide it. */
   String kind(Content content) {
     return switch (content) {
       case Content.AliveMessage ignored -> "heartbeat";
@@ -43,7 +43,7 @@ final class MessageText {
     };
   }
 
-  /** What a message says, by the names of its fields, the name of the message first. */
+  /** Returns a message's content by field name, starting with the name of the message. */
   Map<String, String> fields(GossipMessage message) {
     return BlockParts.isPartMessage(message)
         ? fieldsOfParts(message.content())
@@ -148,7 +148,7 @@ final class MessageText {
     return pull.type() == PullType.BLOCK ? "blocks" : "identities";
   }
 
-  /** Blocks have their numbers as digests. */
+  /** Formats digests. A block's digest is its number. */
   private static String digests(List<Bytes> digests, PullType type) {
     return digests.isEmpty()
         ? "none"

@@ -13,17 +13,17 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Passes on what the live map shows of a simulation, as it happens. */
+/** Forwards a simulation's events to the live map as they happen. */
 public final class SimulationObserver implements SimulationListener {
   private final Simulation simulation;
   private final Consumer<Observation> observations;
   private final Set<Cause> causes = new HashSet<>();
   private long last;
 
-  /** Why a node rejected something: only the first one of equal causes is passed on. */
+  /** The cause of a rejection. Only the first rejection with a given cause is forwarded. */
   private record Cause(String node, Rejection reason, String source) {}
 
-  /** An observer that still has to be added to the listeners of the simulation. */
+  /** Creates an observer. The caller must add it to the simulation's listeners. */
   public SimulationObserver(Simulation simulation, Consumer<Observation> observations) {
     this.simulation = simulation;
     this.observations = observations;
@@ -64,7 +64,7 @@ public final class SimulationObserver implements SimulationListener {
     add(node.pkiId(), new Observation.Reported(event));
   }
 
-  /** Passes on something that concerns a node now. */
+  /** Forwards an observation about a node, timestamped with the current time. */
   public void add(PkiId node, Observation.Subject subject) {
     observations.accept(new Observation(++last, simulation.elapsed().toMillis(), node, subject));
   }

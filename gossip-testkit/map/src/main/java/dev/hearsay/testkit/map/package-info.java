@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Translates the events of a simulation into what the live map shows. */
+/** Translates a simulation's events into observations for the live map. */
 @InternalApi
 @NullMarked
 package dev.hearsay.testkit.map;

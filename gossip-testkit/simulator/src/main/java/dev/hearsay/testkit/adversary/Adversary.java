@@ -20,9 +20,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A member with a valid identity that violates the protocol. It knows the endpoints of all nodes,
- * keeps a link to each, sends alive messages and StateInfos like an honest member, and does
- * whatever its {@link AdversaryBehavior} adds. Joins the network once and leaves it once.
+ * A member that has a valid identity but violates the protocol. It knows the endpoints of all
+ * nodes, keeps a link to each, and sends heartbeats and StateInfo messages like an honest member.
+ * Its {@link AdversaryBehavior} adds the attacks. An adversary joins and leaves the network only
+ * once.
  */
 public final class Adversary implements AdversaryContext {
 
@@ -42,14 +43,14 @@ public final class Adversary implements AdversaryContext {
   private boolean hasLeft;
 
   /**
-   * The adversary as a member of an organization.
+   * The adversary's membership in an organization.
    *
-   * @param name its name in the network, which no node has
+   * @param name the adversary's name in the network, which must differ from all node names
    * @param identity a valid identity
-   * @param channels the channels of its organization
+   * @param channels the channels of the adversary's organization
    */
   public record Member(String name, ValidatedIdentity identity, List<ChannelId> channels) {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the channel list. */
     public Member {
       channels = List.copyOf(channels);
     }
@@ -64,9 +65,9 @@ public final class Adversary implements AdversaryContext {
   }
 
   /**
-   * An adversary that has not joined the network yet.
+   * Creates an adversary that has not joined the network yet.
    *
-   * @param attackCounter runs once for each violation of the protocol
+   * @param attackCounter called once for each protocol violation
    */
   public Adversary(
       Simulation simulation,
@@ -94,7 +95,7 @@ public final class Adversary implements AdversaryContext {
     tick();
   }
 
-  /** Closes all links and sends nothing more. */
+  /** Closes all links and stops sending. */
   public void leave() {
     hasLeft = true;
     links.close();

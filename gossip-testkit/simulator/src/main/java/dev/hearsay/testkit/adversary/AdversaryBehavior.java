@@ -5,29 +5,29 @@ import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.message.SignedMessage;
 
 /**
- * One way to violate the protocol. Beside that, an {@link Adversary} sends alive messages and
- * StateInfos like an honest member without blocks.
+ * One way of violating the protocol. In addition to this behavior, an {@link Adversary} sends
+ * heartbeats and StateInfo messages like an honest member that has no blocks.
  *
- * <p>A behavior calls {@link AdversaryContext#countAttack()} for each violation.
+ * <p>Implementations call {@link AdversaryContext#countAttack()} for each violation.
  */
 public interface AdversaryBehavior {
 
   /** Called once a second. */
   default void tick(AdversaryContext context) {}
 
-  /** Called for each message that a node sends. */
+  /** Called for each message that the adversary receives from a node. */
   default void received(AdversaryContext context, PeerLink from, SignedMessage message) {}
 
   /**
-   * The timestamp of the adversary's next alive message or StateInfo.
+   * Returns the timestamp for the adversary's next heartbeat or StateInfo.
    *
-   * @param honest what an honest member would use
+   * @param honest the timestamp that an honest member would use
    */
   default PeerTime timestamp(AdversaryContext context, PeerTime honest) {
     return honest;
   }
 
-  /** The ledger height that the adversary reports to a peer. */
+  /** Returns the ledger height that the adversary reports to a peer. */
   default long height(AdversaryContext context, PeerLink to) {
     return 1;
   }

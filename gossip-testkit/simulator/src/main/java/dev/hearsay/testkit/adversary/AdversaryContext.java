@@ -12,46 +12,49 @@ import dev.hearsay.domain.port.Randomness;
 import java.util.List;
 import java.util.Optional;
 
-/** What an {@link AdversaryBehavior} knows and can do. */
+/** The information and actions available to an {@link AdversaryBehavior}. */
 public interface AdversaryContext {
 
-  /** The adversary's identity. */
+  /** Returns the adversary's identity. */
   ValidatedIdentity self();
 
-  /** The endpoint that the adversary gives to other organizations. */
+  /** Returns the endpoint that the adversary advertises to other organizations. */
   Endpoint externalEndpoint();
 
-  /** The endpoint that the adversary gives to its own organization. */
+  /** Returns the endpoint that the adversary advertises within its own organization. */
   Endpoint internalEndpoint();
 
-  /** The links to nodes, in the same order in every run. */
+  /** Returns the adversary's links to nodes, in the same order in every run. */
   List<PeerLink> links();
 
-  /** The channels of the adversary's organization. */
+  /** Returns the channels of the adversary's organization. */
   List<ChannelId> channels();
 
-  /** The identities of all nodes, running or not. */
+  /** Returns the identities of all nodes, whether or not they are running. */
   List<ValidatedIdentity> nodes();
 
-  /** The timestamp that an honest member would use for its next message. */
+  /** Returns the timestamp that an honest member would use for its next message. */
   PeerTime nextTime();
 
-  /** The random stream of the adversary. */
+  /** Returns the adversary's random stream. */
   Randomness randomness();
 
-  /** Signs a message with the adversary's key, whoever its author claims to be. */
+  /** Signs a message with the adversary's key, regardless of the message's claimed author. */
   Envelope sign(GossipMessage message);
 
   /** Encodes a message without a signature. */
   Envelope unsigned(GossipMessage message);
 
-  /** Decodes an envelope; empty if that is impossible. */
+  /** Decodes an envelope, or returns empty if it cannot be decoded. */
   Optional<SignedMessage> decode(Envelope envelope);
 
-  /** The adversary's alive message; it has the internal endpoint only for its own organization. */
+  /**
+   * Returns the adversary's heartbeat. The internal endpoint is included only for peers in the
+   * adversary's own organization.
+   */
   Envelope aliveMessage(PeerTime time, PeerLink to);
 
-  /** Sends an envelope, unless the peer does not read at present. */
+  /** Sends an envelope, unless the peer is not currently reading. */
   void send(PeerLink to, Envelope envelope);
 
   /** Sends an unsigned message. */
@@ -59,12 +62,12 @@ public interface AdversaryContext {
     send(to, unsigned(message));
   }
 
-  /** Sends an envelope that violates the protocol, and counts it. */
+  /** Sends an envelope that violates the protocol, and counts the violation. */
   default void attack(PeerLink to, Envelope envelope) {
     send(to, envelope);
     countAttack();
   }
 
-  /** Counts a violation of the protocol. */
+  /** Counts a protocol violation. */
   void countAttack();
 }

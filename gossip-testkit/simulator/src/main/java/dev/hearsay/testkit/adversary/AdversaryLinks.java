@@ -27,7 +27,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/** The links of an adversary: dials nodes, accepts links, and sends a handshake on each. */
+/**
+ * Manages an adversary's links: dials nodes, accepts inbound links, and sends a handshake on each
+ * link.
+ */
 final class AdversaryLinks implements CommListener {
 
   private static final int READ_AHEAD = 100;
@@ -40,7 +43,7 @@ final class AdversaryLinks implements CommListener {
   private final Map<LinkId, PeerLink> links = new TreeMap<>();
   private final Map<LinkId, String> dialled = new TreeMap<>();
 
-  /** Links whose peer does not read at present. */
+  /** The links whose peer is not currently reading. */
   private final Set<LinkId> full = new HashSet<>();
 
   private long dials;
@@ -65,7 +68,7 @@ final class AdversaryLinks implements CommListener {
     comm.close();
   }
 
-  /** Dials every running node without a link. */
+  /** Dials every running node that the adversary has no link to. */
   void dialAll() {
     Set<PkiId> linked = new TreeSet<>();
     links.values().forEach(link -> linked.add(link.peer()));
@@ -86,7 +89,7 @@ final class AdversaryLinks implements CommListener {
     return isForeign && !external.isNone() ? external : node.self().internalEndpoint();
   }
 
-  /** The links on which a handshake was received. */
+  /** Returns the links on which a handshake has been received. */
   List<PeerLink> all() {
     return List.copyOf(links.values());
   }

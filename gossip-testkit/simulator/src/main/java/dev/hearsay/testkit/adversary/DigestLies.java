@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Offers blocks and identities that it never sends, whether they exist or not, in response to
- * hellos and unsolicited. Starts pulls that it does not finish.
+ * Advertises real and nonexistent blocks and identities but never sends them. It sends these
+ * digests both unsolicited and in response to hello messages, and it starts pulls that it never
+ * finishes.
  */
 @InternalApi
 public final class DigestLies implements AdversaryBehavior {
@@ -21,7 +22,7 @@ public final class DigestLies implements AdversaryBehavior {
 
   private long nonce = 1;
 
-  /** Needs no settings. */
+  /** Creates the behavior. */
   public DigestLies() {}
 
   @Override
@@ -35,7 +36,7 @@ public final class DigestLies implements AdversaryBehavior {
     }
   }
 
-  /** Numbers of blocks, of which some exist; or random PKI-IDs. */
+  /** Returns block numbers, some of which exist, or random PKI-IDs if there is no channel. */
   private static List<Bytes> offered(AdversaryContext context, ChannelId channel) {
     int first = context.randomness().nextInt(OFFERED);
     List<Bytes> items = new ArrayList<>();

@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tries to get internal endpoints from nodes of other organizations with every request that the
- * protocol has: membership requests with alive messages of itself, of the receiver and of others,
- * identity pulls, and requests about channels.
+ * Tries to obtain internal endpoints from nodes in other organizations, using every request in the
+ * protocol: identity pulls, channel requests, and membership requests that carry the heartbeat of
+ * the adversary, the receiver or a third node.
  */
 @InternalApi
 public final class EndpointProbing implements AdversaryBehavior {
@@ -27,10 +27,10 @@ public final class EndpointProbing implements AdversaryBehavior {
   private final List<Envelope> aliveMessages = new ArrayList<>();
   private long nonce;
 
-  /** Needs no settings. */
+  /** Creates the behavior. */
   public EndpointProbing() {}
 
-  /** Stores alive messages for later requests, and requests all identities that are offered. */
+  /** Stores heartbeats for later requests, and requests every identity that is offered. */
   @Override
   public void received(AdversaryContext context, PeerLink from, SignedMessage message) {
     if (message.content() instanceof Content.AliveMessage && aliveMessages.size() < STORED) {
@@ -71,7 +71,10 @@ public final class EndpointProbing implements AdversaryBehavior {
     }
   }
 
-  /** Itself with and without an endpoint, the receiver, and another node. */
+  /**
+   * Returns the heartbeats to put in requests: the adversary's with and without an endpoint, the
+   * receiver's, and another node's.
+   */
   private List<Envelope> selfInformation(AdversaryContext context, PeerLink to) {
     List<Envelope> all = new ArrayList<>();
     PeerTime time = context.nextTime();

@@ -5,13 +5,13 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerTime;
 
-/** Reports another ledger height to each peer, all with the same timestamp. */
+/** Reports a different ledger height to each peer, all with the same timestamp. */
 @InternalApi
 public final class EquivocatingHeights implements AdversaryBehavior {
 
   private static final int HIGHEST = 1_000_000;
 
-  /** Needs no settings. */
+  /** Creates the behavior. */
   public EquivocatingHeights() {}
 
   @Override

@@ -15,9 +15,10 @@ import dev.hearsay.domain.message.SignedMessage;
 import java.util.List;
 
 /**
- * Sends messages in the name of other nodes and of the orderers, unsigned or signed with its own
- * key: alive messages, StateInfos, identities and blocks. They are dated a year ahead, so that they
- * would replace the genuine ones; blocks come before the genuine ones with the same numbers.
+ * Impersonates other nodes and the orderers by sending heartbeats, StateInfo messages, identities
+ * and blocks that are either unsigned or signed with the adversary's own key. The messages are
+ * dated a year ahead, so they would replace the genuine ones if accepted. Forged blocks arrive
+ * before the genuine blocks with the same numbers.
  */
 @InternalApi
 public final class ForgedSignatures implements AdversaryBehavior {
@@ -25,10 +26,13 @@ public final class ForgedSignatures implements AdversaryBehavior {
   private static final Endpoint FORGED_ENDPOINT = Endpoint.of("forged.example", 7051);
   private static final long YEAR_NANOS = 365L * 24 * 3_600 * 1_000_000_000L;
 
-  /** Needs no settings. */
+  /** Creates the behavior. */
   public ForgedSignatures() {}
 
-  /** A heartbeat in the name of another node, which would replace its genuine ones. */
+  /**
+   * Returns a heartbeat that impersonates another node and would replace its genuine heartbeats if
+   * accepted.
+   */
   public static GossipMessage heartbeat(PkiId author, PeerTime now) {
     return MessageTemplates.alive(author, FORGED_ENDPOINT, later(now));
   }
@@ -57,7 +61,10 @@ public final class ForgedSignatures implements AdversaryBehavior {
     }
   }
 
-  /** Offers a random identity to who pulls identities, and sends its own under a wrong PKI-ID. */
+  /**
+   * Offers a random identity to any node that pulls identities, then sends the adversary's own
+   * identity under the wrong PKI-ID.
+   */
   @Override
   public void received(AdversaryContext context, PeerLink from, SignedMessage message) {
     switch (message.content()) {

@@ -5,8 +5,8 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.PeerTime;
 
 /**
- * Dates its messages a year further into the future each time, and after five years with the
- * largest possible timestamp, after which nothing newer can be sent.
+ * Dates each message one year further into the future than the last. After reaching five years, it
+ * uses the largest possible timestamp, which no later message can supersede.
  */
 @InternalApi
 public final class FutureTimestamps implements AdversaryBehavior {
@@ -16,7 +16,7 @@ public final class FutureTimestamps implements AdversaryBehavior {
 
   private int sent;
 
-  /** Needs no settings. */
+  /** Creates the behavior. */
   public FutureTimestamps() {}
 
   @Override
@@ -25,6 +25,6 @@ public final class FutureTimestamps implements AdversaryBehavior {
     context.countAttack();
     return sent <= YEARS
         ? new PeerTime(honest.incarnation() + sent * YEAR_NANOS, honest.sequence())
-        : new PeerTime(-1, -1); // unsigned
+        : new PeerTime(-1, -1); // The largest unsigned values.
   }
 }

@@ -13,10 +13,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Sends messages that no correct node sends: empty ones, PKI-IDs of a wrong length, oversized
- * metadata, lists and messages, StateInfos of unknown channels and in the name of the receiver,
- * block 0, requests for private data, outdated leadership claims, and endpoints of other nodes as
- * its own.
+ * Sends messages that no correct node would send: empty messages, PKI-IDs of the wrong length,
+ * oversized metadata, lists and messages, StateInfo for unknown channels or in the receiver's name,
+ * block 0, private data requests, outdated leadership claims, and heartbeats that claim other
+ * nodes' endpoints.
  */
 @InternalApi
 public final class MalformedMessages implements AdversaryBehavior {
@@ -30,11 +30,11 @@ public final class MalformedMessages implements AdversaryBehavior {
   private final Envelope oversized;
 
   /**
-   * Needs to know the network.
+   * Creates the behavior for a specific network.
    *
    * @param channels the names of all channels
-   * @param endpoints endpoints of other nodes, to claim as its own; may be empty
-   * @param largest the largest message that nodes accept, in bytes; if that is more than 4 MiB, no
+   * @param endpoints other nodes' endpoints for the adversary to claim; may be empty
+   * @param largest the maximum message size that nodes accept, in bytes; if it exceeds 4 MiB, no
    *     oversized message is sent
    */
   public MalformedMessages(List<ChannelId> channels, List<Endpoint> endpoints, int largest) {

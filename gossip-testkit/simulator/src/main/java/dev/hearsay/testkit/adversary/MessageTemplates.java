@@ -17,7 +17,7 @@ import dev.hearsay.domain.message.TagRules;
 import dev.hearsay.domain.port.Randomness;
 import java.util.List;
 
-/** Unsigned messages, with any author. */
+/** Factory methods for unsigned messages with an arbitrary author. */
 final class MessageTemplates {
 
   private MessageTemplates() {}
@@ -57,7 +57,7 @@ final class MessageTemplates {
     return inChannel(channel, new Content.LeadershipMessage(author, time, true));
   }
 
-  // ---- pull: of blocks in a channel, of identities without one
+  // ---- pull: blocks if a channel is given, otherwise identities
 
   static GossipMessage hello(ChannelId channel, long nonce) {
     return pull(channel, new Content.GossipHello(nonce, Bytes.EMPTY, type(channel)));

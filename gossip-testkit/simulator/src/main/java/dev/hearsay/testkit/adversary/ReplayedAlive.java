@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stores the first alive messages of others that it receives, and sends them again and again. To
- * other organizations it sends neither secrets nor members without external endpoint.
+ * Stores the first heartbeats that it receives from other members and replays them repeatedly. It
+ * never sends secrets, or members that have no external endpoint, to other organizations.
  */
 @InternalApi
 public final class ReplayedAlive implements AdversaryBehavior {
@@ -21,7 +21,7 @@ public final class ReplayedAlive implements AdversaryBehavior {
   private final List<SignedMessage> stored = new ArrayList<>();
   private int next;
 
-  /** Needs no settings. */
+  /** Creates the behavior. */
   public ReplayedAlive() {}
 
   @Override

@@ -14,9 +14,9 @@ public final class RequestFlood implements AdversaryBehavior {
   private long nonce;
 
   /**
-   * A flood of requests.
+   * Creates the behavior with the given request rate.
    *
-   * @param perSecond how often each peer receives each request in a second
+   * @param perSecond how many times per second each peer receives each request
    */
   public RequestFlood(int perSecond) {
     this.perSecond = perSecond;

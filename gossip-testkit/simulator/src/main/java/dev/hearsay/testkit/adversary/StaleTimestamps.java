@@ -5,11 +5,11 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerTime;
 
-/** Repeats its alive messages and StateInfos with an earlier incarnation. */
+/** Resends the adversary's heartbeats and StateInfo messages with an earlier incarnation number. */
 @InternalApi
 public final class StaleTimestamps implements AdversaryBehavior {
 
-  /** Needs no settings. */
+  /** Creates the behavior. */
   public StaleTimestamps() {}
 
   @Override

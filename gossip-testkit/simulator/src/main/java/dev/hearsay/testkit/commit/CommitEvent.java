@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.commit;
 
-/** What happens in the commit path of a simulated node. Runs count these to show their coverage. */
+/**
+ * An event in the commit path of a simulated node. Runs count these events to report their
+ * coverage.
+ */
 public enum CommitEvent {
   /** A block was appended. */
   COMMITTED,
@@ -11,11 +14,11 @@ public enum CommitEvent {
   LEFT,
   /** The committer issued a warning, for example about a configuration that it ignores. */
   WARNED,
-  /** A ledger ended before a block. */
+  /** A block was rejected, so the ledger ends just before it. */
   REFUSED,
   /** A block was appended after a gap. */
   SKIPPED,
-  /** A crash lost a block that was not forced. */
+  /** A crash lost a block that had not been forced to disk. */
   LOST_IN_CRASH,
   /** A process started with a join block that its ledger had not reached. */
   JOINED_AHEAD,

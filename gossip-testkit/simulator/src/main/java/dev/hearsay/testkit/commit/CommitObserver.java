@@ -1,21 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.commit;
 
-/** Observes the {@link SimulatedCommitter}s of a channel. Must not change anything in a call. */
+/**
+ * An observer of a channel's {@link SimulatedCommitter}s. Callbacks must not modify any simulation
+ * state.
+ */
 public interface CommitObserver {
 
-  /** A new process has opened the ledger, with the join block of this number. */
+  /** Called when a new process has opened the ledger using the join block with the given number. */
   default void opened(SimulatedCommitter at, long joinBlock) {}
 
-  /** The node has told the ledger that a range of blocks will not come. The end is exclusive. */
+  /**
+   * Called when the node reports that a range of blocks has been skipped. The upper bound is
+   * exclusive.
+   */
   default void skipReported(SimulatedCommitter at, long from, long to) {}
 
-  /** A block is about to be appended, and the node has applied its configuration if it has one. */
+  /**
+   * Called just before a block is appended. If it is a configuration block, the node has already
+   * applied it.
+   */
   default void committing(SimulatedCommitter at, long number) {}
 
-  /** A block was appended, or the committer has recovered from a full disk. */
+  /** Called after a block is appended or the committer recovers from a full disk. */
   default void changed(SimulatedCommitter at) {}
 
-  /** The committer reports this ledger height to its node. */
+  /** Called when the committer reports a ledger height to its node. */
   default void reported(SimulatedCommitter at, long height) {}
 }

@@ -22,18 +22,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The chain that the orderers of a channel create, from the genesis block on. It records what each
- * block must do to a ledger, so invariants need not trust the validator. Not thread-safe.
+ * The chain that a channel's orderers create, starting with the genesis block. It records the
+ * effect that each block must have on a ledger, so invariants do not have to trust the validator.
+ * This class is not thread-safe.
  */
 public final class OrderedChain {
 
-  /** Is added and removed by turns, and has no nodes. */
+  /** An organization without nodes that is alternately added and removed. */
   private static final OrgId GUEST = new OrgId("GuestMSP");
 
-  /** Is added only by updates that must not take effect. */
+  /** An organization that is added only by updates that must not take effect. */
   private static final OrgId INTRUDER = new OrgId("IntruderMSP");
 
-  /** What a block contains. */
+  /** The content of a block. */
   public enum Kind {
     /** Ordinary transactions. */
     TRANSACTIONS,
@@ -41,13 +42,16 @@ public final class OrderedChain {
     ANCHOR_PEERS,
     /** An update that adds an organization without nodes, or removes it again. */
     GUEST_ORGANIZATION,
-    /** An update that removes the last organization with its nodes. */
+    /** An update that removes the last organization, along with its nodes. */
     REMOVED_ORGANIZATION,
-    /** An update after which another organization signs the blocks. */
+    /** An update that makes a different organization sign the blocks. */
     ORDERER_CHANGE,
-    /** An update in a transaction that no member signed. It is stored and ignored. */
+    /**
+     * An update in a transaction that no member signed. The block is stored, but the update is
+     * ignored.
+     */
     INVALID_TRANSACTION,
-    /** An update that no administrator signed. Every ledger ends before it. */
+    /** An update that no administrator signed. Every ledger stops just before this block. */
     UNAUTHORIZED_UPDATE
   }
 
@@ -57,7 +61,7 @@ public final class OrderedChain {
   private final List<Endpoint> anchors;
   private final List<Bytes> blocks = new ArrayList<>();
 
-  /** The configurations that take effect, by the numbers of their blocks. */
+  /** The configurations that take effect, keyed by block number. */
   private final NavigableMap<Long, ChannelConfig> configurations = new TreeMap<>();
 
   private KeylessConfig config;
@@ -87,7 +91,7 @@ public final class OrderedChain {
   /**
    * Creates the next block.
    *
-   * @param bytes the size of its data, if it contains ordinary transactions
+   * @param bytes the size of the block's data, if it contains ordinary transactions
    */
   public void add(Kind kind, int bytes) {
     switch (kind) {
@@ -138,7 +142,7 @@ public final class OrderedChain {
             channel, blocks.size(), previous, config.orderer(), lastConfigurationBlock, data));
   }
 
-  /** A new orderer organization, named after the next block. */
+  /** Returns a new orderer organization, named after the next block. */
   private OrgId ordererOrg() {
     return new OrgId("Orderer" + blocks.size() + "MSP");
   }
@@ -153,39 +157,42 @@ public final class OrderedChain {
 
   // ---- queries
 
-  /** The name of the channel. */
+  /** Returns the name of the channel. */
   public ChannelId channel() {
     return channel;
   }
 
-  /** The number of the newest block. */
+  /** Returns the number of the latest block. */
   public long newest() {
     return blocks.size() - 1L;
   }
 
-  /** The block with this number; empty if there is none yet. */
+  /** Returns the block with the given number, or empty if it does not exist yet. */
   public Optional<Bytes> block(long number) {
     return number >= 0 && number <= newest()
         ? Optional.of(blocks.get((int) number))
         : Optional.empty();
   }
 
-  /** The height of a complete ledger: it ends before an unauthorized update. */
+  /** Returns the height of a complete ledger, which stops before the first unauthorized update. */
   public long completeHeight() {
     return Math.min(blocks.size(), firstUnauthorized);
   }
 
-  /** The configurations that take effect, by the numbers of their blocks. */
+  /** Returns the configurations that take effect, keyed by block number. */
   public NavigableMap<Long, ChannelConfig> configurations() {
     return Collections.unmodifiableNavigableMap(configurations);
   }
 
-  /** Whether an organization is a member after the newest block. */
+  /** Returns whether an organization is a member as of the latest block. */
   public boolean hasMember(OrgId org) {
     return config.members().contains(org);
   }
 
-  /** The join block that an operator has: the configuration block with this number. */
+  /**
+   * Returns the configuration block with the given number as a join block, as an operator would
+   * supply it.
+   */
   Join joinBlock(long number) {
     return new Join(number, configurations.floorEntry(number).getValue(), blocks.get((int) number));
   }

@@ -45,12 +45,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the production {@link Committer} of one node and channel in virtual time. Where {@code
- * LedgerFollower}, {@code CommitterSink} and {@code ChannelManager} block a thread, this class
- * schedules the next step, so the node runs, and may crash, between any two steps.
+ * Drives the production {@link Committer} of one node and channel in virtual time. Wherever {@code
+ * LedgerFollower}, {@code CommitterSink} and {@code ChannelManager} would block a thread, this
+ * class schedules the next step instead. The node can therefore run, or crash, between any two
+ * steps.
  *
- * <p>This object stands for the machine: its disk and its join block outlive the processes. Not
- * thread-safe.
+ * <p>An instance represents the machine rather than the process, so its disk and join block survive
+ * restarts. This class is not thread-safe.
  */
 public final class SimulatedCommitter {
 
@@ -58,20 +59,20 @@ public final class SimulatedCommitter {
   private static final int MAX_STEP_MICROS = 2_000;
   private static final int MAX_FORCE_MICROS = 30_000;
 
-  /** Far from the subscriptions of other channels. */
+  /** Chosen to avoid collisions with the subscription IDs of other channels. */
   private static final long FIRST_SUBSCRIPTION = 1_000;
 
-  /** A moment in the commit of a block. */
+  /** A point during the commit of a block. */
   public enum Step {
-    /** A configuration was validated, and the node has not applied it. */
+    /** A configuration has been validated, but the node has not applied it yet. */
     BEFORE_RECONFIGURATION,
-    /** The node has applied a configuration, and its block is not appended. */
+    /** The node has applied a configuration, but its block has not been appended yet. */
     AFTER_RECONFIGURATION,
-    /** A block was validated, and is not appended. */
+    /** A block has been validated but not appended yet. */
     BEFORE_COMMIT,
-    /** Blocks were appended, and are not durable. */
+    /** Blocks have been appended but are not durable yet. */
     BEFORE_FORCE,
-    /** Blocks are durable, and the node does not know the new height. */
+    /** Blocks are durable, but the new height has not been reported to the node yet. */
     BEFORE_REPORT
   }
 
@@ -116,7 +117,7 @@ public final class SimulatedCommitter {
 
   // ---- the process, as in ChannelManager
 
-  /** Opens the ledger for a node that was just started, and lets the node join the channel. */
+  /** Opens the ledger for a node that has just started, and joins the channel. */
   public void start() {
     if (joinBlock.number() >= disk.height()) {
       count(CommitEvent.JOINED_AHEAD, 1);
@@ -162,21 +163,21 @@ public final class SimulatedCommitter {
     join(stalled);
   }
 
-  /** The node's process has ended. */
+  /** Handles the exit of the node's process. */
   public void stopped() {
     committer = null;
     follower = null;
     count(CommitEvent.LOST_IN_CRASH, disk.loseUnforced());
   }
 
-  /** Receives an output of the node. */
+  /** Handles an output from the node. */
   public void told(Output output) {
     if (follower != null) {
       follower.accept(output);
     }
   }
 
-  /** The orderers have new blocks. */
+  /** Signals that the orderers have new blocks. */
   public void ordered() {
     Follower current = follower;
     if (current != null) {
@@ -187,9 +188,9 @@ public final class SimulatedCommitter {
   // ---- faults
 
   /**
-   * Runs an action the next time that a commit reaches a step. The action may kill the node.
+   * Runs an action the next time a commit reaches the given step. The action may kill the node.
    *
-   * @return cancels the action if it has not run
+   * @return a handle that cancels the action if it has not run yet
    */
   public Runnable breakAt(Step step, Runnable action) {
     Breakpoint breakpoint = new Breakpoint(step, action);
@@ -198,10 +199,10 @@ public final class SimulatedCommitter {
   }
 
   /**
-   * Makes later processes join with the newest configuration block, as an operator may, unless the
-   * node's organization was removed.
+   * Makes the node use the latest configuration block as its join block from the next start on, as
+   * an operator might. The join block is unchanged if the node's organization was removed.
    *
-   * @return whether the ledger lacks that block
+   * @return whether the ledger has not reached the join block yet
    */
   public boolean fetchJoinBlock() {
     if (chain.hasMember(node.org())) {
@@ -212,22 +213,22 @@ public final class SimulatedCommitter {
 
   // ---- observation
 
-  /** The node whose blocks are committed. */
+  /** Returns the node whose blocks are being committed. */
   public SimulatedNode node() {
     return node;
   }
 
-  /** The ledger. */
+  /** Returns the node's ledger. */
   public SimulatedDisk disk() {
     return disk;
   }
 
-  /** The committer of the running process; empty if there is no process. */
+  /** Returns the committer of the running process, or empty if no process is running. */
   public Optional<Committer> committer() {
     return Optional.ofNullable(committer);
   }
 
-  /** How often each event has happened, in all processes. */
+  /** Returns how many times each event has occurred, across all restarts. */
   public Map<CommitEvent, Long> counts() {
     return Collections.unmodifiableMap(counts);
   }
@@ -245,7 +246,9 @@ public final class SimulatedCommitter {
     private final ReorderBuffer buffer;
     private final CommitGroup group = new CommitGroup();
 
-    /** Changes to the buffer. The node's limit for unread blocks bounds them. */
+    /**
+     * Pending changes to the buffer. Their number is bounded by the node's limit on unread blocks.
+     */
     private final Queue<Runnable> inbox = new ArrayDeque<>();
 
     private final Map<Long, Consumer<Reply>> awaited = new HashMap<>();
@@ -276,7 +279,7 @@ public final class SimulatedCommitter {
 
     // ---- receiving
 
-    /** Called within a step of the node, so everything is deferred. */
+    /** Handles an output. This is called during a step of the node, so all work is deferred. */
     void accept(Output output) {
       switch (output) {
         case Output.Replied(long ticket, Reply reply) ->
@@ -337,7 +340,7 @@ public final class SimulatedCommitter {
       item.ifPresentOrElse(this::validate, () -> after(upTo(MAX_FORCE_MICROS), this::finish));
     }
 
-    /** Carries out the block's change, as {@code CommitterSink} does. */
+    /** Validates a block and applies its channel change, as {@code CommitterSink} does. */
     private void validate(Item item) {
       ValidatedBlock block = target.validate(item.number(), item.block());
       Runnable commit = () -> at(Step.BEFORE_COMMIT, () -> commit(item, block));
@@ -449,7 +452,10 @@ public final class SimulatedCommitter {
           });
     }
 
-    /** The buffer drops the block if a peer was faster, or if the block was skipped. */
+    /**
+     * Buffers a published block. The buffer drops it if a peer delivered it first or if it was
+     * skipped.
+     */
     private void enterPublished(long number, Bytes block) {
       isFetching = false;
       buffer.put(new Item(number, block, () -> after(RETRY, this::fetch)));
@@ -475,7 +481,7 @@ public final class SimulatedCommitter {
           });
     }
 
-    /** Any other reply stops a real node. */
+    /** Throws on any reply other than success, because such a reply would stop a real node. */
     private void requireDone(Reply reply) {
       if (!(reply instanceof Reply.Done)) {
         throw new IllegalStateException(node.name() + " stops because of " + reply);

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A ledger that behaves as badly as the {@link Ledger} port allows: a crash loses the blocks that
- * were not forced, and so may a failed write. Only reading is thread-safe.
+ * A ledger that behaves as badly as the {@link Ledger} port allows. A crash loses all blocks that
+ * were not forced to disk, and a failed write may lose them too. Only reads are thread-safe.
  */
 public final class SimulatedDisk implements Ledger {
 
-  /** How a full disk fails. */
+  /** The ways in which a full disk can fail. */
   public enum Failure {
-    /** Appending fails, and the earlier blocks stay. */
+    /** Appending fails, but earlier blocks are kept. */
     APPEND,
     /** Appending fails, and the blocks that were not forced are lost. */
     APPEND_WITH_LOSS,
@@ -30,7 +30,7 @@ public final class SimulatedDisk implements Ledger {
   private final List<Shortage> shortages = new ArrayList<>();
   private long durableHeight;
 
-  /** A disk that fails from the block with number {@code limit} on. */
+  /** A lack of disk space that makes writes fail from block number {@code limit} onward. */
   private record Shortage(Failure failure, long limit, Runnable onFailure) {}
 
   /** Creates a ledger that has only the genesis block. */
@@ -44,11 +44,11 @@ public final class SimulatedDisk implements Ledger {
   SimulatedDisk() {}
 
   /**
-   * Fills the disk.
+   * Simulates a full disk.
    *
-   * @param room how many more blocks fit
-   * @param onFailure runs for each write that fails
-   * @return frees the space again
+   * @param room the number of additional blocks that still fit
+   * @param onFailure called for each failed write
+   * @return an action that frees the space again
    */
   public Runnable fill(Failure failure, int room, Runnable onFailure) {
     Shortage shortage = new Shortage(failure, height() + room, onFailure);
@@ -56,12 +56,12 @@ public final class SimulatedDisk implements Ledger {
     return () -> shortages.remove(shortage);
   }
 
-  /** Loses the blocks that were not forced, and returns their number. */
+  /** Discards the blocks that were not forced, and returns how many there were. */
   int loseUnforced() {
     return ledger.truncate(durableHeight);
   }
 
-  /** The height that survives a crash. */
+  /** Returns the height that would survive a crash. */
   public long durableHeight() {
     return durableHeight;
   }
@@ -112,7 +112,10 @@ public final class SimulatedDisk implements Ledger {
     }
   }
 
-  /** {@inheritDoc} The next process of the node continues it. */
+  /**
+   * {@inheritDoc} This implementation does nothing, so that the node's next process can continue to
+   * use the ledger.
+   */
   @Override
   public void close() {}
 }

@@ -5,7 +5,7 @@
  * disks that fill up and lose data in a crash.
  *
  * <p>Start with {@link dev.hearsay.testkit.commit.SimulatedCommitter}. The browser page must not
- * reach this package, because it cannot compile the logging of the use case.
+ * depend on this package, because the use case's logging cannot be compiled for the browser.
  */
 @InternalApi
 @NullMarked

@@ -8,9 +8,9 @@ import dev.hearsay.testkit.memory.Passage;
 import java.util.List;
 
 /**
- * Loses everything in this direction without a report: open links stay up, and dials time out. When
- * a side closes its link meanwhile, the other one learns of it by the reset of its next message
- * after the silence.
+ * Silently drops everything in one direction. Open links stay up and dials time out. If one side
+ * closes its link during the outage, the other side finds out only afterward, when its next message
+ * triggers a reset.
  */
 @InternalApi
 public record Blackhole() implements LinkCondition {

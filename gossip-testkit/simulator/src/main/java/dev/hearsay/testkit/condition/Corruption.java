@@ -9,9 +9,9 @@ import dev.hearsay.testkit.memory.Passage;
 import java.util.List;
 
 /**
- * Flips one bit of an envelope: in the payload, the signature or the secret.
+ * Flips one bit in an envelope's payload, signature or secret.
  *
- * @param probability for each envelope
+ * @param probability the probability that an envelope is corrupted
  */
 @InternalApi
 public record Corruption(Probability probability) implements LinkCondition {

@@ -9,18 +9,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Delays everything, also dials and the ends of links. A link keeps its order, so a late envelope
- * delays those behind it.
+ * Delays all traffic, including dials and link closures. Links preserve order, so a late envelope
+ * also delays the ones after it.
  *
- * @param randomness chooses each delay
- * @param shortest the shortest delay
- * @param jitter how much longer it may be, at most
+ * @param randomness the source of the random delays
+ * @param shortest the minimum delay
+ * @param jitter the maximum additional delay
  */
 @InternalApi
 public record Delay(Randomness randomness, Duration shortest, Duration jitter)
     implements LinkCondition {
 
-  /** Checks the bounds. */
+  /** Checks that neither duration is negative. */
   public Delay {
     if (shortest.isNegative() || jitter.isNegative()) {
       throw new IllegalArgumentException("delay of " + shortest + " and " + jitter + " more");

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Delivers envelopes twice, one copy right after the other.
  *
- * @param probability for each envelope
+ * @param probability the probability that an envelope is duplicated
  */
 @InternalApi
 public record Duplication(Probability probability) implements LinkCondition {

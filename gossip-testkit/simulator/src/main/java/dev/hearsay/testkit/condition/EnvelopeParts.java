@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Changes one byte string of an envelope. */
+/** Modifies one of the byte strings in an envelope. */
 final class EnvelopeParts {
 
   private EnvelopeParts() {}
 
   /**
-   * A copy of an envelope with one part changed: payload, signature, or payload or signature of the
-   * secret. Each non-empty part is equally likely. Returns an empty envelope unchanged.
+   * Returns a copy of an envelope with one part changed: the payload, the signature, or the
+   * secret's payload or signature. Each non-empty part is equally likely to be chosen. An empty
+   * envelope is returned unchanged.
    */
   static Envelope changeOne(Envelope envelope, Probability random, UnaryOperator<Bytes> change) {
     List<Bytes> parts = new ArrayList<>(List.of(envelope.payload(), envelope.signature()));

@@ -6,9 +6,9 @@ import dev.hearsay.testkit.memory.LinkBreak;
 import dev.hearsay.testkit.memory.LinkCondition;
 
 /**
- * Reports to the writer that its link broke, although what it wrote arrives.
+ * Tells the writer that its link broke, but still delivers what it wrote.
  *
- * @param probability for each envelope
+ * @param probability the probability that an envelope triggers the failure
  */
 @InternalApi
 public record FailButDeliver(Probability probability) implements LinkCondition {

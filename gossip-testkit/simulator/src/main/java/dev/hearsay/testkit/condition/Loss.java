@@ -6,9 +6,9 @@ import dev.hearsay.testkit.memory.Passage;
 import java.util.List;
 
 /**
- * Loses envelopes without a report; the link stays up.
+ * Silently drops envelopes while the link stays up.
  *
- * @param probability for each envelope
+ * @param probability the probability that an envelope is dropped
  */
 public record Loss(Probability probability) implements LinkCondition {
 

@@ -4,16 +4,16 @@ package dev.hearsay.testkit.condition;
 import dev.hearsay.domain.port.Randomness;
 
 /**
- * How often a condition affects an envelope.
+ * The probability that a condition affects an envelope.
  *
- * @param randomness decides for each envelope
- * @param perMille in thousandths, from 0 to 1000
+ * @param randomness the source of the random decision for each envelope
+ * @param perMille the probability in thousandths, from 0 to 1000
  */
 public record Probability(Randomness randomness, int perMille) {
 
   private static final int CERTAIN = 1_000;
 
-  /** Checks the bounds. */
+  /** Checks that the probability is in range. */
   public Probability {
     if (perMille < 0 || perMille > CERTAIN) {
       throw new IllegalArgumentException(
@@ -21,12 +21,12 @@ public record Probability(Randomness randomness, int perMille) {
     }
   }
 
-  /** Decides for one envelope. Draws exactly one random number. */
+  /** Returns whether the next envelope is affected. Draws exactly one random number. */
   boolean occurs() {
     return randomness.nextInt(CERTAIN) < perMille;
   }
 
-  /** A random number from 0 to {@code bound} exclusive. */
+  /** Returns a random number from 0 (inclusive) to {@code bound} (exclusive). */
   int draw(int bound) {
     return randomness.nextInt(bound);
   }

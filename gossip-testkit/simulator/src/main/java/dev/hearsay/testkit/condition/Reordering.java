@@ -8,16 +8,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Delays envelopes so that later ones of the same link overtake them, which a real transport never
- * does.
+ * Delays envelopes so that later envelopes on the same link overtake them. A real transport never
+ * does this.
  *
- * @param probability for each envelope
- * @param most the longest delay
+ * @param probability the probability that an envelope is delayed
+ * @param most the maximum delay
  */
 @InternalApi
 public record Reordering(Probability probability, Duration most) implements LinkCondition {
 
-  /** Checks the bounds. */
+  /** Checks that the maximum delay is in range. */
   public Reordering {
     if (most.isNegative() || most.compareTo(Duration.ofMinutes(30)) > 0) {
       throw new IllegalArgumentException(most + " late; it must be between 0 and 30 minutes");

@@ -6,10 +6,10 @@ import dev.hearsay.testkit.memory.LinkBreak;
 import dev.hearsay.testkit.memory.LinkCondition;
 
 /**
- * Breaks links when they are written to, and loses what was on its way. They may be dialled again
- * at once.
+ * Breaks a link when it is written to, dropping everything in flight. The link can be redialed
+ * immediately.
  *
- * @param probability for each envelope
+ * @param probability the probability that an envelope triggers a reset
  */
 @InternalApi
 public record Reset(Probability probability) implements LinkCondition {

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Limits the bytes per second of all links in one direction together. Envelopes queue up; the queue
- * is bounded by the windows of the links, since what waits in it is unread. At the end of the
- * throttle everything that waits arrives at once.
+ * Limits the combined bandwidth of all links in one direction. Envelopes queue up behind the limit.
+ * Queued envelopes count as unread, so the links' flow control windows bound the queue. When the
+ * throttle ends, everything still queued arrives immediately.
  */
 @InternalApi
 public final class Throttle implements LinkCondition {
@@ -25,17 +25,17 @@ public final class Throttle implements LinkCondition {
   private final Duration end;
   private Duration free = Duration.ZERO;
 
-  /** As {@link #Throttle(Supplier, int, Duration)}, without an end. */
+  /** Creates a throttle that never ends. See {@link #Throttle(Supplier, int, Duration)}. */
   public Throttle(Supplier<Duration> elapsed, int bytesPerSecond) {
     this(elapsed, bytesPerSecond, NEVER);
   }
 
   /**
-   * An idle direction.
+   * Creates a throttle with an empty queue.
    *
-   * @param elapsed the present moment, as a time since the beginning
-   * @param bytesPerSecond at least 1
-   * @param end when it will be lifted, as a time since the beginning
+   * @param elapsed supplies the time elapsed since the start of the simulation
+   * @param bytesPerSecond the bandwidth limit, at least 1
+   * @param end when the throttle will be lifted, relative to the start of the simulation
    */
   public Throttle(Supplier<Duration> elapsed, int bytesPerSecond, Duration end) {
     if (bytesPerSecond < 1) {

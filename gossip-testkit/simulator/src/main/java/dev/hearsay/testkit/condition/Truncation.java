@@ -8,9 +8,9 @@ import dev.hearsay.testkit.memory.Passage;
 import java.util.List;
 
 /**
- * Cuts off the end of an envelope's payload, signature or secret, possibly all of it.
+ * Truncates an envelope's payload, signature or secret, possibly to zero length.
  *
- * @param probability for each envelope
+ * @param probability the probability that an envelope is truncated
  */
 @InternalApi
 public record Truncation(Probability probability) implements LinkCondition {

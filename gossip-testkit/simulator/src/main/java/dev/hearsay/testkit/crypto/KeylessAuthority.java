@@ -17,11 +17,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Issues and revokes the identities of one simulation, and computes all signatures: a signature is
- * a SHA-256 hash over a secret of its author and the message.
+ * Issues and revokes the identities in one simulation, and computes all signatures. A signature is
+ * a SHA-256 hash of the author's secret and the message.
  *
- * <p>Thread-safe. Nothing is random: authorities of the same name issue the same identities, which
- * make the same signatures. Memory grows with every identity, and by a header with every block.
+ * <p>This class is thread-safe and deterministic: authorities with the same name issue the same
+ * identities, which produce the same signatures. Memory use grows with every identity, and by one
+ * header for every block.
  */
 public final class KeylessAuthority {
 
@@ -41,12 +42,15 @@ public final class KeylessAuthority {
   private final Set<PeerIdentity> administrators =
       Collections.newSetFromMap(new ConcurrentHashMap<>());
 
-  /** Who signed each header. A signature covers the data, so it cannot prove a header alone. */
+  /**
+   * The signer of each header. Signatures cover the block data, so they cannot be used to verify a
+   * header alone.
+   */
   private final Map<Bytes, PeerIdentity> headers = new ConcurrentHashMap<>();
 
   private final Map<OrgId, Integer> cas = new ConcurrentHashMap<>();
 
-  /** An authority whose secrets follow from {@code name}. */
+  /** Creates an authority whose secrets are derived from {@code name}. */
   public KeylessAuthority(String name) {
     this.secret = sha256(Bytes.utf8("authority"), Bytes.utf8(name));
   }
@@ -54,13 +58,13 @@ public final class KeylessAuthority {
   // ---- identities
 
   /**
-   * Issues an identity by the present CA of its organization. The same arguments give the same
-   * identity again, as long as the CA is the same.
+   * Issues an identity from the organization's current CA. The same arguments produce the same
+   * identity as long as the CA has not changed.
    *
    * @param org the organization
-   * @param name tells identities of one organization apart
-   * @param notAfter when it expires; {@link Instant#MAX} for never
-   * @throws IllegalArgumentException if a name has a line break
+   * @param name distinguishes identities within an organization
+   * @param notAfter the expiration time, or {@link Instant#MAX} for an identity that never expires
+   * @throws IllegalArgumentException if a name contains a line break
    */
   public ValidatedIdentity newIdentity(OrgId org, String name, Instant notAfter) {
     KeylessIdentity identity = KeylessIdentity.of(org, name, caOf(org), notAfter);
@@ -79,20 +83,22 @@ public final class KeylessAuthority {
     return administrators.contains(identity);
   }
 
-  /** Revokes an identity: from now on every node rejects it. */
+  /** Revokes an identity, so that every node rejects it from now on. */
   public void revoke(PeerIdentity identity) {
     revoked.add(identity);
   }
 
   /**
-   * Replaces the CA of an organization. Nodes trust identities of the former one until they accept
-   * a channel configuration with the new {@link #mspOf}.
+   * Replaces an organization's CA. Nodes keep trusting identities from the previous CA until they
+   * accept a channel configuration that contains the new {@link #mspOf}.
    */
   public void changeCa(OrgId org) {
     cas.merge(org, KeylessIdentity.FIRST_CA + 1, (former, ignored) -> former + 1);
   }
 
-  /** The MSP of an organization for channel configurations: it trusts only the present CA. */
+  /**
+   * Returns an organization's MSP for use in channel configurations. It trusts only the current CA.
+   */
   public Bytes mspOf(OrgId org) {
     return new KeylessMsp(caOf(org)).serialized();
   }
@@ -101,7 +107,10 @@ public final class KeylessAuthority {
     return cas.getOrDefault(org, KeylessIdentity.FIRST_CA);
   }
 
-  /** Reads an identity, issued or not; empty if it has another format. */
+  /**
+   * Parses an identity, whether or not this authority issued it. Returns empty if it has a
+   * different format.
+   */
   Optional<KeylessIdentity> read(PeerIdentity identity) {
     return Optional.ofNullable(issued.get(identity)).or(() -> KeylessIdentity.parse(identity));
   }
@@ -121,7 +130,7 @@ public final class KeylessAuthority {
     return sha256(key, message);
   }
 
-  /** A block as the orderers of {@code channel} sign it. */
+  /** Creates a block signed by the orderers of {@code channel}. */
   public Bytes newBlock(ChannelId channel, long number, Bytes data) {
     return signBlock(ORDERERS, channel, number, data);
   }
@@ -134,22 +143,22 @@ public final class KeylessAuthority {
   }
 
   /**
-   * A block that contains the hash of the previous one. Others have no hashes, so nobody checks
-   * whether they continue each other.
+   * Creates a block that contains the hash of the previous block. Blocks created without a previous
+   * block have no hashes, so nodes do not check that they form a chain.
    *
-   * @param previous the previous block, with or without hashes; empty if there is none
+   * @param previous the previous block, with or without hashes, or empty if there is none
    */
   public Bytes newBlock(ChannelId channel, long number, Bytes previous, Bytes data) {
     return newBlock(channel, number, concat(concat(PREVIOUS, hashOf(previous)), data));
   }
 
   /**
-   * A block that {@link KeylessBlockFormat} reads. It is valid only under a configuration that lets
-   * its orderer organization sign blocks.
+   * Creates a block that {@link KeylessBlockFormat} can read. It is valid only under a
+   * configuration that allows its orderer organization to sign blocks.
    *
-   * @param previous the previous block; empty if there is none
-   * @param lastConfiguration the number of the last configuration block, which may be this one
-   * @param data a {@link KeylessTransaction}, or any other bytes
+   * @param previous the previous block, or empty if there is none
+   * @param lastConfiguration the number of the last configuration block, which may be this block
+   * @param data a {@link KeylessTransaction} or arbitrary bytes
    */
   public Bytes newOrderedBlock(
       ChannelId channel,
@@ -163,12 +172,12 @@ public final class KeylessAuthority {
     return signBlock(orderersOf(orderer), channel, number, concat(concat(link, origin), data));
   }
 
-  /** The signer of an organization's blocks. */
+  /** Returns the identity that signs an organization's blocks. */
   static PeerIdentity orderersOf(OrgId org) {
     return new PeerIdentity(Bytes.utf8("orderers of " + org.mspId()));
   }
 
-  /** The hashes of a block; unknown if it was made without the previous one. */
+  /** Returns a block's hashes, which are unknown if it was created without a previous block. */
   public static BlockLink linkOf(Bytes block) {
     int position = endOfNumber(block);
     int hash = position + PREVIOUS.length();
@@ -188,18 +197,22 @@ public final class KeylessAuthority {
     return position;
   }
 
-  /** A block without its transactions. Its hashes are known if those of the block are. */
+  /**
+   * Returns a block without its transactions. The header keeps the block's hashes, if it has any.
+   */
   public static Bytes headerOf(Bytes block) {
     int hashes = linkOf(block).isKnown() ? PREVIOUS.length() + HASH_LENGTH : 0;
     return block.slice(0, endOfNumber(block) + hashes);
   }
 
-  /** The signature, which depends on the whole block. */
+  /**
+   * Returns the block's signature, which serves as its hash because it depends on the whole block.
+   */
   private static Bytes hashOf(Bytes block) {
     return block.length() < HASH_LENGTH ? NO_HASH : block.slice(0, HASH_LENGTH);
   }
 
-  /** Whether {@code signer} signed {@code block} as the block of that channel and number. */
+  /** Returns whether {@code signer} signed {@code block} for the given channel and block number. */
   boolean isBlock(PeerIdentity signer, ChannelId channel, long number, Bytes block) {
     if (!startsAs(channel, number, block)) {
       return false;
@@ -208,7 +221,7 @@ public final class KeylessAuthority {
     return block.slice(0, SIGNATURE_LENGTH).equals(signature(signer, body));
   }
 
-  /** Like {@link #isBlock}, for the header of a block that this instance has signed. */
+  /** Performs the check of {@link #isBlock} on the header of a block that this instance signed. */
   boolean isHeader(PeerIdentity signer, ChannelId channel, long number, Bytes header) {
     return startsAs(channel, number, header) && signer.equals(headers.get(header));
   }

@@ -7,13 +7,13 @@ import dev.hearsay.domain.id.OrgId;
 import java.util.Optional;
 
 /**
- * The parts of a block that an orderer organization has signed. Unlike other keyless blocks, such a
- * block is valid only under a configuration that lists its orderer.
+ * The parts of a block signed by an orderer organization. Unlike other keyless blocks, it is valid
+ * only under a configuration that lists its orderer.
  *
- * @param number unsigned
- * @param orderer the organization that claims to have signed it
+ * @param number the block number, unsigned
+ * @param orderer the organization that claims to have signed the block
  * @param lastConfiguration the number of the last configuration block, unsigned
- * @param data its transaction
+ * @param data the block's transaction
  */
 record KeylessBlock(
     ChannelId channel, long number, OrgId orderer, long lastConfiguration, Bytes data) {
@@ -21,13 +21,13 @@ record KeylessBlock(
   private static final String ORDERED_BY = "ordered by ";
   private static final int MAX_LINE_BYTES = 512;
 
-  /** The line that follows the hash of the previous block. */
+  /** Returns the line that follows the hash of the previous block. */
   static Bytes originLine(OrgId orderer, long lastConfiguration) {
     return Bytes.utf8(
         ORDERED_BY + orderer.mspId() + " " + Long.toUnsignedString(lastConfiguration) + "\n");
   }
 
-  /** Reads a block without verifying it; empty if it has another format. */
+  /** Parses a block without verifying it. Returns empty if it has a different format. */
   static Optional<KeylessBlock> parse(Bytes block) {
     if (!KeylessAuthority.linkOf(block).isKnown()) {
       return Optional.empty();
@@ -56,7 +56,7 @@ record KeylessBlock(
     }
   }
 
-  /** The browser page has no {@code Long.parseUnsignedLong}. */
+  /** Replaces {@code Long.parseUnsignedLong}, which is not available in the browser. */
   private static long parseUnsigned(String digits) {
     int last = Math.max(0, digits.length() - 1);
     return 10 * Long.parseLong("0" + digits.substring(0, last))

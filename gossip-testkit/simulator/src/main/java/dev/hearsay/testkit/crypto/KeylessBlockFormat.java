@@ -9,7 +9,10 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.BlockFormat;
 import java.util.Optional;
 
-/** Reads the blocks of {@link KeylessAuthority#newOrderedBlock}. Each has one transaction. */
+/**
+ * The format of the blocks created by {@link KeylessAuthority#newOrderedBlock}. Each block has one
+ * transaction.
+ */
 @InternalApi
 public final class KeylessBlockFormat implements BlockFormat {
 

@@ -27,11 +27,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The configuration tree of a simulated channel. Immutable. Each method that returns a changed tree
- * also advances the sequence number and the versions, as one configuration update does.
+ * The immutable configuration tree of a simulated channel. Each method that returns a modified tree
+ * also increments the sequence number and the versions, just as a configuration update does.
  *
- * <p>The policies are fixed. An organization's administrator may change its group, and a majority
- * of the administrators below {@code Application} or {@code Orderer} may change that group.
+ * <p>The policies are fixed. An organization's administrator may change that organization's group,
+ * and a majority of the administrators under {@code Application} or {@code Orderer} may change that
+ * parent group.
  */
 @InternalApi
 public final class KeylessConfig {
@@ -41,14 +42,17 @@ public final class KeylessConfig {
   private static final String ADMINS = "Admins";
   private static final String MSP = "MSP";
 
-  /** The anchor peers of an application organization, or the addresses of orderers. */
+  /**
+   * The value that holds an application organization's anchor peers or an orderer organization's
+   * addresses.
+   */
   private static final String ENDPOINTS = "Endpoints";
 
   private final ChannelId channel;
   private final long sequence;
   private final ConfigElements elements;
 
-  /** The content of a value. */
+  /** The content of a configuration value. */
   record Text(String text) implements ConfigElement.Data {}
 
   KeylessConfig(ChannelId channel, long sequence, ConfigElements elements) {
@@ -57,7 +61,9 @@ public final class KeylessConfig {
     this.elements = elements;
   }
 
-  /** The first configuration of a channel, with the anchor peers of each member organization. */
+  /**
+   * Creates a channel's initial configuration, with the anchor peers of each member organization.
+   */
   public static KeylessConfig genesis(
       ChannelId channel, Map<OrgId, List<Endpoint>> members, OrgId orderer) {
     List<ConfigElement> all = new ArrayList<>();
@@ -145,17 +151,19 @@ public final class KeylessConfig {
 
   // ---- queries
 
-  /** The organizations that share the ledger. */
+  /** Returns the organizations that share the ledger. */
   public List<OrgId> members() {
     return organizations(APPLICATION).stream().map(Organization::org).toList();
   }
 
-  /** The organization that signs blocks. */
+  /** Returns the organization that signs blocks. */
   public OrgId orderer() {
     return organizations(ORDERER).getFirst().org();
   }
 
-  /** This configuration as nodes use it. All organizations have their first CA. */
+  /**
+   * Converts this configuration to the form that nodes use. Every organization uses its initial CA.
+   */
   public ChannelConfig toChannelConfig() {
     List<Organization> members = organizations(APPLICATION);
     List<Organization> orderers = organizations(ORDERER);

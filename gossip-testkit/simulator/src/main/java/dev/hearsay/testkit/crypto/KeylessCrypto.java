@@ -31,12 +31,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The crypto ports of one simulated node. Thread-safe.
+ * The crypto ports of one simulated node. This class is thread-safe.
  *
- * <p>For its own organization the node trusts the CA that issued its own identity, whatever
- * channels say; for other organizations the CAs in its channel configurations; for organizations
- * without a channel the first CA, if they are in {@code trusted}. An identity that the {@link
- * KeylessAuthority} never issued is always rejected.
+ * <p>For the local organization, the node trusts the CA that issued its own identity, regardless of
+ * channel configurations. For other organizations, it trusts the CAs in its channel configurations.
+ * For an organization that is in none of its channels, it trusts the initial CA if the organization
+ * is listed in {@code trusted}. An identity that the {@link KeylessAuthority} never issued is
+ * always rejected.
  */
 @InternalApi
 public final class KeylessCrypto
@@ -49,14 +50,14 @@ public final class KeylessCrypto
   private final Map<ChannelId, Channel> channels = new ConcurrentSkipListMap<>();
   private final Map<ChannelId, Past> past = new ConcurrentSkipListMap<>();
 
-  /** An earlier configuration, which verifies the blocks up to number {@code last}. */
+  /** An earlier configuration, used to verify blocks up to number {@code last}. */
   private record Past(Channel config, long last) {}
 
   /**
-   * What a channel configuration says about identities.
+   * The parts of a channel configuration that concern identities.
    *
-   * @param msps the MSP of each organization, including those of orderers
-   * @param rules who may read
+   * @param msps the MSP of each organization, including orderer organizations
+   * @param rules the rules that determine who may read the channel
    */
   private record Channel(SortedMap<OrgId, KeylessMsp> msps, ChannelRules rules) {
 
@@ -76,7 +77,7 @@ public final class KeylessCrypto
       return mspOf(identity.org()).filter(msp -> msp.hasIssued(identity)).isPresent();
     }
 
-    /** Whether any signer that may order blocks passes a test. */
+    /** Returns whether any signer that is allowed to order blocks matches the predicate. */
     boolean hasOrderer(Predicate<PeerIdentity> hasSigned) {
       return hasSigned.test(KeylessAuthority.ORDERERS)
           || msps.keySet().stream()
@@ -87,11 +88,11 @@ public final class KeylessCrypto
   }
 
   /**
-   * The crypto ports of the node {@code self}.
+   * Creates the crypto ports for the node {@code self}.
    *
-   * @param authority issued all identities of the simulation
+   * @param authority the authority that issued all identities in the simulation
    * @param self the node's identity
-   * @param trusted organizations that the node trusts without a channel, beside its own
+   * @param trusted the organizations that the node trusts without a channel, in addition to its own
    */
   public KeylessCrypto(
       KeylessAuthority authority, ValidatedIdentity self, Collection<OrgId> trusted) {
@@ -153,7 +154,10 @@ public final class KeylessCrypto
     return new IdentityVerdict.Refused(reason, detail);
   }
 
-  /** The MSPs of which any may have issued members of {@code org}; none if it is not trusted. */
+  /**
+   * Returns the MSPs that may issue identities for {@code org}, or an empty list if it is not
+   * trusted.
+   */
   private List<KeylessMsp> mspsOf(OrgId org) {
     if (org.equals(self.org())) {
       return List.of(ownMsp);

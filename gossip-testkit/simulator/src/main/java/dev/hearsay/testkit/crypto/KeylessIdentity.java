@@ -13,11 +13,11 @@ import java.util.Optional;
 
 /**
  * An identity that is serialized as five lines of text: {@code keyless}, organization, name, CA and
- * expiry.
+ * expiration time.
  *
- * @param validated the identity as nodes use it
- * @param name tells identities of one organization apart
- * @param ca the number of the CA that issued it
+ * @param validated the identity in the form that nodes use
+ * @param name distinguishes identities within an organization
+ * @param ca the number of the issuing CA
  */
 record KeylessIdentity(ValidatedIdentity validated, String name, int ca) {
 
@@ -27,9 +27,9 @@ record KeylessIdentity(ValidatedIdentity validated, String name, int ca) {
   private static final String FORMAT = "keyless";
 
   /**
-   * An identity of these properties.
+   * Creates an identity with the given properties.
    *
-   * @throws IllegalArgumentException if a name has a line break
+   * @throws IllegalArgumentException if a name contains a line break
    */
   static KeylessIdentity of(OrgId org, String name, int ca, Instant notAfter) {
     requireOneLine(org.mspId());
@@ -51,7 +51,7 @@ record KeylessIdentity(ValidatedIdentity validated, String name, int ca) {
     return validated.org();
   }
 
-  /** Reads an identity; empty if it has another format. */
+  /** Parses an identity. Returns empty if it has a different format. */
   static Optional<KeylessIdentity> parse(PeerIdentity identity) {
     List<String> lines = List.of(identity.serialized().toUtf8().split("\n", -1));
     if (lines.size() != 5 || !lines.getFirst().equals(FORMAT)) {

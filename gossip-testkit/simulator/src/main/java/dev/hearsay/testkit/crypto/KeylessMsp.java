@@ -4,7 +4,7 @@ package dev.hearsay.testkit.crypto;
 import dev.hearsay.domain.id.Bytes;
 
 /**
- * The MSP of an organization in a channel configuration. Empty bytes stand for the first CA.
+ * An organization's MSP in a channel configuration. An empty byte string denotes the initial CA.
  *
  * @param ca the number of the only trusted CA
  */
@@ -23,9 +23,9 @@ record KeylessMsp(int ca) {
   }
 
   /**
-   * Reads an MSP.
+   * Parses an MSP.
    *
-   * @throws IllegalArgumentException if it has another format
+   * @throws IllegalArgumentException if it has a different format
    */
   static KeylessMsp parse(Bytes msp) {
     if (msp.isEmpty()) {

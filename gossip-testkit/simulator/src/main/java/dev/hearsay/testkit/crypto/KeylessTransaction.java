@@ -19,9 +19,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The transaction of a keyless configuration block. It is text: each line has a tag and fields,
- * separated by tabs. The creator's line comes first, and signs all other lines. Administrators sign
- * the lines of the update.
+ * The transaction in a keyless configuration block. It is plain text, in which each line consists
+ * of a tag and tab-separated fields. The first line holds the creator's signature over all the
+ * other lines. Administrators sign the lines that make up the update.
  */
 @InternalApi
 public final class KeylessTransaction implements ConfigTransaction {
@@ -45,17 +45,19 @@ public final class KeylessTransaction implements ConfigTransaction {
 
   // ---- writing
 
-  /** The transaction of a genesis block, which has no update. */
+  /** Creates the transaction of a genesis block, which contains no update. */
   public static Bytes genesis(
       KeylessAuthority authority, ValidatedIdentity creator, KeylessConfig config) {
     return serialize(authority, creator, linesOf(config));
   }
 
   /**
-   * The transaction that changes a configuration.
+   * Creates a transaction that changes the configuration.
    *
-   * @param creator signs the transaction, which is valid only if this is a member of the channel
-   * @param signers sign the update, which is allowed only if they are the required administrators
+   * @param creator the signer of the transaction, which is valid only if the creator is a channel
+   *     member
+   * @param signers the signers of the update, which is authorized only if they are the required
+   *     administrators
    */
   public static Bytes update(
       KeylessAuthority authority,
@@ -114,7 +116,7 @@ public final class KeylessTransaction implements ConfigTransaction {
 
   // ---- reading
 
-  /** The transaction of a block; empty if the block contains no configuration. */
+  /** Returns a block's transaction, or empty if the block contains no configuration. */
   static Optional<KeylessTransaction> in(KeylessBlock block) {
     Bytes data = block.data();
     return data.length() >= START.length() && data.slice(0, START.length()).equals(START)

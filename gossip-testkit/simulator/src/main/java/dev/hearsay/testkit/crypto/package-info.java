@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Deterministic crypto ports without keys, for nodes in simulations and tests: the same identities,
- * signatures and results in every run.
+ * Deterministic, keyless implementations of the crypto ports for simulations and tests. They
+ * produce the same identities, signatures and results in every run.
  *
- * <p>One {@link dev.hearsay.testkit.crypto.KeylessAuthority} issues the identities of a simulation;
- * each node verifies with its own {@link dev.hearsay.testkit.crypto.KeylessCrypto}.
+ * <p>One {@link dev.hearsay.testkit.crypto.KeylessAuthority} issues all identities in a simulation,
+ * and each node verifies them with its own {@link dev.hearsay.testkit.crypto.KeylessCrypto}.
  */
 @NullMarked
 package dev.hearsay.testkit.crypto;

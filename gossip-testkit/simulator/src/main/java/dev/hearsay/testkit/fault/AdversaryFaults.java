@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 
-/** Byzantine members of the organization of the named node. */
+/** Faults that introduce Byzantine members into the target node's organization. */
 final class AdversaryFaults {
 
   private static final int MOST_REQUESTS_PER_SECOND = 20;
@@ -50,7 +50,7 @@ final class AdversaryFaults {
     return all;
   }
 
-  /** Adds a member to the organization of the named node until the fault ends. */
+  /** Adds an adversary to the target node's organization until the fault ends. */
   private static FaultAction adversary(
       BiFunction<FaultContext, Fault, AdversaryBehavior> behavior) {
     return (context, fault) -> {
@@ -94,7 +94,7 @@ final class AdversaryFaults {
         channels, foreignEndpoints, context.simulation().network().largestMessage());
   }
 
-  /** The named node itself discards messages that it should relay or answer. */
+  /** Makes the target node itself discard messages that it should forward or send in response. */
   private static FaultAction.Undo selectiveDrop(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     Randomness randomness = context.randomness(fault);
@@ -110,7 +110,10 @@ final class AdversaryFaults {
     return end::run;
   }
 
-  /** Whether a message serves others; the node still sends what it says about itself. */
+  /**
+   * Returns whether a message is sent for the benefit of other nodes. Messages about the node
+   * itself are never dropped.
+   */
   private static boolean isForOthers(MessageCodec codec, SimulatedNode sender, Envelope envelope) {
     return codec.decode(envelope) instanceof Decoded.Value<SignedMessage>(SignedMessage message)
         && switch (message.content()) {

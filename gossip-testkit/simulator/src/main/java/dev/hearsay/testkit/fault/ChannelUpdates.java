@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The newest configuration of each channel, if faults have changed it. */
+/** The latest configuration of each channel that a fault has changed. */
 final class ChannelUpdates {
 
   private final Simulation simulation;
@@ -32,7 +32,7 @@ final class ChannelUpdates {
     newest.replaceAll((ignored, config) -> withMsp(config, org, msp));
   }
 
-  /** Gives a running node the newest configurations of its channels. */
+  /** Gives a running node the latest configurations of its channels. */
   void sendTo(SimulatedNode node) {
     newest.forEach((channel, config) -> {
       if (node.isRunning() && node.configurations().containsKey(channel)) {

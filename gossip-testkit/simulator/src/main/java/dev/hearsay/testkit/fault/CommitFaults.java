@@ -53,7 +53,10 @@ final class CommitFaults {
     };
   }
 
-  /** Counts only if the ledger has not reached the new join block. */
+  /**
+   * Restarts the node with a newer join block. Counted only if the ledger has not reached that
+   * block.
+   */
   private FaultAction.Undo newerJoinBlock(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     FaultAction.Undo restart = context.downtime().crash(target);
@@ -63,7 +66,7 @@ final class CommitFaults {
     };
   }
 
-  /** Counts the writes that fail. */
+  /** Fills the node's disk and counts each failed write. */
   private FaultAction.Undo fullDisk(FaultContext context, Fault fault) {
     Randomness randomness = context.randomness(fault);
     Runnable free =

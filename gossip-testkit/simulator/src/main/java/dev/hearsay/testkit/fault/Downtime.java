@@ -9,11 +9,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps nodes down while faults require it: a node restarts when the last of its faults has ended.
+ * Keeps nodes down for the duration of their faults. A node restarts when the last of its faults
+ * ends.
  */
 final class Downtime {
 
-  /** Longer than the timers that a node needs for messages in flight. */
+  /**
+   * The delay between a stop and the process exit. It is longer than the node's timers for
+   * in-flight messages.
+   */
   private static final Duration UNTIL_PROCESS_ENDS = Duration.ofSeconds(4);
 
   private final Simulation simulation;
@@ -25,15 +29,15 @@ final class Downtime {
     this.starter = starter;
   }
 
-  /** Kills a node until the fault ends. */
+  /** Kills a node and keeps it down until the fault ends. */
   FaultAction.Undo crash(SimulatedNode node) {
     node.kill();
     return keepDown(node);
   }
 
   /**
-   * Stops a node in good order until the fault ends. Its process ends a few seconds later, so that
-   * output after the stop would be noticed.
+   * Stops a node gracefully and keeps it down until the fault ends. The process exits a few seconds
+   * later, so that any output after the stop can be detected.
    */
   FaultAction.Undo stop(SimulatedNode node) {
     if (node.isRunning()) {
@@ -60,7 +64,10 @@ final class Downtime {
     };
   }
 
-  /** Gives a node another identity: by a restart now, or from its next start if it is down. */
+  /**
+   * Gives a node a new identity. A running node is restarted now, and a stopped node uses the
+   * identity when it next starts.
+   */
   void renew(SimulatedNode node, ValidatedIdentity identity) {
     boolean isRunning = node.isRunning();
     if (isRunning) {

@@ -19,12 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Faults of the program that embeds a node. */
+/** Faults in the application that embeds a node. */
 final class EmbedderFaults {
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-  /** Far above the subscriptions of well-behaved embedders. */
+  /** Far above the subscription IDs that well-behaved applications use. */
   private static final long FIRST_SUBSCRIPTION = 1_000_000;
 
   private EmbedderFaults() {}
@@ -40,10 +40,10 @@ final class EmbedderFaults {
   }
 
   /**
-   * Subscribes to everything and reads nothing, gossips an unsigned leadership message, a request
-   * that must not be gossiped, and genesis blocks that contradict each other, names a node of
-   * another organization as bootstrap peer, and leaves its channels half-way to join them again at
-   * the end.
+   * A misbehaving application. It subscribes to everything but reads nothing. It gossips an
+   * unsigned leadership message, a request that must not be gossiped, and conflicting genesis
+   * blocks. It also uses a node from another organization as a bootstrap peer, leaves its channels
+   * halfway through the fault, and rejoins them at the end.
    */
   private static final class CarelessEmbedder {
     private final FaultContext context;
@@ -98,7 +98,10 @@ final class EmbedderFaults {
       context.plan(INTERVAL, this::gossipRepeatedly);
     }
 
-    /** Each has other transactions, so it contradicts the one before. */
+    /**
+     * Gossips a genesis block. Each one has different transactions, so it conflicts with the
+     * previous one.
+     */
     private void gossipGenesisBlock(ChannelId channel) {
       Bytes transactions = Bytes.utf8("configuration " + sequence);
       Bytes block =

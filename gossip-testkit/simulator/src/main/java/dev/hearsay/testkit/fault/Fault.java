@@ -6,23 +6,23 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A fault of some nodes for some time.
+ * A fault that affects some nodes for a period of time.
  *
- * @param kind what goes wrong
- * @param begin when it begins, since the start of its schedule
- * @param end when it ends
+ * @param kind the kind of fault
+ * @param begin the start time, relative to the start of the schedule
+ * @param end the end time
  * @param nodes the names of the affected nodes, at least one
- * @param strength from 1 to {@link #FULL_STRENGTH}, in thousandths of the strongest effect of its
- *     kind
+ * @param strength the severity, from 1 to {@link #FULL_STRENGTH}, in thousandths of the maximum
+ *     effect for this kind
  */
 @InternalApi
 public record Fault(
     FaultKind kind, Duration begin, Duration end, List<String> nodes, int strength) {
 
-  /** The greatest strength. */
+  /** The maximum strength. */
   public static final int FULL_STRENGTH = 1_000;
 
-  /** Checks order and bounds, and keeps an unmodifiable copy. */
+  /** Validates the arguments and makes an unmodifiable copy of the node list. */
   public Fault {
     nodes = List.copyOf(nodes);
     if (begin.isNegative() || end.compareTo(begin) < 0) {
@@ -37,22 +37,22 @@ public record Fault(
     }
   }
 
-  /** Whether the fault names this node. */
+  /** Returns whether the given node is one of this fault's nodes. */
   public boolean concerns(String node) {
     return nodes.contains(node);
   }
 
-  /** How long it lasts. */
+  /** Returns the duration of the fault. */
   public Duration length() {
     return end.minus(begin);
   }
 
-  /** Part of the strongest effect, in proportion to the strength. */
+  /** Scales the maximum effect by this fault's strength. */
   Duration portionOf(Duration strongest) {
     return strongest.multipliedBy(strength).dividedBy(FULL_STRENGTH);
   }
 
-  /** In one line, such as {@code DROP 12.0s..40.5s org1-peer2 strength 300}. */
+  /** Returns a one-line description, such as {@code DROP 12.0s..40.5s org1-peer2 strength 300}. */
   @Override
   public String toString() {
     return "%s %s..%s %s strength %s"

@@ -1,21 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
-/** Implements one {@link FaultKind}. Has no state of its own beyond the faults that it began. */
+/**
+ * The implementation of one {@link FaultKind}. It holds no state other than the faults that it has
+ * started.
+ */
 @FunctionalInterface
 interface FaultAction {
 
   /**
-   * Begins a fault.
+   * Starts a fault.
    *
-   * <p>Calls {@link FaultContext#count} for each real effect, such as a lost message or a killed
-   * node. A fault without an effect is not counted.
+   * <p>Implementations call {@link FaultContext#count} for each actual effect, such as a lost
+   * message or a killed node. A fault that has no effect is not counted.
    *
-   * @return ends the fault: undoes what this very fault did, and nothing else
+   * @return an action that ends the fault by undoing this particular fault's effects and nothing
+   *     else
    */
   Undo begin(FaultContext context, Fault fault);
 
-  /** Ends a fault. Called once. */
+  /** An action that ends a fault. It is called exactly once. */
   @FunctionalInterface
   interface Undo {
     /** Undoes the effects of the fault. */

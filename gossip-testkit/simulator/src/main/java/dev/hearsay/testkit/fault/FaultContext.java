@@ -13,7 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the {@link FaultAction}s of one {@link FaultInjector} share. */
+/** The state shared by the {@link FaultAction}s of one {@link FaultInjector}. */
 final class FaultContext {
 
   private static final Duration LONGER_THAN_ANY_RUN = Duration.ofDays(3_650);
@@ -32,7 +32,7 @@ final class FaultContext {
     this.channelUpdates = new ChannelUpdates(simulation);
   }
 
-  /** Starts a node, and gives it the channel configurations that faults have changed. */
+  /** Starts a node and gives it any channel configurations that faults have changed. */
   void start(SimulatedNode node) {
     starter.start(node);
     channelUpdates.sendTo(node);
@@ -47,24 +47,24 @@ final class FaultContext {
     simulation.plan(delay, action);
   }
 
-  /** Stops, crashes and restarts nodes. */
+  /** Returns the helper that stops, crashes and restarts nodes. */
   Downtime downtime() {
     return downtime;
   }
 
-  /** Channel configurations that faults have changed. */
+  /** Returns the channel configurations that faults have changed. */
   ChannelUpdates channelUpdates() {
     return channelUpdates;
   }
 
   // ---- nodes
 
-  /** The first node that a fault names. */
+  /** Returns the first of a fault's nodes. */
   SimulatedNode target(Fault fault) {
     return simulation.node(fault.nodes().getFirst());
   }
 
-  /** The names of all nodes that a fault does not name. */
+  /** Returns the names of all nodes other than the fault's nodes. */
   List<String> others(Fault fault) {
     return simulation.nodes().stream()
         .map(SimulatedNode::name)
@@ -74,23 +74,23 @@ final class FaultContext {
 
   // ---- identities
 
-  /** A name that no participant has yet. */
+  /** Returns a name that no participant is using yet. */
   String newName(String prefix) {
     names++;
     return prefix + names;
   }
 
-  /** An identity for a participant that is not a {@link SimulatedNode}. */
+  /** Issues an identity for a participant that is not a {@link SimulatedNode}. */
   ValidatedIdentity newIdentity(OrgId org, String name) {
     return simulation.authority().newIdentity(org, name, after(LONGER_THAN_ANY_RUN));
   }
 
-  /** A new identity for a node, with another PKI-ID than all before. */
+  /** Issues a new identity for a node, with a PKI-ID that has not been used before. */
   ValidatedIdentity newIdentity(SimulatedNode node) {
     return expiringIdentity(node, LONGER_THAN_ANY_RUN);
   }
 
-  /** The same, but its certificate expires after {@code validity}. */
+  /** Issues a new identity for a node, with a certificate that expires after {@code validity}. */
   ValidatedIdentity expiringIdentity(SimulatedNode node, Duration validity) {
     String name = newName(node.name() + "/");
     return simulation.authority().newIdentity(node.org(), name, after(validity));
@@ -102,17 +102,17 @@ final class FaultContext {
 
   // ---- randomness and counts
 
-  /** The random stream of one fault. */
+  /** Returns the random stream for one fault. */
   Randomness randomness(Fault fault) {
     return simulation.randomness("fault " + fault);
   }
 
-  /** Counts one real effect of a fault. */
+  /** Counts one actual effect of a fault. */
   void count(FaultKind kind) {
     count(kind, 1);
   }
 
-  /** Counts several real effects of a fault, or none. */
+  /** Counts zero or more actual effects of a fault. */
   void count(FaultKind kind, long times) {
     if (times > 0) {
       counts.merge(kind, times, Long::sum);

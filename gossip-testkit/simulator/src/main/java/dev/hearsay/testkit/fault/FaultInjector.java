@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Injects the faults of a schedule into a simulation, and counts their real effects. */
+/** Injects a schedule of faults into a simulation and counts their actual effects. */
 @InternalApi
 public final class FaultInjector {
 
@@ -26,9 +26,9 @@ public final class FaultInjector {
   private final List<Fault> active = new ArrayList<>();
 
   /**
-   * An injector without faults.
+   * Creates an injector with no faults scheduled.
    *
-   * @param starter starts nodes that were down
+   * @param starter restarts nodes that were down
    */
   public FaultInjector(Simulation simulation, NodeStarter starter) {
     this.simulation = simulation;
@@ -36,9 +36,9 @@ public final class FaultInjector {
   }
 
   /**
-   * Enables the faults of the commit path.
+   * Enables faults in the commit path.
    *
-   * @param committers finds the committer of a node
+   * @param committers looks up a node's committer
    */
   public void enableCommitFaults(Function<SimulatedNode, SimulatedCommitter> committers) {
     actions.putAll(CommitFaults.all(committers));
@@ -55,14 +55,14 @@ public final class FaultInjector {
     return Collections.unmodifiableMap(all);
   }
 
-  /** The kinds of faults that can be injected without the commit path. */
+  /** Returns the kinds of faults that can be injected without the commit path. */
   public static Set<FaultKind> kinds() {
     return Collections.unmodifiableSet(EnumSet.copyOf(ACTIONS.keySet()));
   }
 
   /**
-   * The kinds of faults for nodes that run the commit path. They exclude the two that configure a
-   * channel outside of its chain.
+   * Returns the kinds of faults for nodes that run the commit path. The two kinds that configure a
+   * channel without going through its chain are excluded.
    */
   public static Set<FaultKind> kindsWithCommits() {
     Set<FaultKind> kinds = EnumSet.copyOf(ACTIONS.keySet());
@@ -71,7 +71,7 @@ public final class FaultInjector {
     return Collections.unmodifiableSet(kinds);
   }
 
-  /** Plans all faults of a schedule, which starts now. */
+  /** Schedules all the given faults, relative to the current time. */
   public void inject(FaultSchedule schedule) {
     schedule.faults().forEach(this::plan);
   }
@@ -95,17 +95,17 @@ public final class FaultInjector {
         });
   }
 
-  /** Starts a node that has missed the faults so far, with the present channel configurations. */
+  /** Starts a node that missed the earlier faults, giving it the current channel configurations. */
   public void start(SimulatedNode node) {
     context.start(node);
   }
 
-  /** The faults that have begun and not ended. */
+  /** Returns the faults that are currently active. */
   public List<Fault> active() {
     return List.copyOf(active);
   }
 
-  /** How many real effects faults of each kind had. */
+  /** Returns the number of actual effects for each kind of fault. */
   public Map<FaultKind, Long> counts() {
     return context.counts();
   }

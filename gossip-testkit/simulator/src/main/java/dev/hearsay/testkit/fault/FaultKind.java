@@ -2,136 +2,161 @@
 package dev.hearsay.testkit.fault;
 
 /**
- * The kinds of faults in a simulated network; {@code --faults} takes their names.
+ * The kinds of faults in a simulated network. The {@code --faults} option accepts these names.
  *
- * <p>Each fault affects as many nodes as its {@link Reach} says. Where a kind mentions full
- * strength, weaker faults have proportionally less effect; all other kinds have one strength only.
+ * <p>A kind's {@link Reach} determines how many nodes it affects. If a kind's description mentions
+ * full strength, weaker faults have proportionally less effect. All other kinds ignore the
+ * strength.
  */
 public enum FaultKind {
   // ---- links of one node, in both directions ----
-  /** Messages are lost, while the link stays up. At full strength: all of them. */
+  /** Messages are lost while the link stays up. At full strength, all messages are lost. */
   DROP(Reach.ONE),
-  /** Messages are delayed. At full strength: by up to two seconds. */
+  /** Messages are delayed. At full strength, the delay is up to two seconds. */
   DELAY(Reach.ONE),
-  /** Messages arrive twice. At full strength: all of them. */
+  /** Messages arrive twice. At full strength, every message is duplicated. */
   DUPLICATE(Reach.ONE),
-  /** Messages are overtaken by others of the same link. At full strength: all may be. */
+  /**
+   * Messages are overtaken by later messages on the same link. At full strength, any message may be
+   * overtaken.
+   */
   REORDER(Reach.ONE),
-  /** Messages arrive with a changed bit. At full strength: all of them. */
+  /** Messages arrive with a flipped bit. At full strength, every message is corrupted. */
   CORRUPT(Reach.ONE),
-  /** Messages arrive without their end. At full strength: all of them. */
+  /** Messages arrive truncated. At full strength, every message is truncated. */
   TRUNCATE(Reach.ONE),
-  /** Links have little bandwidth. At full strength: 200 bytes per second. */
+  /** Links have limited bandwidth. At full strength, the limit is 200 bytes per second. */
   THROTTLE(Reach.ONE),
   /**
-   * The writer reports a broken link, although its message arrives. At full strength: at every
-   * tenth message.
+   * The writer reports a broken link even though its message arrives. At full strength, this
+   * affects one message in ten.
    */
   FAIL_BUT_DELIVER(Reach.ONE),
-  /** Either nothing that the node sends arrives, or nothing that is sent to it. */
+  /** Either all of the node's outgoing traffic or all of its incoming traffic is lost. */
   ONE_WAY(Reach.ONE),
-  /** Links are half-open: the node takes them for up, the other side has lost them. */
+  /** Links are half-open: the node believes they are up, but the other side has lost them. */
   HALF_OPEN(Reach.ONE),
   /**
-   * All links break once, and may be dialled again at once. At full strength they break again at
-   * every tenth message.
+   * All links break once and can be redialed immediately. At full strength, they break again on one
+   * message in ten.
    */
   RESET(Reach.ONE),
 
   // ---- partitions ----
-  /** The nodes and all others cannot reach each other. */
+  /** The affected nodes and the remaining nodes cannot reach each other. */
   PARTITION(Reach.PART),
-  /** Nothing that others send reaches the nodes, while the other direction is open. */
+  /** Traffic to the affected nodes is lost, but traffic from them still arrives. */
   ONE_WAY_PARTITION(Reach.PART),
-  /** A partition of which the first node reaches both sides. */
+  /** A partition in which the first affected node can still reach both sides. */
   BRIDGE_PARTITION(Reach.BRIDGED_PART),
 
   // ---- processes and clocks ----
-  /** The process is killed, and started later with the same identity. */
+  /** The process is killed and later restarted with the same identity. */
   CRASH(Reach.ONE),
-  /** The process is stopped in good order, and started later with the same identity. */
+  /** The process is stopped gracefully and later restarted with the same identity. */
   RESTART(Reach.ONE),
-  /** The process is killed, and started later at the same endpoint with another identity. */
+  /** The process is killed and later restarted at the same endpoint with a new identity. */
   NEW_IDENTITY(Reach.ONE),
-  /** The process pauses, and then handles all waiting inputs at once. */
+  /** The process pauses, then handles all queued inputs in a burst. */
   PAUSE(Reach.ONE),
-  /** Each step takes time, so that inputs wait. At full strength: 20 ms. */
+  /** Each step takes extra time, so inputs queue up. At full strength, a step takes 20 ms. */
   SLOW_NODE(Reach.ONE),
-  /** The wall clock jumps, and back at the end. At full strength: by a day. */
+  /**
+   * The wall clock jumps, then jumps back when the fault ends. At full strength, it jumps by a day.
+   */
   CLOCK_JUMP(Reach.ONE),
-  /** The clocks run too fast or too slow. At full strength: by a tenth. */
+  /** The node's clocks run too fast or too slow. At full strength, they drift by 10%. */
   CLOCK_DRIFT(Reach.ONE),
 
   // ---- identities ----
-  /** The certificate expires while the node uses it. The node gets a new one at the end. */
+  /**
+   * The certificate expires while the node is using it. The node gets a new one when the fault
+   * ends.
+   */
   IDENTITY_EXPIRY(Reach.ONE),
-  /** The node gets a new certificate, and with it another PKI-ID, before the former one expires. */
+  /**
+   * The node gets a new certificate, and therefore a new PKI-ID, before the old certificate
+   * expires.
+   */
   RENEWAL(Reach.ONE),
-  /** The node gets a new certificate after the former one has expired. */
+  /** The node gets a new certificate after the old one has expired. */
   LATE_RENEWAL(Reach.ONE),
-  /** The certificate is revoked. The node gets a new one at the end. */
+  /** The certificate is revoked. The node gets a new one when the fault ends. */
   REVOCATION(Reach.ONE),
-  /** The node's organization changes its CA: all its nodes get new identities. */
+  /** The node's organization changes its CA, and all of its nodes get new identities. */
   CA_CHANGE(Reach.ONE),
-  /** The node presents another TLS certificate. */
+  /** The node presents a different TLS certificate. */
   TLS_SWAP(Reach.ONE),
   /**
-   * The node loses its links and presents no TLS certificate where it dials; from half strength on
-   * it does not use TLS at all.
+   * The node loses its links and presents no TLS certificate when it dials. At half strength or
+   * more, it does not use TLS at all.
    */
   TLS_LAPSE(Reach.ONE),
 
   // ---- adversaries: another node of the same organization, with a valid identity ----
-  /** Sends messages in the name of others with forged signatures. */
+  /** An adversary impersonates other members, using forged signatures. */
   FORGED_SIGNATURES(Reach.ONE),
-  /** Repeats old alive messages of others. */
+  /** An adversary replays other members' old heartbeats. */
   REPLAYED_ALIVE(Reach.ONE),
-  /** Sends messages about itself that are older than its former ones. */
+  /** An adversary sends messages about itself with timestamps older than its previous ones. */
   STALE_TIMESTAMPS(Reach.ONE),
-  /** Sends messages about itself that are dated far in the future. */
+  /** An adversary sends messages about itself that are dated far in the future. */
   FUTURE_TIMESTAMPS(Reach.ONE),
-  /** Reports another ledger height to each peer. */
+  /** An adversary reports a different ledger height to each peer. */
   EQUIVOCATING_HEIGHTS(Reach.ONE),
-  /** Offers blocks and identities in digests, and never sends one. */
+  /** An adversary advertises blocks and identities in digests but never sends them. */
   DIGEST_LIES(Reach.ONE),
-  /** Floods peers with requests. At full strength: each request twenty times a second. */
+  /**
+   * An adversary floods peers with requests. At full strength, it sends each request twenty times
+   * per second.
+   */
   REQUEST_FLOOD(Reach.ONE),
   /**
-   * The named node itself does not relay or answer some messages. At full strength: none of them.
+   * The affected node itself fails to forward or respond to some messages. At full strength, it
+   * forwards and responds to none.
    */
   SELECTIVE_DROP(Reach.ONE),
-  /** Sends messages that no node would send: empty, oversized, outdated or for another peer. */
+  /**
+   * An adversary sends messages that no correct node would send: empty, oversized, outdated or
+   * meant for another peer.
+   */
   NONSENSE(Reach.ONE),
-  /** Tries all requests by which other organizations might reveal internal endpoints. */
+  /**
+   * An adversary tries every request that might make other organizations reveal internal endpoints.
+   */
   ENDPOINT_PROBING(Reach.ONE),
 
-  // ---- embedders ----
+  // ---- applications ----
   /**
-   * The embedder reads nothing of its subscriptions, gives impossible commands, and leaves its
-   * channels until the end.
+   * The application ignores its subscriptions, issues invalid commands, and leaves its channels
+   * until the fault ends.
    */
   CARELESS_EMBEDDER(Reach.ONE),
 
   // ---- the commit path; only in scenarios with commits ----
 
-  /** The process is killed at a random step of a commit, and started again at the end. */
+  /** The process is killed at a random step of a commit, and restarted when the fault ends. */
   CRASH_IN_COMMIT(Reach.ONE),
 
-  /** The process is killed, and started later with the newest configuration block to join with. */
+  /**
+   * The process is killed and later restarted with the latest configuration block as its join
+   * block.
+   */
   NEWER_JOIN_BLOCK(Reach.ONE),
 
   /**
-   * After a few more blocks, writes to the ledger fail. They may lose blocks that were not forced.
+   * After a few more blocks, writes to the ledger fail. A failed write may lose blocks that were
+   * not forced to disk.
    */
   FULL_DISK(Reach.ONE);
 
-  /** How many nodes a fault affects. */
+  /** The number of nodes that a fault affects. */
   public enum Reach {
     /** One node. */
     ONE,
-    /** One node or more, at most half of them. */
+    /** At least one node and at most half of all nodes. */
     PART,
-    /** As {@link #PART}, but at least two nodes. */
+    /** Like {@link #PART}, but at least two nodes. */
     BRIDGED_PART
   }
 
@@ -141,7 +166,7 @@ public enum FaultKind {
     this.reach = reach;
   }
 
-  /** How many nodes a fault of this kind affects. */
+  /** Returns how many nodes a fault of this kind affects. */
   public Reach reach() {
     return reach;
   }

@@ -10,26 +10,26 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The faults of one run, in the order in which they begin. They may overlap.
+ * The faults of one run, ordered by start time. Faults may overlap.
  *
- * @param faults at most {@link #MAX_FAULTS}
+ * @param faults the faults, at most {@link #MAX_FAULTS}
  */
 public record FaultSchedule(List<Fault> faults) {
 
-  /** The most faults in one schedule. */
+  /** The maximum number of faults in a schedule. */
   public static final int MAX_FAULTS = 1_000;
 
-  /** No faults. */
+  /** The empty schedule. */
   public static final FaultSchedule NONE = new FaultSchedule(List.of());
 
   private static final Duration SHORTEST = Duration.ofSeconds(5);
 
-  /** The shortest time within which faults can be drawn. */
+  /** The shortest period for which random faults can be generated. */
   public static final Duration SHORTEST_TIME = SHORTEST.multipliedBy(4);
 
   private static final int WEAKEST = 50;
 
-  /** Sorts the faults by their begin. */
+  /** Sorts the faults by start time. */
   public FaultSchedule {
     if (faults.size() > MAX_FAULTS) {
       throw new IllegalArgumentException(
@@ -39,13 +39,13 @@ public record FaultSchedule(List<Fault> faults) {
   }
 
   /**
-   * Draws random faults. Equal random streams and arguments give equal schedules.
+   * Generates random faults. The same random stream and arguments produce the same schedule.
    *
    * @param count the number of faults
    * @param kinds the kinds to choose from, with equal probability
-   * @param nodes the names to choose from
-   * @param within all faults begin and end within this time; each lasts between five seconds and
-   *     half of it
+   * @param nodes the node names to choose from
+   * @param within the period in which all faults start and end; each fault lasts between five
+   *     seconds and half of this period
    * @throws IllegalArgumentException if there is nothing to choose from, or {@code within} is
    *     shorter than {@link #SHORTEST_TIME}
    */
@@ -74,14 +74,14 @@ public record FaultSchedule(List<Fault> faults) {
   }
 
   /**
-   * Draws faults of full strength that last to the end. Each affects other nodes, as long as there
-   * are any.
+   * Generates full-strength faults that all last for the same period. Each fault affects different
+   * nodes, and generation stops when no nodes are left.
    *
    * @param count the number of faults
    * @param kinds the kinds to choose from, with equal probability
-   * @param nodes the names to choose from
-   * @param begin when all of them begin
-   * @param end when they end
+   * @param nodes the node names to choose from
+   * @param begin the start time of all faults
+   * @param end the end time of all faults
    */
   public static FaultSchedule steady(
       Randomness randomness,
@@ -129,7 +129,7 @@ public record FaultSchedule(List<Fault> faults) {
     return least + randomness.nextInt((int) (most - least) + 1);
   }
 
-  /** The same faults, each of them later. */
+  /** Returns a copy of this schedule with every fault postponed by {@code delay}. */
   public FaultSchedule later(Duration delay) {
     return new FaultSchedule(
         faults.stream()
@@ -143,12 +143,12 @@ public record FaultSchedule(List<Fault> faults) {
             .toList());
   }
 
-  /** When the last fault ends; zero if there is none. */
+  /** Returns when the last fault ends, or zero if there are no faults. */
   public Duration end() {
     return faults.stream().map(Fault::end).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
   }
 
-  /** One line for each fault. */
+  /** Returns the schedule as text, with one line per fault. */
   public String text() {
     return faults.stream().map(Fault::toString).collect(Collectors.joining("\n"));
   }

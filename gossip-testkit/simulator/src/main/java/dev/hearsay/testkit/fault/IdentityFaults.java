@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Faults of identities and certificates. Faults about the expiry of a certificate first give the
- * node one that expires soon.
+ * Faults that affect identities and certificates. The expiration faults first give the node a
+ * certificate that expires soon.
  */
 final class IdentityFaults {
 
@@ -33,7 +33,9 @@ final class IdentityFaults {
     return all;
   }
 
-  /** The certificate expires half-way; the node keeps using it until the end. */
+  /**
+   * The certificate expires halfway through the fault, and the node keeps using it until the end.
+   */
   private static FaultAction.Undo expiry(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity expiring = giveExpiringIdentity(context, target, half(fault));
@@ -43,7 +45,7 @@ final class IdentityFaults {
     return () -> replace(context, target, expiring);
   }
 
-  /** The certificate is replaced half-way, and would expire at the end. */
+  /** The certificate would expire at the end of the fault, but is replaced halfway through. */
   private static FaultAction.Undo renewal(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity expiring = giveExpiringIdentity(context, target, fault.length());
@@ -52,7 +54,10 @@ final class IdentityFaults {
     return () -> {};
   }
 
-  /** The certificate expires half-way, while the node is stopped, and is replaced at the end. */
+  /**
+   * The certificate expires halfway through the fault, while the node is stopped, and is replaced
+   * at the end.
+   */
   private static FaultAction.Undo lateRenewal(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity expiring = giveExpiringIdentity(context, target, half(fault));
@@ -64,7 +69,10 @@ final class IdentityFaults {
     };
   }
 
-  /** Each other node learns of the revocation at a random time in the first half. */
+  /**
+   * Revokes the certificate. Every other node finds out at a random time in the first half of the
+   * fault.
+   */
   private static FaultAction.Undo revocation(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     ValidatedIdentity revoked = target.identity();
@@ -88,8 +96,9 @@ final class IdentityFaults {
   }
 
   /**
-   * In the first half, each node receives the channel configurations with the new CA at a random
-   * time, and each node of the organization gets a new identity at another.
+   * Changes the organization's CA. During the first half of the fault, each node receives the
+   * updated channel configurations at a random time, and each of the organization's nodes gets a
+   * new identity at a separate random time.
    */
   private static FaultAction.Undo caChange(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
@@ -111,7 +120,10 @@ final class IdentityFaults {
     context.downtime().renew(node, context.newIdentity(node));
   }
 
-  /** Breaks half of the links, so that both certificates are in use. */
+  /**
+   * Swaps the TLS certificate and breaks about half of the links, so that both certificates are in
+   * use.
+   */
   private static FaultAction.Undo tlsSwap(FaultContext context, Fault fault) {
     Randomness randomness = context.randomness(fault);
     String target = context.target(fault).name();
@@ -142,7 +154,9 @@ final class IdentityFaults {
     return expiring;
   }
 
-  /** Replaces an identity if the node still has it; returns how many were replaced. */
+  /**
+   * Replaces an identity if the node still has it. Returns 1 if it was replaced and 0 otherwise.
+   */
   private static int replace(FaultContext context, SimulatedNode node, ValidatedIdentity former) {
     if (!has(node, former)) {
       return 0;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The conditions that one fault imposes on links until it ends. Each direction gets an instance of
- * its own, made from a random stream of its own.
+ * The conditions that one fault imposes on links until it ends. Each direction gets its own
+ * condition instance with its own random stream.
  */
 final class ImposedConditions implements FaultAction.Undo {
 
@@ -25,17 +25,20 @@ final class ImposedConditions implements FaultAction.Undo {
     this.randomness = context.randomness(fault);
   }
 
-  /** The random stream of the fault as a whole. */
+  /** Returns the random stream for the fault as a whole. */
   Randomness randomness() {
     return randomness;
   }
 
-  /** Between the nodes of the fault and all others, in both directions. */
+  /**
+   * Imposes a condition on the traffic between the fault's nodes and all other nodes, in both
+   * directions.
+   */
   ImposedConditions inBothDirections(Function<Randomness, LinkCondition> condition) {
     return outbound(condition).inbound(condition);
   }
 
-  /** From the nodes of the fault to all others. */
+  /** Imposes a condition on the traffic from the fault's nodes to all other nodes. */
   ImposedConditions outbound(Function<Randomness, LinkCondition> condition) {
     for (String node : fault.nodes()) {
       context.others(fault).forEach(other -> impose(node, other, condition));
@@ -43,7 +46,7 @@ final class ImposedConditions implements FaultAction.Undo {
     return this;
   }
 
-  /** From all others to the nodes of the fault. */
+  /** Imposes a condition on the traffic from all other nodes to the fault's nodes. */
   ImposedConditions inbound(Function<Randomness, LinkCondition> condition) {
     for (String node : fault.nodes()) {
       context.others(fault).forEach(other -> impose(other, node, condition));

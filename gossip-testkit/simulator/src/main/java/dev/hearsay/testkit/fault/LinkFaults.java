@@ -23,16 +23,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Faults of the links of one node. */
+/** Faults that affect one node's links. */
 final class LinkFaults {
 
   private static final Duration LONGEST_DELAY = Duration.ofSeconds(2);
   private static final Duration LONGEST_REORDERING = Duration.ofMillis(500);
 
-  /** Enough for an alive message in a few seconds, and a block in many. */
+  /** At this rate, a heartbeat takes a few seconds and a block takes much longer. */
   private static final int FEWEST_BYTES_PER_SECOND = 200;
 
-  /** On a link that breaks more often no handshake would succeed. */
+  /** If links broke more often than this, no handshake would succeed. */
   private static final int MESSAGES_PER_BREAK = 10;
 
   private LinkFaults() {}
@@ -55,7 +55,7 @@ final class LinkFaults {
     return all;
   }
 
-  /** Affects each message with the strength of the fault as probability. */
+  /** Affects each message with a probability equal to the fault's strength. */
   private static FaultAction affectingMessages(Function<Probability, LinkCondition> condition) {
     return (context, fault) ->
         new ImposedConditions(context, fault)
@@ -63,7 +63,7 @@ final class LinkFaults {
                 randomness -> condition.apply(new Probability(randomness, fault.strength())));
   }
 
-  /** Breaks links, at most with every tenth message. */
+  /** Breaks links, on at most one message in ten. */
   private static FaultAction breakingLinks(Function<Probability, LinkCondition> condition) {
     return (context, fault) ->
         new ImposedConditions(context, fault)
@@ -80,7 +80,10 @@ final class LinkFaults {
         .inBothDirections(randomness -> new Delay(randomness, Duration.ZERO, jitter));
   }
 
-  /** The limit falls with the square of the strength, to cover some orders of magnitude. */
+  /**
+   * Throttles links. The limit falls with the square of the strength, so that it spans several
+   * orders of magnitude.
+   */
   private static FaultAction.Undo throttle(FaultContext context, Fault fault) {
     long weakness = (long) Fault.FULL_STRENGTH * Fault.FULL_STRENGTH;
     long bytesPerSecond = FEWEST_BYTES_PER_SECOND * weakness / fault.strength() / fault.strength();

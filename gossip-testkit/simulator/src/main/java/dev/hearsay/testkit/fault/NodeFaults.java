@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Faults of a node's process and clocks. */
+/** Faults that affect a node's process and clocks. */
 final class NodeFaults {
 
   private static final Duration SLOWEST_STEP = Duration.ofMillis(20);
@@ -42,7 +42,7 @@ final class NodeFaults {
     return undo;
   }
 
-  /** Counts the inputs that had to wait. */
+  /** Pauses the node and counts the inputs that had to wait. */
   private static FaultAction.Undo pause(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     if (!target.isRunning()) {
@@ -78,7 +78,7 @@ final class NodeFaults {
     return () -> target.clock().drift(-drift);
   }
 
-  /** The node of the fault, which is counted if it runs. */
+  /** Returns the fault's target node, and counts an effect if that node is running. */
   private static SimulatedNode countedTarget(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     context.count(fault.kind(), target.isRunning() ? 1 : 0);

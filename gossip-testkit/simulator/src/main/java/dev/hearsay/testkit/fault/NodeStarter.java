@@ -4,13 +4,11 @@ package dev.hearsay.testkit.fault;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 
-/** Starts nodes after a fault in the same way as before it. */
+/** Restarts nodes after a fault in the same way that they were originally started. */
 @FunctionalInterface
 @InternalApi
 public interface NodeStarter {
 
-  /**
-   * Starts a node that does not run, and gives it its bootstrap peers, channels and ledger heights.
-   */
+  /** Starts a stopped node and gives it its bootstrap peers, channels and ledger heights. */
   void start(SimulatedNode node);
 }

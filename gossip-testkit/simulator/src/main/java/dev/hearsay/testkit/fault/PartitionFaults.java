@@ -6,7 +6,7 @@ import dev.hearsay.testkit.memory.MemoryNetwork;
 import java.util.List;
 import java.util.Map;
 
-/** Partitions of the network. */
+/** Faults that partition the network. */
 final class PartitionFaults {
 
   private PartitionFaults() {}
@@ -23,7 +23,7 @@ final class PartitionFaults {
             separate(context, fault, fault.nodes().subList(1, fault.nodes().size())));
   }
 
-  /** Separates {@code nodes} from all that the fault does not name. Counts the broken links. */
+  /** Separates {@code nodes} from all nodes outside the fault, and counts the broken links. */
   private static FaultAction.Undo separate(FaultContext context, Fault fault, List<String> nodes) {
     MemoryNetwork network = context.simulation().network();
     List<String> others = context.others(fault);

@@ -16,22 +16,26 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The bytes that an organization sends in the {@linkplain Lane#BLOCKS block lane} stay within a
- * budget, which grows with each block that is delivered there for the first time.
+ * Checks that the bytes an organization sends in the {@linkplain Lane#BLOCKS block lane} stay
+ * within a budget. The budget grows each time a new block is first delivered in that organization.
  *
- * <p>Traffic from or to a node that a fault affects is not counted, because a faulty link may
- * swallow any number of copies. Neither are responses to adversaries, which may ask for any number.
+ * <p>Traffic from or to a node affected by a fault is not counted, because a faulty link may
+ * swallow any number of copies. Responses to adversaries are not counted either, because an
+ * adversary may request any number of copies.
  */
 @InternalApi
 public final class BlockTrafficIsBounded implements Invariant {
 
-  /** How many bytes a correct implementation may send. */
+  /** The number of bytes that a correct implementation may send. */
   public interface Budget {
 
-    /** The bytes for bringing one block to all members of the organization. */
+    /** Returns the bytes allowed for distributing one block to all members of the organization. */
     long perBlock(ChannelId channel, OrgId org, long number);
 
-    /** The additional bytes for a node that has just joined a channel and knows nothing yet. */
+    /**
+     * Returns the additional bytes allowed for a node that has just joined a channel with no prior
+     * state.
+     */
     long perJoin(ChannelId channel, OrgId org);
   }
 

@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * While no fault is active, a member that lacks {@linkplain RecoverableBlocks recoverable blocks}
- * gets a new block at regular intervals, whatever the load. {@link Liveness} requires that the
- * member has all of them in the end; this invariant finds a livelock before the blocks expire.
+ * Checks that, while no fault is active, a member that is missing {@linkplain RecoverableBlocks
+ * recoverable blocks} keeps receiving new blocks, regardless of load. {@link Liveness} requires
+ * only that the member has them all eventually. This invariant detects a livelock before the blocks
+ * expire.
  */
 @InternalApi
 public final class BlocksKeepArriving implements Invariant {
@@ -30,7 +31,7 @@ public final class BlocksKeepArriving implements Invariant {
   private final BooleanSupplier isFaultActive;
   private final ViolationReporter reporter;
 
-  /** Since when each member has lacked blocks without getting one. */
+  /** The time since which each member has been missing blocks without receiving any. */
   private final Map<Member, Duration> stalledSince = new HashMap<>();
 
   private Duration nextCheck = Duration.ZERO;
@@ -40,8 +41,8 @@ public final class BlocksKeepArriving implements Invariant {
   /**
    * Creates the invariant.
    *
-   * @param longestStall how long a member may wait for its next block
-   * @param isFaultActive whether there is a fault anywhere in the network now
+   * @param longestStall the maximum time that a member may wait for its next block
+   * @param isFaultActive tests whether a fault is currently active anywhere in the network
    */
   public BlocksKeepArriving(
       Simulation simulation,

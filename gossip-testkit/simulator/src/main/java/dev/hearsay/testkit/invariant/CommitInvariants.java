@@ -21,47 +21,55 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the ledger and the configuration of each node with the ordered chain, after every step
- * of the commit path. It must be added to the simulation as a listener, too.
+ * Compares each node's ledger and configuration with the ordered chain after every step of the
+ * commit path. It must also be added to the simulation as a listener.
  */
 @InternalApi
 public final class CommitInvariants implements CommitObserver, SimulationListener {
 
-  /** Blocks equal the orderers' byte for byte, and each gap was reported as a skip. */
+  /**
+   * Stored blocks match the orderers' blocks byte for byte, and every gap was reported as skipped.
+   */
   public static final Invariant GAPLESS_PREFIX =
       () -> "every ledger is a gapless prefix of the chain";
 
   /** The committer, the node and the ledger have the configuration of the last valid update. */
   public static final Invariant RIGHT_CONFIGURATION = () -> "the configuration matches the height";
 
-  /** No node applies an invalid or unauthorized update, and no ledger stores the latter. */
+  /**
+   * No node applies an invalid or unauthorized update, and no ledger stores an unauthorized one.
+   */
   public static final Invariant NO_REFUSED_UPDATE = () -> "a refused update never takes effect";
 
   /** A node never advertises a block that a crash would lose. */
   public static final Invariant DURABLE_HEIGHT = () -> "reported heights are durable";
 
-  /** What every member must reach after the last fault; see {@link #gapOf}. */
+  /** The goal that every member must reach after the last fault. See {@link #gapOf}. */
   public static final String COMPLETE_LEDGER = "every ledger reaches the end of the chain";
 
   private final OrderedChain chain;
   private final ViolationReporter reporter;
   private final Map<String, History> histories = new HashMap<>();
 
-  /** What has happened at one node. */
+  /** The recorded history of one node. */
   private static final class History {
     /** The blocks that the running process was told to skip. */
     private final BitSet skipped = new BitSet();
 
-    /** The ledger was checked up to this height. */
+    /** The height up to which the ledger has been checked. */
     private long checked = 1;
 
-    /** The newest configuration block that the running process has joined with, or committed. */
+    /** The latest configuration block that the running process has joined with or committed. */
     private long configuration;
 
-    /** What the running node has applied last; null if it is not in the channel. */
+    /**
+     * The configuration that the running node applied last, or null if it is not in the channel.
+     */
     private @Nullable ChannelConfig applied;
 
-    /** Whether the ledger lacks a configuration, without which it cannot judge later blocks. */
+    /**
+     * Whether the ledger is missing a configuration block that it needs to validate later blocks.
+     */
     private boolean lacksConfiguration;
   }
 
@@ -165,7 +173,7 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
     }
   }
 
-  /** Checks the blocks that are new. Those that a crash has lost are checked again. */
+  /** Checks the new blocks. Blocks that were lost in a crash are checked again. */
   private void checkBlocks(SimulatedCommitter at) {
     History history = of(at.node());
     for (long number = history.checked; number < at.disk().height(); number++) {
@@ -190,8 +198,8 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   }
 
   /**
-   * What a ledger lacks to be complete; empty if it lacks nothing. A ledger is excused if its
-   * organization was removed, or if it has skipped a configuration.
+   * Returns how a ledger falls short of being complete, or empty if it is complete. A ledger is
+   * exempt if its organization was removed or if it skipped a configuration block.
    */
   public Optional<Liveness.Gap> gapOf(SimulatedCommitter at) {
     long height = at.disk().durableHeight();
@@ -205,7 +213,7 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
                 "has height %s, not %s".formatted(height, chain.completeHeight())));
   }
 
-  /** The number of the block whose configuration is in effect after a block. */
+  /** Returns the number of the configuration block that is in effect after the given block. */
   private long configurationAt(long number) {
     return chain.configurations().floorEntry(number).getKey();
   }

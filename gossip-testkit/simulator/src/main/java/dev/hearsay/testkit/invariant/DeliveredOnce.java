@@ -14,8 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A node delivers each block at most once to each subscriber, until it restarts or leaves the
- * channel. A block that was withdrawn comes once more.
+ * Checks that a node delivers each block at most once to each subscriber, until it restarts or
+ * leaves the channel. A block number that was withdrawn may be delivered again.
  */
 final class DeliveredOnce implements Invariant {
 
@@ -73,7 +73,9 @@ final class DeliveredOnce implements Invariant {
     }
   }
 
-  /** Others with these numbers will come. */
+  /**
+   * Clears withdrawn block numbers, because replacement blocks will arrive with the same numbers.
+   */
   private static void withdrawn(BitSet numbers, BlockRange range) {
     numbers.clear((int) range.from(), (int) range.to());
   }

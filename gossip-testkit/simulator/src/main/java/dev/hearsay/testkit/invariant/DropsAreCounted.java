@@ -27,16 +27,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Everything that is dropped is counted with a reason.
+ * Checks that everything a node drops is counted with a reason.
  *
- * <p>What is dropped from a queue is reported as a rejection in the same step. And each copy of a
- * block that a node receives is delivered, or rejected with a reason, or still being verified; at
- * rest none is being verified. The first message on a link is a handshake, whatever it is, and is
- * rejected as one. Parts are not blocks, but the parts of one manifest may become one block.
+ * <p>Anything dropped from a queue must be reported as a rejection in the same step. Each copy of a
+ * block that a node receives must be delivered, rejected with a reason, or still in verification,
+ * and none may be in verification once the network is at rest. The first message on a link is
+ * treated as a handshake whatever its content, and is rejected as one. Block parts do not count as
+ * blocks, but the parts of one manifest may be assembled into one block.
  */
 final class DropsAreCounted implements Invariant {
 
-  /** Reasons for which a message is rejected once, with all blocks in it. */
+  /**
+   * The reasons that reject a whole message, including all of its blocks, with a single rejection.
+   */
   private static final Set<Rejection> OF_WHOLE_MESSAGE =
       Collections.unmodifiableSet(
           EnumSet.of(
@@ -54,24 +57,30 @@ final class DropsAreCounted implements Invariant {
   private final ViolationReporter reporter;
   private final Map<String, Account> accounts = new LinkedHashMap<>();
 
-  /** What a node emitted in the present step, and the blocks that it is verifying. */
+  /** The events that a node emitted in the current step, and the blocks that it is verifying. */
   private static final class Account {
     private final List<Rejection> rejected = new ArrayList<>();
     private final List<Rejection> dropped = new ArrayList<>();
     private int delivered;
 
-    /** Links on which nothing was received yet. */
+    /** The links on which nothing has been received yet. */
     private final Set<LinkId> fresh = new HashSet<>();
 
-    /** How many received copies of blocks were neither delivered nor rejected yet. */
+    /** The number of received block copies that have been neither delivered nor rejected yet. */
     private long pending;
 
-    /** The manifests of which parts were received, and how many may still become a block. */
+    /**
+     * The manifests for which parts have been received. {@code mayAssemble} counts those that may
+     * still become a block.
+     */
     private final Set<Envelope> manifests = BoundedCollections.set(MAX_MANIFESTS);
 
     private long mayAssemble;
 
-    /** How many blocks were decided. A drop is a rejection, too, but not of a received block. */
+    /**
+     * Returns the number of blocks delivered or rejected. Drops are excluded, because they are
+     * reported as rejections but do not concern a received block.
+     */
     int decided() {
       return delivered + rejected.size() - dropped.size();
     }
@@ -113,7 +122,10 @@ final class DropsAreCounted implements Invariant {
     }
   }
 
-  /** Whether an event is emitted by the transport: between two steps, as long as it is open. */
+  /**
+   * Returns whether an event comes from the transport, which emits events between steps for as long
+   * as it is open.
+   */
   static boolean isFromTransport(GossipEvent event) {
     return event instanceof GossipEvent.Rejected rejected
         && (rejected.reason() == Rejection.TLS_HANDSHAKE_FAILED
@@ -150,7 +162,10 @@ final class DropsAreCounted implements Invariant {
     }
   }
 
-  /** An illegal tag may be that of the message, or of one of several blocks in it. */
+  /**
+   * Returns whether the whole message was rejected. An illegal tag may belong to the message or to
+   * just one of its blocks.
+   */
   private static boolean isWholeMessageRejected(Input input, Account account) {
     return input instanceof Input.Received received
         && (account.rejected.stream().anyMatch(OF_WHOLE_MESSAGE::contains)
@@ -162,7 +177,7 @@ final class DropsAreCounted implements Invariant {
         && !TagRules.isLegal(message.message());
   }
 
-  /** How many copies of blocks an input brings. */
+  /** Returns the number of block copies in an input. */
   private static int receivedBlocks(Input input, Account account) {
     return switch (input) {
       case Input.LinkUp up -> {
@@ -200,7 +215,7 @@ final class DropsAreCounted implements Invariant {
     return 0;
   }
 
-  /** Checks that no node is verifying a block any more. */
+  /** Checks that no node is still verifying a block. */
   void checkAtRest() {
     accounts.forEach((node, account) -> {
       if (account.pending > 0) {

@@ -9,38 +9,42 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What invariants compare nodes with: who is in which channel, which blocks exist, and which nodes
- * are affected by faults.
+ * The ground truth that invariants compare nodes against: who is in which channel, which blocks
+ * exist, and which nodes are affected by faults.
  */
 @InternalApi
 public interface ExpectedState {
 
-  /** All channels. */
+  /** Returns all channels. */
   List<ChannelId> channels();
 
-  /** Whether the node or adversary called {@code name} belongs to a channel. */
+  /** Returns whether the node or adversary called {@code name} belongs to a channel. */
   boolean isMember(ChannelId channel, String name);
 
-  /** Whether a member was removed from a channel, so that it need not keep up with it. */
+  /** Returns whether a member was removed from a channel and therefore need not keep up with it. */
   default boolean wasRemoved(ChannelId channel, SimulatedNode member) {
     return false;
   }
 
-  /** The block of that number as the orderers created it; empty if there is none. */
+  /**
+   * Returns the block with the given number as the orderers created it, or empty if there is none.
+   */
   Optional<Bytes> published(ChannelId channel, long number);
 
-  /** The number of the newest block of the orderers; 0 before the first. */
+  /** Returns the number of the orderers' latest block, or 0 if they have not created any yet. */
   long newest(ChannelId channel);
 
-  /** Whether a member's embedder has received a block, committed or not. */
+  /**
+   * Returns whether a member's application has received a block, whether or not it was committed.
+   */
   boolean has(ChannelId channel, SimulatedNode member, long number);
 
-  /** The ledger height of a member: the number of the first block that it lacks. */
+  /** Returns a member's ledger height, which is the number of the first block it is missing. */
   long height(ChannelId channel, SimulatedNode member);
 
-  /** Whether {@code one} may see {@code other} in its membership. */
+  /** Returns whether {@code one} is allowed to see {@code other} in its membership view. */
   boolean isEntitled(SimulatedNode one, SimulatedNode other);
 
-  /** Whether a fault affects the node, or did until a short time ago. */
+  /** Returns whether a fault affects the node now or did so recently. */
   boolean isAffected(SimulatedNode node);
 }

@@ -5,12 +5,15 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.testkit.simulation.SimulationListener;
 
 /**
- * Something that must hold after every event of a simulation. Checks only what an event touches,
- * reports violations at once, and uses bounded memory.
+ * A property that must hold after every event in a simulation. An invariant checks only the state
+ * that an event touches, reports violations immediately, and uses bounded memory.
  */
 @InternalApi
 public interface Invariant extends SimulationListener {
 
-  /** What must hold, in a few words: the {@code rule} of a {@link Violation}. */
+  /**
+   * Returns a short statement of the property, which becomes the {@code rule} of a {@link
+   * Violation}.
+   */
   String name();
 }

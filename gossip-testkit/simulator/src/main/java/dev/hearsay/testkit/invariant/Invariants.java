@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 @InternalApi
 public final class Invariants {
 
-  /** More violations than these are not kept. */
+  /** The maximum number of violations that are kept. */
   public static final int MAX_VIOLATIONS = 10;
 
   private final Simulation simulation;
@@ -31,11 +31,12 @@ public final class Invariants {
   private final List<Violation> violations = new ArrayList<>();
 
   /**
-   * Invariants that check once their {@link #listeners()} are added to the simulation.
+   * Creates the invariants. They start checking once their {@link #listeners()} are added to the
+   * simulation.
    *
-   * @param expected what nodes are compared with
-   * @param run describes the run, once something is violated
-   * @param onViolation is called at once for each violation that is kept
+   * @param expected the state that nodes are compared against
+   * @param run supplies a description of the run when a violation occurs
+   * @param onViolation called immediately for each violation that is kept
    */
   public Invariants(
       Simulation simulation,
@@ -66,17 +67,23 @@ public final class Invariants {
             new NoOutputAfterStop(this::report));
   }
 
-  /** What must be added to the simulation. */
+  /** Returns the listeners that must be added to the simulation. */
   public List<SimulationListener> listeners() {
     return listeners;
   }
 
-  /** Reports a violation; the {@link ViolationReporter} of invariants that only some runs have. */
+  /**
+   * Reports a violation. This method is the {@link ViolationReporter} for invariants that only some
+   * runs use.
+   */
   public void report(Invariant invariant, String detail, String... nodes) {
     violated(invariant.name(), detail, nodes);
   }
 
-  /** Checks what must hold when the network had time to finish everything that was under way. */
+  /**
+   * Checks the properties that must hold once the network has had time to finish all work in
+   * progress.
+   */
   public void checkAtRest() {
     drops.checkAtRest();
     simulation.nodes().stream().filter(SimulatedNode::isRunning).forEach(sizes::check);
@@ -93,12 +100,12 @@ public final class Invariants {
     }
   }
 
-  /** The first violations, in the order in which they happened. */
+  /** Returns the first violations, in the order in which they occurred. */
   public List<Violation> violations() {
     return List.copyOf(violations);
   }
 
-  /** How often a node was declared dead while no fault affected it or its observer. */
+  /** Returns how many times a node was declared dead while no fault affected it or its observer. */
   public long falseDeaths() {
     return falseDeaths.count();
   }

@@ -21,9 +21,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a network must reach within {@link #bound} after the last fault: each node sees exactly the
- * running nodes that it is entitled to see, has every recoverable block, and knows the ledger
- * heights of the others.
+ * The state that a network must reach within {@link #bound} after the last fault. Each node must
+ * see exactly the running nodes that it is entitled to see, have every recoverable block, and know
+ * the other nodes' ledger heights.
  */
 @InternalApi
 public final class Liveness {
@@ -32,7 +32,7 @@ public final class Liveness {
   private final ExpectedState expected;
   private final RecoverableBlocks blocks;
 
-  /** Compares the nodes of a simulation with what is expected. */
+  /** Creates a check that compares a simulation's nodes with the expected state. */
   public Liveness(Simulation simulation, ExpectedState expected, RecoverableBlocks blocks) {
     this.simulation = simulation;
     this.expected = expected;
@@ -40,9 +40,9 @@ public final class Liveness {
   }
 
   /**
-   * How long recovery may take after the last fault: one expiration to notice missing members, two
-   * reconnections to find each other, and four rounds each of membership, StateInfo and block pull
-   * to catch up.
+   * Returns how long recovery may take after the last fault. This allows one expiration timeout to
+   * detect missing members, two reconnect intervals to rediscover each other, and four rounds each
+   * of membership, StateInfo and block pull to catch up.
    */
   public static Duration bound(NodeSettings settings) {
     DiscoverySettings discovery = settings.discovery();
@@ -55,22 +55,22 @@ public final class Liveness {
   }
 
   /**
-   * Something that is not reached yet.
+   * A goal that has not been reached yet.
    *
-   * @param rule what must be reached
+   * @param rule the goal
    * @param node the name of the node that has not reached it
-   * @param detail the present state
+   * @param detail the node's current state
    */
   public record Gap(String rule, String node, String detail) {}
 
-  /** Everything that is not reached at this moment. */
+  /** Returns all goals that are currently unmet. */
   public List<Gap> gaps() {
     return search().toList();
   }
 
   /**
-   * Whether everything is reached at this moment. Ends at the first gap, of which each node may
-   * have one for each other.
+   * Returns whether all goals are currently met. The search stops at the first gap, because there
+   * can be one for every pair of nodes.
    */
   public boolean isReached() {
     return search().findFirst().isEmpty();
@@ -104,7 +104,10 @@ public final class Liveness {
     return expected.isMember(channel, node.name()) && !expected.wasRemoved(channel, node);
   }
 
-  /** Names are compared only where something differs, since each node sees each other one. */
+  /**
+   * Checks a node's membership view. Names are compared only if the views differ, because every
+   * node sees every other node.
+   */
   private Optional<Gap> missingMembers(SimulatedNode node, Map<PkiId, SimulatedNode> running) {
     List<NetworkMember> alive = node.view().alive();
     long entitled = running.values().stream().filter(other -> isEntitled(node, other)).count();

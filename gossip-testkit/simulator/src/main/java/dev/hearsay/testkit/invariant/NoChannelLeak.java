@@ -17,11 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * No message of a channel reaches a node that may not have it. Pushed and pulled blocks and
- * leadership messages are for members of the channel in the sender's organization; state transfer
- * is for members of any organization; StateInfo messages and requests are for members of any
- * organization, and for all peers of the sender's own. A response without private data says nothing
- * that the request did not say, and may go to anybody.
+ * Checks that no channel message reaches a node that is not allowed to have it. Pushed blocks,
+ * pulled blocks and leadership messages may go only to channel members in the sender's
+ * organization. State transfer may go to channel members in any organization. StateInfo messages
+ * and requests may go to channel members in any organization, and to all peers in the sender's
+ * organization. A private data response that contains no data reveals nothing beyond the request,
+ * so it may go to any peer.
  */
 final class NoChannelLeak implements Invariant {
 
@@ -29,7 +30,10 @@ final class NoChannelLeak implements Invariant {
   private final ExpectedState expected;
   private final ViolationReporter reporter;
 
-  /** StateInfo messages name their channel by a MAC over the channel and the author. */
+  /**
+   * The channel for each MAC. A StateInfo identifies its channel by a MAC over the channel and the
+   * author.
+   */
   private final Map<Bytes, ChannelId> channelsByMac = new HashMap<>();
 
   NoChannelLeak(Simulation simulation, ExpectedState expected, ViolationReporter reporter) {
@@ -87,7 +91,7 @@ final class NoChannelLeak implements Invariant {
     }
   }
 
-  /** The channel of a MAC; empty if it is of no existing channel. */
+  /** Returns the channel that a MAC refers to, or empty if it matches no existing channel. */
   private Optional<ChannelId> channelOf(PkiId author, Bytes mac) {
     if (!channelsByMac.containsKey(mac)) {
       expected

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Nothing that a node sends to another organization contains an internal endpoint, a secret, or a
- * member without external endpoint. Alive messages within membership requests and responses are
- * checked too.
+ * Checks that nothing a node sends to another organization contains an internal endpoint, a secret,
+ * or a member that has no external endpoint. Heartbeats nested in membership requests and responses
+ * are checked too.
  */
 final class NoEndpointLeak implements Invariant {
 

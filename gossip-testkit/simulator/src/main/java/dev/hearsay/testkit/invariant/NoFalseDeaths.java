@@ -7,9 +7,10 @@ import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 
 /**
- * No running node is declared dead, unless a fault affects it or the node that declares it dead, or
- * did until a short time ago. Former identities of a node may be dead. A node that starts late may
- * also adopt a death from the member list of a node that a fault has affected.
+ * Checks that no running node is declared dead, unless a current or recent fault affects either
+ * that node or the node that declares it dead. A node's previous identities may be declared dead. A
+ * node that starts late may also adopt a death from the membership list of a node that a fault has
+ * affected.
  */
 final class NoFalseDeaths implements Invariant {
 
@@ -29,7 +30,7 @@ final class NoFalseDeaths implements Invariant {
     return "nobody is declared dead while nothing is wrong";
   }
 
-  /** How many false deaths there were. */
+  /** Returns the number of times that a node was wrongly declared dead. */
   long count() {
     return count;
   }

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * After it was stopped or killed, a node sends, emits and tells nothing until its next start, even
- * if timers and results still arrive.
+ * Checks that a stopped or killed node produces no messages, events or outputs until it is
+ * restarted, even if timers and job results still arrive.
  */
 final class NoOutputAfterStop implements Invariant {
 

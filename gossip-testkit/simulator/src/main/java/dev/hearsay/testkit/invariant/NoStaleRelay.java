@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The alive messages of one author that a node relays to one peer are newer each time. After a link
- * has closed they may be repeated on the next one.
+ * Checks that each heartbeat a node forwards to a peer is newer than the last one it forwarded to
+ * that peer from the same author. After a link closes, heartbeats may be repeated on the next link.
  *
- * <p>Checks up to {@value #MAX_PAIRS} pairs of receiver and author for each node. Receivers that
- * had two identities are skipped, since others relay to each identity on its own.
+ * <p>Up to {@value #MAX_PAIRS} receiver and author pairs are checked per node. Receivers that have
+ * changed identity are skipped, because other nodes forward to each identity separately.
  */
 final class NoStaleRelay implements Invariant {
 

@@ -7,7 +7,10 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.util.Optional;
 
-/** Each delivered block equals, byte by byte, the one of its number that the orderers created. */
+/**
+ * Checks that each delivered block is byte-for-byte identical to the block that the orderers
+ * created with that number.
+ */
 final class OnlyVerifiedIsDelivered implements Invariant {
 
   private final ExpectedState expected;

@@ -16,12 +16,13 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /**
- * Each alive or StateInfo message that a node relays, on its own or within a response, equals byte
- * by byte one that its author has sent.
+ * Checks that each heartbeat or StateInfo that a node forwards, either by itself or inside a
+ * response, is byte-for-byte identical to a message that its author sent.
  *
- * <p>Remembers the last {@value #REMEMBERED} alive messages and StateInfos of each node; older ones
- * are not checked, since a node that was paused may relay very old ones. Neither are messages of
- * authors that never sent any, such as adversaries.
+ * <p>The invariant remembers each node's last {@value #REMEMBERED} heartbeats and StateInfo
+ * messages. Older messages are not checked, because a node that was paused may forward very old
+ * ones. Messages from authors that were never seen sending any, such as adversaries, are not
+ * checked either.
  */
 final class OnlyVerifiedIsRelayed implements Invariant {
 
@@ -32,7 +33,7 @@ final class OnlyVerifiedIsRelayed implements Invariant {
   private final Map<PkiId, SentStatements> alive = new HashMap<>();
   private final Map<PkiId, SentStatements> stateInfos = new HashMap<>();
 
-  /** The last messages of one kind that an author has sent. */
+  /** The most recent messages of one kind that an author has sent. */
   private static final class SentStatements {
     private final SequencedMap<Envelope.Key, PeerTime> times = new LinkedHashMap<>();
     private PeerTime forgotten = new PeerTime(0, 0);

@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The last {@value #KEPT} events of each node, without those that come with every message. */
+/**
+ * The last {@value #KEPT} events of each node, excluding the events that occur for every message.
+ */
 final class RecentEvents implements SimulationListener {
 
   static final int KEPT = 20;
@@ -46,7 +48,7 @@ final class RecentEvents implements SimulationListener {
         || event instanceof GossipEvent.Verified;
   }
 
-  /** The events of some nodes, one line each: node by node, the oldest first. */
+  /** Returns the given nodes' events, one per line, grouped by node and oldest first. */
   List<String> of(String... nodes) {
     List<String> lines = new ArrayList<>();
     for (String node : nodes) {

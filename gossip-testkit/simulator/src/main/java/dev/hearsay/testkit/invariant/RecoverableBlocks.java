@@ -20,26 +20,26 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
- * Which missing blocks a member must be able to get from others.
+ * Determines which missing blocks a member must be able to get from other members.
  *
- * <p>Nodes keep a limited number of bytes of blocks in memory, for a limited time. So a block
- * counts as recoverable if another running member of the organization has received or published it
- * since its start, and will keep it until the recovery is over. What only ledgers still have is not
- * recoverable by gossip.
+ * <p>Nodes keep blocks in memory only up to a size limit and for a limited time. A block is
+ * therefore recoverable if another running member of the organization has received or published it
+ * since starting, and will keep it until recovery is over. A block that exists only in ledgers is
+ * not recoverable by gossip.
  *
- * <p>A block that the member has skipped is recoverable only if another one had it for the whole
- * recovery time before that: after a pause of minutes, a node may have a block that all others gave
- * up long ago.
+ * <p>A block that the member has skipped is recoverable only if another member had it for the whole
+ * recovery period before the skip. This is because a node that was paused for minutes may have a
+ * block that all other nodes skipped long ago.
  *
- * <p>A block that no member of the organization has yet is recoverable too: its publisher can get
- * it from the orderers.
+ * <p>A block that no member of the organization has yet is also recoverable, because its publisher
+ * can fetch it from the orderers.
  */
 @InternalApi
 public final class RecoverableBlocks implements SimulationListener {
 
   private static final Duration FOREVER = Duration.ofDays(36_500);
 
-  /** An upper limit on what a stored block needs besides its own bytes. */
+  /** An upper bound on the storage overhead of a block. */
   private static final int ENVELOPE_BYTES = 512;
 
   private final Simulation simulation;
@@ -51,14 +51,17 @@ public final class RecoverableBlocks implements SimulationListener {
 
   private record Block(ChannelId channel, long number) {}
 
-  /** A node has skipped all missing blocks below a number. */
+  /** A record that a node skipped all missing blocks below a given number. */
   private record Skip(ChannelId channel, long below, Duration at) {
     boolean concerns(Block block) {
       return channel.equals(block.channel()) && block.number() < below;
     }
   }
 
-  /** What a node has received, and when, and what it has skipped since its start. */
+  /**
+   * The blocks that a node has received since it started, with their arrival times, and the blocks
+   * it has skipped.
+   */
   private record History(Map<Block, Duration> received, List<Skip> skips) {
     History() {
       this(new HashMap<>(), new ArrayList<>());
@@ -66,11 +69,11 @@ public final class RecoverableBlocks implements SimulationListener {
   }
 
   /**
-   * Starts to record.
+   * Creates an instance with an empty history.
    *
-   * @param kept how long a node keeps a block for others
-   * @param keptBytes how many bytes of the newest blocks a node keeps
-   * @param recovery how long others may take to get it
+   * @param kept how long a node keeps a block available to other nodes
+   * @param keptBytes how many bytes of recent blocks a node keeps
+   * @param recovery how long other nodes may take to fetch a block
    */
   public RecoverableBlocks(
       Simulation simulation,
@@ -85,7 +88,10 @@ public final class RecoverableBlocks implements SimulationListener {
     this.recovery = recovery;
   }
 
-  /** Requires every block, for runs in which nothing excuses a block that expires or is skipped. */
+  /**
+   * Returns an instance that requires every block, for runs in which no block may expire or be
+   * skipped.
+   */
   public static RecoverableBlocks all(Simulation simulation, ExpectedState expected) {
     return new RecoverableBlocks(simulation, expected, FOREVER, Long.MAX_VALUE, Duration.ZERO);
   }
@@ -116,7 +122,7 @@ public final class RecoverableBlocks implements SimulationListener {
     }
   }
 
-  /** The numbers of the recoverable blocks that a member lacks. */
+  /** Returns the numbers of the recoverable blocks that a member is missing. */
   List<Long> missing(ChannelId channel, SimulatedNode member) {
     if (expected.height(channel, member) > expected.newest(channel)) {
       return List.of();

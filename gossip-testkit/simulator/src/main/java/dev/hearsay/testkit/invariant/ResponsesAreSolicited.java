@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A node accepts membership responses and state responses only for its own requests, and once: the
- * response has the nonce of a request that the node sent since its start and that was not answered
- * yet. Any other response is rejected in the same step.
+ * Checks that a node accepts a membership or state response only once, and only for its own
+ * request. The response must carry the nonce of an unanswered request that the node has sent since
+ * it started. Any other response must be rejected in the same step.
  *
- * <p>Remembers the last {@value #MAX_OPEN} open requests of each node.
+ * <p>The invariant remembers each node's last {@value #MAX_OPEN} outstanding requests.
  */
 final class ResponsesAreSolicited implements Invariant {
 
@@ -28,7 +28,7 @@ final class ResponsesAreSolicited implements Invariant {
   private final ViolationReporter reporter;
   private final Map<String, Set<Long>> open = new HashMap<>();
 
-  /** Whether the present step received a message and has not rejected it as a whole. */
+  /** Whether the current step received a message and did not reject it as a whole. */
   private boolean accepted;
 
   ResponsesAreSolicited(ViolationReporter reporter) {
@@ -66,7 +66,7 @@ final class ResponsesAreSolicited implements Invariant {
     }
   }
 
-  /** Whether only an element of a response is rejected, and not the response. */
+  /** Returns whether a rejection applies to a single element rather than to the whole response. */
   private static boolean concernsOneElement(Rejection reason) {
     return reason == Rejection.STALE_ALIVE
         || reason == Rejection.KNOWN_BLOCK

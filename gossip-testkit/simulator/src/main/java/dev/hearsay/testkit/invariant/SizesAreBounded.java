@@ -8,9 +8,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Every queue and table of a node stays within its bound. Checked every {@value #INTERVAL} steps of
- * a node, which is enough for what grows without bound. While inputs wait, the check waits too:
- * their handling may remove what is overdue.
+ * Checks that every queue and table in a node stays within its limit. The check runs every {@value
+ * #INTERVAL} steps of a node, which is enough to catch unbounded growth. It is postponed while
+ * inputs are queued, because handling them may remove overdue entries.
  */
 final class SizesAreBounded implements Invariant {
 
@@ -38,7 +38,7 @@ final class SizesAreBounded implements Invariant {
     }
   }
 
-  /** Checks a running node now. */
+  /** Checks a running node immediately. */
   void check(SimulatedNode node) {
     node.fills().forEach(fill -> check(node.name(), fill));
   }

@@ -9,31 +9,31 @@ import java.util.List;
  * A violation of an invariant.
  *
  * @param rule the name of the invariant
- * @param detail what happened, in one line
- * @param at when, since the beginning of the simulation
- * @param run the run in which it happened
- * @param events the last events of the nodes involved, oldest first; none if the run violated the
- *     same invariant before
+ * @param detail a one-line description of what happened
+ * @param at the time of the violation, relative to the start of the simulation
+ * @param run the run in which the violation occurred
+ * @param events the most recent events of the nodes involved, oldest first; empty if the run has
+ *     violated the same invariant before
  */
 public record Violation(String rule, String detail, Duration at, Run run, List<String> events) {
 
   /**
    * A run of a scenario.
    *
-   * @param seed its seed
-   * @param schedule its faults, by time since the beginning of the simulation
-   * @param command the command that reproduces it
+   * @param seed the run's seed
+   * @param schedule the run's faults, with times relative to the start of the simulation
+   * @param command the command that reproduces the run
    */
   public record Run(long seed, FaultSchedule schedule, String command) {}
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the event list. */
   public Violation {
     events = List.copyOf(events);
   }
 
   /**
-   * The violation in full: seed, faults, events and how to reproduce it. Without events, it is one
-   * line.
+   * Returns a full report with the seed, the faults, the events and how to reproduce the run. If
+   * there are no events, the report is a single line.
    */
   @Override
   public String toString() {

@@ -11,8 +11,8 @@ public interface ViolationReporter {
   /**
    * Reports a violation.
    *
-   * @param invariant what was violated
-   * @param detail what happened, in one line
+   * @param invariant the violated invariant
+   * @param detail a one-line description of what happened
    * @param nodes the names of the nodes involved
    */
   void report(Invariant invariant, String detail, String... nodes);

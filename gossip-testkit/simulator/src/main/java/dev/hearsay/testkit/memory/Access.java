@@ -3,13 +3,13 @@ package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.InternalApi;
 
-/** What happens to dials, ends of links and pings in one direction between two nodes. */
+/** The fate of dials, link closures and pings in one direction between two nodes. */
 @InternalApi
 public enum Access {
-  /** They arrive. */
+  /** Dials, link closures and pings arrive normally. */
   OPEN,
-  /** Dials and pings fail at once, as without a route. */
+  /** Dials and pings fail immediately, as if there were no route to the host. */
   REFUSED,
-  /** They are lost without a report. */
+  /** Dials, link closures and pings are silently dropped. */
   SILENT
 }

@@ -10,15 +10,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The TLS certificate of each node, of which only the hash exists, and the faults of their TLS.
- * Used under the network's lock.
+ * The TLS certificate of each node, represented only by its hash, and the nodes' TLS faults.
+ * Guarded by the network's lock.
  */
 final class Certificates {
 
   private final Map<String, Integer> swaps = new TreeMap<>();
   private final Map<String, List<Lapse>> lapses = new TreeMap<>();
 
-  /** A TLS fault of one node. Compared by identity, since equal ones end separately. */
+  /**
+   * A TLS fault on one node. Instances are compared by identity, because equal faults end
+   * independently.
+   */
   private static final class Lapse {
     private final TlsLapse kind;
     private final Runnable acted;
@@ -29,7 +32,7 @@ final class Certificates {
     }
   }
 
-  /** The hash of the first certificate of a node. */
+  /** Returns the hash of a node's initial certificate. */
   static Bytes hashOf(String name) {
     return Bytes.wrap(Sha256.digest().digest(name.getBytes(StandardCharsets.UTF_8)));
   }
@@ -52,7 +55,7 @@ final class Certificates {
     return !ofNode.isEmpty() && ofNode.getLast().kind == kind;
   }
 
-  /** Reports the effect of a fault, if the node has it. */
+  /** Reports that a fault had an effect, if the node currently has that fault. */
   private void act(String name, TlsLapse kind) {
     if (has(name, kind)) {
       lapses.getOrDefault(name, List.of()).getLast().acted.run();
@@ -63,7 +66,7 @@ final class Certificates {
     return !has(name, TlsLapse.NO_TLS);
   }
 
-  /** Whether client and server both use TLS, or neither. */
+  /** Returns whether the client and the server agree on whether to use TLS. */
   boolean shakeHands(String client, String server) {
     boolean same = speaksTls(client) == speaksTls(server);
     if (!same) {
@@ -73,7 +76,10 @@ final class Certificates {
     return same;
   }
 
-  /** The hash of the certificate that a node presents where it dials; empty for none. */
+  /**
+   * Returns the hash of the certificate that a node presents when it dials, or empty if it presents
+   * none.
+   */
   Bytes shownByClient(String name) {
     if (has(name, TlsLapse.NO_CERTIFICATE)) {
       act(name, TlsLapse.NO_CERTIFICATE);
@@ -82,7 +88,10 @@ final class Certificates {
     return shownByServer(name);
   }
 
-  /** The hash of the certificate that a node presents where it is dialled; empty without TLS. */
+  /**
+   * Returns the hash of the certificate that a node presents when it is dialed, or empty if it does
+   * not use TLS.
+   */
   Bytes shownByServer(String name) {
     if (!speaksTls(name)) {
       return Bytes.EMPTY;

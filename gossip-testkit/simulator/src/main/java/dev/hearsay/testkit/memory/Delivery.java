@@ -5,32 +5,33 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Decides when what one node does takes effect at another.
+ * Decides when one node's actions take effect at another node.
  *
- * <p>Each action must run exactly once, on any thread, and never inside another action. It may run
- * at any time and in any order: each link keeps its order by itself. Called by one thread at a
- * time.
+ * <p>Each action must run exactly once, and never inside another action. It may run on any thread,
+ * at any time and in any order, because each link restores its own ordering. Implementations are
+ * called by one thread at a time.
  */
 @FunctionalInterface
 public interface Delivery {
 
-  /** The {@link #moment()} of a network without a clock. */
+  /** The {@link #moment()} of a network that has no clock. */
   long ON_ITS_OWN = -1;
 
   /** Runs {@code action} when {@code transit} arrives. */
   void deliver(Transit transit, Runnable action);
 
   /**
-   * The present time in nanoseconds, or {@link #ON_ITS_OWN}. What is written to a link several
-   * times at one moment travels together, in one action.
+   * Returns the current time in nanoseconds, or {@link #ON_ITS_OWN}. Writes to a link at the same
+   * instant travel together in one action.
    */
   default long moment() {
     return ON_ITS_OWN;
   }
 
   /**
-   * No latency: when a call returns, all its effects have happened, on the caller's thread. An
-   * action caused by another one runs after it, not within it.
+   * Returns a delivery with no latency. By the time a call returns, all of its effects have
+   * happened on the caller's thread. An action caused by another action runs after it, not inside
+   * it.
    */
   static Delivery immediate() {
     return new Immediate();

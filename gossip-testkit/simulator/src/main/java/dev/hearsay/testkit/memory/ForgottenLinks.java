@@ -4,7 +4,7 @@ package dev.hearsay.testkit.memory;
 import dev.hearsay.domain.InternalApi;
 import java.util.List;
 
-/** Half-open links between two nodes: see {@link MemoryNetwork#forgetLinks}. */
+/** The half-open links between two nodes. See {@link MemoryNetwork#forgetLinks}. */
 @InternalApi
 public final class ForgottenLinks {
 
@@ -16,12 +16,15 @@ public final class ForgottenLinks {
     this.sides = sides;
   }
 
-  /** How many links there are. */
+  /** Returns the number of links. */
   public int count() {
     return sides.size();
   }
 
-  /** From now on a message on such a link is answered by a reset. A second call has no effect. */
+  /**
+   * Makes these links respond to the next message with a reset. Calling this method again has no
+   * effect.
+   */
   public void heal() {
     network.exclusively(() -> sides.forEach(MemoryLinkEnd::unmute));
   }

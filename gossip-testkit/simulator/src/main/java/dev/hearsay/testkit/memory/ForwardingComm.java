@@ -8,18 +8,21 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.port.Comm;
 import dev.hearsay.domain.port.CommListener;
 
-/** A transport that forwards every call to another one; a subclass overrides what it changes. */
+/**
+ * A transport that forwards every call to another transport. Subclasses override the methods they
+ * want to change.
+ */
 @InternalApi
 public class ForwardingComm implements Comm {
 
   private final Comm comm;
 
-  /** Forwards to {@code comm}. */
+  /** Creates a transport that forwards to {@code comm}. */
   public ForwardingComm(Comm comm) {
     this.comm = comm;
   }
 
-  /** The transport that receives all calls. */
+  /** Returns the delegate transport. */
   protected final Comm comm() {
     return comm;
   }

@@ -9,11 +9,14 @@ import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
 
-/** Forwards every report to another listener; an implementation overrides what it changes. */
+/**
+ * A listener that forwards every callback to another listener. Implementations override the methods
+ * they want to change.
+ */
 @InternalApi
 public interface ForwardingListener extends CommListener {
 
-  /** The listener that receives all reports. */
+  /** Returns the delegate listener. */
   CommListener target();
 
   @Override

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A condition in force on one direction between two nodes, from {@link MemoryNetwork#impose} until
- * {@link #lift()}.
+ * A condition that is in effect on one direction between two nodes, from {@link
+ * MemoryNetwork#impose} until {@link #lift()}.
  */
 public final class Imposed {
 
@@ -21,8 +21,8 @@ public final class Imposed {
   }
 
   /**
-   * Ends this condition, but not others that are equal to it. What is on its way stays as the
-   * condition left it. A second call has no effect.
+   * Lifts this condition, but not other conditions that are equal to it. Envelopes already in
+   * flight keep any changes that the condition made. Calling this method again has no effect.
    */
   public void lift() {
     direction.lift(this);

@@ -3,16 +3,16 @@ package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.InternalApi;
 
-/** What happens to a link when something is written to it. */
+/** The effect of a write on its link. */
 @InternalApi
 public enum LinkBreak {
-  /** It stays up. */
+  /** The link stays up. */
   NONE,
   /**
-   * The writer reports at once that the link failed. What it wrote still arrives; then the other
-   * side reports the same.
+   * The writer immediately reports that the link failed. The written data still arrives, and then
+   * the other side reports the failure too.
    */
   WRITER,
-  /** Both sides report that the link failed, and what was on its way is lost. */
+  /** Both sides report that the link failed, and data in flight is lost. */
   BOTH
 }

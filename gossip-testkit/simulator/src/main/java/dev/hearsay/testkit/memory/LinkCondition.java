@@ -5,37 +5,38 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A fault of all links in one direction between two nodes.
+ * A fault that affects all links in one direction between two nodes.
  *
- * <p>Conditions are imposed by {@link MemoryNetwork#impose}. Several on one direction are applied
- * in the order in which they were imposed: each receives what the one before let through. An
- * instance belongs to one direction and may have state, such as a random stream. It is called under
- * the network's lock, in the order of writing.
+ * <p>Use {@link MemoryNetwork#impose} to apply a condition. Multiple conditions on the same
+ * direction are applied in the order in which they were imposed, each receiving the output of the
+ * previous one. An instance belongs to one direction and may have state, such as a random stream.
+ * It is called under the network's lock, in the order in which envelopes are written.
  */
 public interface LinkCondition {
 
   /**
-   * The copies of an envelope that are passed on; none if it is lost. Handshakes are envelopes like
-   * others. The sender does not notice: its window reopens as if the original had been read.
+   * Returns the copies of an envelope to forward, or an empty list to drop it. Handshakes are
+   * treated like any other envelope. The sender does not notice: its window reopens as if the
+   * original had been read.
    */
   default List<Passage> pass(Passage passage) {
     return List.of(passage);
   }
 
   /**
-   * What happens to the link to which an envelope is written. Called once for each envelope, before
+   * Returns whether and how writing an envelope breaks its link. Called once per envelope, before
    * {@link #pass}.
    */
   default LinkBreak breaks() {
     return LinkBreak.NONE;
   }
 
-  /** The delay of what is no envelope: dials and their answers, ends of links, pings. */
+  /** Returns the delay for control signals: dials and their responses, link closures and pings. */
   default Duration signalDelay() {
     return Duration.ZERO;
   }
 
-  /** What happens to what is no envelope. */
+  /** Returns what happens to control signals, meaning everything other than envelopes. */
   default Access access() {
     return Access.OPEN;
   }

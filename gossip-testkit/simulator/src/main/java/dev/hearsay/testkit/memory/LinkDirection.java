@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One direction between two nodes, for all their links and restarts: the conditions in force, and
- * what was written. Owned by {@link LinkDirections}; used under the network's lock only.
+ * One direction between two nodes, shared by all their links and preserved across restarts. It
+ * holds the active conditions and the traffic counters. Owned by {@link LinkDirections} and guarded
+ * by the network's lock.
  */
 final class LinkDirection {
 
@@ -29,7 +30,7 @@ final class LinkDirection {
     this.listener = network.listener().between(from, to);
   }
 
-  /** The network has another listener. */
+  /** Switches to the network's new listener. */
   void updateListener() {
     listener = network.listener().between(from, to);
   }
@@ -44,7 +45,7 @@ final class LinkDirection {
     network.exclusively(() -> conditions.remove(imposed));
   }
 
-  /** Counts and reports an envelope that is written, whatever becomes of it. */
+  /** Counts and reports a written envelope, whether or not it is delivered. */
   void countWritten(Envelope envelope) {
     messages++;
     bytes += WireSize.of(envelope);
@@ -55,7 +56,7 @@ final class LinkDirection {
     return new Traffic(from, to, messages, bytes);
   }
 
-  /** The worst that any condition does to the link to which something is written. */
+  /** Returns the most severe effect that any condition has on the link being written to. */
   LinkBreak linkBreak() {
     LinkBreak worst = LinkBreak.NONE;
     for (Imposed imposed : conditions) {
@@ -65,7 +66,7 @@ final class LinkDirection {
     return worst;
   }
 
-  /** The copies of an envelope that are left after all conditions. */
+  /** Returns the copies of an envelope that remain after applying all conditions. */
   List<Passage> pass(Envelope envelope) {
     List<Passage> copies = List.of(Passage.of(envelope));
     for (Imposed imposed : conditions) {
@@ -74,12 +75,12 @@ final class LinkDirection {
     return copies;
   }
 
-  /** What all conditions together add to the latency of a signal. */
+  /** Returns the total latency that the conditions add to a control signal. */
   Duration signalDelay() {
     return conditions.stream().map(Imposed::signalDelay).reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** The worst access of any condition. */
+  /** Returns the most restrictive access among the conditions. */
   Access access() {
     return conditions.stream()
         .map(Imposed::access)

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * All directions between nodes that had a link or a condition, and which nodes are separated. Used
- * under the network's lock only.
+ * Tracks every direction between nodes that has had a link or a condition, and which nodes are
+ * partitioned from each other. Guarded by the network's lock.
  */
 final class LinkDirections {
 
@@ -29,7 +29,7 @@ final class LinkDirections {
   private final MemoryNetwork network;
   private final Map<String, Map<String, LinkDirection>> byNames = new TreeMap<>();
 
-  /** Imposes the conditions that hold everywhere on a new direction. */
+  /** The actions that impose the network-wide conditions on a new direction. */
   private final List<Consumer<LinkDirection>> everywhere = new ArrayList<>();
 
   private final Map<String, Deque<List<Imposed>>> separations = new TreeMap<>();
@@ -38,7 +38,7 @@ final class LinkDirections {
     this.network = network;
   }
 
-  /** The direction from one node to another. */
+  /** Returns the direction from one node to another, creating it if necessary. */
   LinkDirection get(String from, String to) {
     return byNames
         .computeIfAbsent(from, ignored -> new TreeMap<>())
@@ -55,7 +55,7 @@ final class LinkDirections {
     return byNames.values().stream().flatMap(byTarget -> byTarget.values().stream()).toList();
   }
 
-  /** The network has another listener. */
+  /** Switches all directions to the network's new listener. */
   void updateListener() {
     all().forEach(LinkDirection::updateListener);
   }
@@ -67,17 +67,19 @@ final class LinkDirections {
     all().forEach(imposing);
   }
 
-  /** Whether a dial, a ping or the end of a link gets from one node to another. */
+  /** Returns whether a dial, ping or link closure gets from one node to another. */
   Access access(String from, String to) {
     return find(from, to).map(LinkDirection::access).orElse(Access.OPEN);
   }
 
-  /** What conditions add to the latency of what is no envelope. */
+  /** Returns the latency that conditions add to control signals. */
   Duration signalDelay(String from, String to) {
     return find(from, to).map(LinkDirection::signalDelay).orElse(Duration.ZERO);
   }
 
-  /** Does not create an unused direction, unless conditions hold everywhere. */
+  /**
+   * Looks up a direction. An unused direction is created only if there are network-wide conditions.
+   */
   private Optional<LinkDirection> find(String from, String to) {
     if (!everywhere.isEmpty()) {
       return Optional.of(get(from, to));

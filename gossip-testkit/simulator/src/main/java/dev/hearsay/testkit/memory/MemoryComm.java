@@ -15,12 +15,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's transport in a {@link MemoryNetwork}. Envelopes are passed by reference, neither
- * encoded nor copied.
+ * One node's transport in a {@link MemoryNetwork}. Envelopes are passed by reference, without
+ * encoding or copying.
  *
- * <p>When a link holds as many unread bytes as the network's window, {@link #write} asks to wait;
- * it does not stop a writer that ignores this. The listener is called under the network's lock,
- * never from within another report.
+ * <p>When a link's unread bytes reach the network's window size, {@link #write} tells the caller to
+ * wait, but does not stop a caller that keeps writing. The listener is called under the network's
+ * lock, and never from within another callback.
  */
 public final class MemoryComm implements Comm {
 
@@ -38,12 +38,12 @@ public final class MemoryComm implements Comm {
     this.endpoints = endpoints;
   }
 
-  /** The node's name, as {@link Transit} shows it. */
+  /** Returns the node's name, as it appears in a {@link Transit}. */
   public String name() {
     return name;
   }
 
-  /** Where this node can be dialled. */
+  /** Returns the endpoints at which this node can be dialed. */
   public List<Endpoint> endpoints() {
     return endpoints;
   }
@@ -100,7 +100,7 @@ public final class MemoryComm implements Comm {
     withLink(link, side -> side.end(LinkEnd.FAILED, reason));
   }
 
-  /** Does nothing for a link that is down already. */
+  /** Applies an action to a link, unless the link is already down. */
   private void withLink(LinkId link, Consumer<MemoryLinkEnd> action) {
     network.exclusively(() -> {
       MemoryLinkEnd side = links.get(link);
@@ -131,7 +131,7 @@ public final class MemoryComm implements Comm {
     });
   }
 
-  /** The links to which something can be written now. */
+  /** Returns the links that are currently up. */
   public List<LinkId> openLinks() {
     return network.exclusively(
         () -> links.values().stream().filter(MemoryLinkEnd::isUp).map(MemoryLinkEnd::id).toList());
@@ -147,7 +147,7 @@ public final class MemoryComm implements Comm {
     return listener != null && !closed;
   }
 
-  /** This node's side of a link that another node opens. */
+  /** Creates this node's side of a link that another node is opening. */
   MemoryLinkEnd accept() {
     inboundLinks++;
     MemoryLinkEnd side =
@@ -163,7 +163,7 @@ public final class MemoryComm implements Comm {
     }
   }
 
-  /** Runs {@code action} soon, outside of the call or report that is being made. */
+  /** Schedules {@code action} to run soon, outside the current call or callback. */
   void later(Runnable action) {
     after(Duration.ZERO, action);
   }
@@ -177,12 +177,14 @@ public final class MemoryComm implements Comm {
     links.remove(link);
   }
 
-  /** The names of all nodes on the other sides of links that are up. */
+  /** Returns the names of the nodes at the other end of all links that are up. */
   List<String> farNames() {
     return links.values().stream().flatMap(side -> side.farName().stream()).toList();
   }
 
-  /** The sides of all links with the node called {@code other}, ordered by link. */
+  /**
+   * Returns this node's side of every link to the node called {@code other}, ordered by link ID.
+   */
   List<MemoryLinkEnd> sidesTo(String other) {
     return links.values().stream()
         .filter(side -> side.farName().filter(other::equals).isPresent())

@@ -14,16 +14,18 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's end of a link. Owned by its {@link MemoryComm}; used under the network's lock only.
+ * One node's end of a link. Owned by its {@link MemoryComm} and guarded by the network's lock.
  *
- * <p>States: dialling (outbound links only), up, down. What the other side sends is in {@code
- * inTransit} until the {@link Delivery} runs it, then a message is in {@code unread} until the node
- * requests it. If the writer's {@link Uplink} is limited, a message first waits in the writer's
- * {@code flow}.
+ * <p>A link end is dialing (outbound links only), up or down. Data from the other side stays in
+ * {@code inTransit} until the {@link Delivery} delivers it. A message then stays in {@code unread}
+ * until the node requests it. If the writer's {@link Uplink} is limited, a message first waits in
+ * the writer's {@code flow}.
  */
 final class MemoryLinkEnd {
 
-  /** What a message counts for beside its own bytes, so that empty ones fill a window too. */
+  /**
+   * The bytes charged per message on top of its size, so that empty messages also fill the window.
+   */
   private static final int OVERHEAD = 16;
 
   private static final String RESET = "connection reset";
@@ -34,7 +36,7 @@ final class MemoryLinkEnd {
     DOWN
   }
 
-  /** What one side of a link sends to the other. */
+  /** Something that one side of a link sends to the other. */
   private sealed interface Signal {
 
     /** The dial was accepted. */
@@ -43,21 +45,21 @@ final class MemoryLinkEnd {
     /**
      * An envelope.
      *
-     * @param cost what reading it gives back to the writer's window
+     * @param cost the number of bytes that reading the envelope frees in the writer's window
      */
     record Message(Envelope envelope, long cost) implements Signal {}
 
-    /** Stands for an envelope that was lost, so that the writer's window does not shrink. */
+    /** A placeholder for a lost envelope, which keeps the writer's window from shrinking. */
     record Lost(long cost) implements Signal {}
 
     /** The writer may write more. */
     record Writable() implements Signal {}
 
-    /** The link ended. */
+    /** The link was closed. */
     record Ended(LinkEnd cause, String detail) implements Signal {}
   }
 
-  /** A signal on its way to this side. */
+  /** A signal in flight to this side. */
   private static final class InTransit {
     private final Signal signal;
     private boolean arrived;
@@ -71,43 +73,52 @@ final class MemoryLinkEnd {
   private final LinkId id;
   private final int windowBytes;
 
-  /** In the order of sending, which is the order of handling, as on a TCP connection. */
+  /**
+   * The signals in flight. They are handled in the order in which they were sent, as on a TCP
+   * connection.
+   */
   private final Queue<InTransit> inTransit = new ArrayDeque<>();
 
-  /** When the last of them was sent: see {@link Delivery#moment()}. */
+  /** When the last signal in flight was sent. See {@link Delivery#moment()}. */
   private long lastSent = Delivery.ON_ITS_OWN;
 
   private final Deque<Signal.Message> unread = new ArrayDeque<>();
 
-  /** The other side and the direction towards it; null until the dial reaches a node. */
+  /** The other side and the direction toward it. Both are null until the dial reaches a node. */
   private @Nullable MemoryLinkEnd far;
 
   private @Nullable LinkDirection direction;
   private State state = State.DIALLING;
 
-  /** What this side has written and not sent yet; null unless the node's uplink is limited. */
+  /**
+   * The data that this side has written but not yet sent. Null unless the node's uplink is limited.
+   */
   private Uplink.@Nullable Flow flow;
 
-  /** How many messages the node has requested and not received yet. */
+  /** The number of messages that the node has requested but not yet received. */
   private long requested;
 
-  /** What this side has read, and what it has written to the other side, in bytes that count. */
+  /** The bytes that this side has read and written, as counted for flow control. */
   private long readBytes;
 
   private long writtenBytes;
 
-  /** Whether the node was asked to wait before it writes more. */
+  /** Whether the node has been told to wait before writing more. */
   private boolean stalled;
 
-  /** The other side has finished writing: the link ends when all is read. */
+  /**
+   * Whether the other side has finished writing. If so, the link closes once everything has been
+   * read.
+   */
   private boolean completing;
 
   /**
-   * The other side does not know that this one is down; its next message is answered by a reset.
+   * Whether this side is down without the other side knowing. If so, the next incoming message
+   * triggers a reset.
    */
   private boolean halfOpen;
 
-  /** Nothing is answered, not even by a reset. */
+  /** Whether this side sends no response at all, not even a reset. */
   private boolean mute;
 
   MemoryLinkEnd(MemoryComm owner, LinkId id, int windowBytes) {
@@ -120,7 +131,7 @@ final class MemoryLinkEnd {
     return id;
   }
 
-  /** The name of the node on the other side; empty until the dial reaches it. */
+  /** Returns the name of the node on the other side, or empty until the dial reaches it. */
   Optional<String> farName() {
     return Optional.ofNullable(far).map(MemoryLinkEnd::ownerName);
   }
@@ -140,8 +151,8 @@ final class MemoryLinkEnd {
   // ---- opening
 
   /**
-   * Connects a dialling side with the side of the node that it reached. The acceptor is up at once,
-   * the dialler when it receives the answer.
+   * Connects a dialing side to the accepting side. The accepting side is up immediately, and the
+   * dialing side is up when it receives the response.
    */
   static void connect(
       MemoryLinkEnd dialler, LinkInfo diallerInfo, MemoryLinkEnd acceptor, LinkInfo acceptorInfo) {
@@ -156,12 +167,12 @@ final class MemoryLinkEnd {
     direction = owner.network().direction(ownerName(), other.ownerName());
   }
 
-  /** The dial fails; {@code from} is the name of the node that refuses it. */
+  /** Fails the dial. {@code from} is the name of the node that refuses it. */
   void refuseDial(String from, String detail) {
     receive(new Signal.Ended(LinkEnd.DIAL_FAILED, detail), from, Duration.ZERO);
   }
 
-  /** The dial, or the answer to it, was lost: it fails after the transport's timeout. */
+  /** Fails the dial after the transport's timeout, because the dial or its response was lost. */
   void timeOutDial() {
     owner.after(
         MemoryNetwork.DIAL_TIMEOUT,
@@ -178,7 +189,7 @@ final class MemoryLinkEnd {
     owner.report(listener -> listener.linkUp(id, info));
   }
 
-  // ---- calls of the node
+  // ---- calls from the node
 
   void request(int messages) {
     requested += messages;
@@ -187,7 +198,7 @@ final class MemoryLinkEnd {
     }
   }
 
-  /** Returns whether more can be written at once. */
+  /** Writes an envelope and returns whether more can be written immediately. */
   boolean write(Envelope envelope) {
     MemoryLinkEnd to = far;
     LinkDirection way = direction;
@@ -232,7 +243,10 @@ final class MemoryLinkEnd {
     return writtenBytes - reader.readBytes >= windowBytes;
   }
 
-  /** Ends the link from here; the other side reads what was sent, then learns the cause. */
+  /**
+   * Closes the link from this side. The other side reads what was already sent and then learns the
+   * cause.
+   */
   void end(LinkEnd cause, String detail) {
     if (state != State.DOWN) {
       abandon(cause, detail);
@@ -241,8 +255,8 @@ final class MemoryLinkEnd {
   }
 
   /**
-   * Ends the link from here without a report to this node. Only a completed link still sends what
-   * is waiting for the uplink.
+   * Closes the link from this side without notifying this node. Data that is waiting for the uplink
+   * is sent only if the link completed normally.
    */
   void abandon(LinkEnd cause, String detail) {
     if (cause != LinkEnd.COMPLETED) {
@@ -263,7 +277,7 @@ final class MemoryLinkEnd {
 
   // ---- faults
 
-  /** The link breaks: both sides report it. */
+  /** Breaks the link. Both sides report the failure. */
   void breakOff(String detail) {
     discardUnsent();
     if (state == State.DOWN) {
@@ -278,8 +292,8 @@ final class MemoryLinkEnd {
   }
 
   /**
-   * This side loses the link and reports it. The other side takes it for up: what it writes is
-   * lost, and is not answered before {@link #unmute()}.
+   * Drops the link on this side and reports the failure. The other side still believes that the
+   * link is up. Anything it writes is lost and gets no response until {@link #unmute()} is called.
    */
   void loseSilently(String detail) {
     shut();
@@ -288,14 +302,17 @@ final class MemoryLinkEnd {
     reportLater(LinkEnd.FAILED, detail);
   }
 
-  /** From now on the next message after {@link #loseSilently} is answered by a reset. */
+  /**
+   * Makes a link that was dropped by {@link #loseSilently} respond to the next message with a
+   * reset.
+   */
   void unmute() {
     mute = false;
   }
 
-  // ---- what comes from the other side
+  // ---- signals from the other side
 
-  /** Sends something other than an envelope, unless a condition suppresses it. */
+  /** Sends a control signal, unless a condition suppresses it. */
   private void signal(Signal signal) {
     MemoryLinkEnd to = far;
     LinkDirection way = direction;
@@ -311,7 +328,10 @@ final class MemoryLinkEnd {
     }
   }
 
-  /** Receives the copies of one envelope. The first one, or its loss, returns its cost. */
+  /**
+   * Receives the copies of one envelope. Only the first copy, or the loss marker, frees space in
+   * the writer's window.
+   */
   private void receive(List<Passage> copies, long cost, String from) {
     if (copies.isEmpty()) {
       receive(new Signal.Lost(cost), from, Duration.ZERO);
@@ -329,8 +349,8 @@ final class MemoryLinkEnd {
   }
 
   /**
-   * Receives something that is handled after everything that was sent before it. It needs no
-   * delivery of its own if something was sent at the same moment.
+   * Receives a signal that is handled after everything sent before it. It shares the previous
+   * signal's delivery if both were sent at the same instant.
    */
   private void receive(Signal signal, String from, Duration delay) {
     InTransit item = new InTransit(signal);
@@ -436,7 +456,10 @@ final class MemoryLinkEnd {
     }
   }
 
-  /** The reader made room. No condition holds this up: a transport repeats it until it arrives. */
+  /**
+   * Handles the reader freeing window space. Conditions never block this update, because a real
+   * transport retransmits it until it arrives.
+   */
   private void readByPeer(MemoryLinkEnd reader) {
     if (stalled && !isWindowFull(reader)) {
       stalled = false;

@@ -18,24 +18,24 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A network between nodes of one process, which can be given faults.
+ * An in-memory network between nodes in one process, with support for fault injection.
  *
- * <p>Deterministic: with one thread and the same {@link Delivery} the same calls have the same
- * effects. Also safe for nodes with threads of their own: one lock guards all state, and listeners
- * are called under it.
+ * <p>The network is deterministic: on a single thread and with the same {@link Delivery}, the same
+ * calls have the same effects. It is also safe for nodes that run on their own threads. One lock
+ * guards all state, and listeners are called while it is held.
  *
- * <p>Every node presents a TLS certificate in name only: see {@link #tlsHash}, {@link
- * #swapCertificate} and {@link #lapse}.
+ * <p>TLS certificates are only simulated. See {@link #tlsHash}, {@link #swapCertificate} and {@link
+ * #lapse}.
  */
 public final class MemoryNetwork {
 
-  /** Unread bytes that a link holds before its writer is asked to wait. */
+  /** The default number of unread bytes that a link holds before its writer is told to wait. */
   public static final int DEFAULT_WINDOW_BYTES = 64 * 1024;
 
-  /** The largest message that a node accepts by default: as much as Fabric's. */
+  /** The default maximum message size, which is the same as in Fabric. */
   public static final int DEFAULT_LARGEST_MESSAGE = 100 * 1024 * 1024;
 
-  /** How long a dial or ping waits for an answer that never comes. */
+  /** How long a dial or ping waits for a response before it times out. */
   static final Duration DIAL_TIMEOUT = Duration.ofSeconds(3);
 
   private static final String TIMED_OUT = "timed out";
@@ -53,16 +53,16 @@ public final class MemoryNetwork {
   private volatile int largestMessage = DEFAULT_LARGEST_MESSAGE;
   private WireListener listener = (from, to) -> envelope -> {};
 
-  /** A network with the default window. */
+  /** Creates a network with the default window size. */
   public MemoryNetwork(Delivery delivery) {
     this(delivery, DEFAULT_WINDOW_BYTES);
   }
 
   /**
-   * A network whose links hold {@code windowBytes} unread bytes (each message counts 16 more)
-   * before the writer is asked to wait.
+   * Creates a network whose links hold {@code windowBytes} unread bytes before the writer is told
+   * to wait. Each message counts as 16 bytes more than its size.
    *
-   * @throws IllegalArgumentException if the window is not positive
+   * @throws IllegalArgumentException if the window size is not positive
    */
   public MemoryNetwork(Delivery delivery, int windowBytes) {
     if (windowBytes < 1) {
@@ -74,8 +74,8 @@ public final class MemoryNetwork {
   }
 
   /**
-   * The transport of a node called {@code name}, which serves at {@code endpoints} once it is
-   * started. A node that was closed joins again, and may use the same name.
+   * Creates the transport for a node called {@code name}, which listens on {@code endpoints} once
+   * it is started. A node whose transport was closed must join again, and may reuse its name.
    */
   public MemoryComm join(String name, Endpoint... endpoints) {
     return new MemoryComm(this, name, List.of(endpoints));
@@ -83,23 +83,23 @@ public final class MemoryNetwork {
 
   // ---- TLS certificates
 
-  /** The hash of the first TLS certificate of the node called {@code name}. */
+  /** Returns the hash of the initial TLS certificate of the node called {@code name}. */
   public static Bytes tlsHash(String name) {
     return Certificates.hashOf(name);
   }
 
-  /** Gives a node a new TLS certificate for future links; open links stay. */
+  /** Gives a node a new TLS certificate for future links. Open links are not affected. */
   public void swapCertificate(String name) {
     exclusively(() -> certificates.swap(name));
   }
 
   /**
-   * Gives a node a TLS fault for future links; open links stay. Of several faults of one node the
-   * last one is in force.
+   * Injects a TLS fault into a node's future links. Open links are not affected. If a node has
+   * several faults, the most recent one is in effect.
    *
-   * @param acted called each time a dial fails, or a link comes up without a certificate, because
-   *     of it
-   * @return ends this fault
+   * @param acted called each time the fault makes a dial fail or a link come up without a
+   *     certificate
+   * @return an action that ends this fault
    */
   public Runnable lapse(String name, TlsLapse lapse, Runnable acted) {
     return exclusively(() -> {
@@ -108,13 +108,13 @@ public final class MemoryNetwork {
     });
   }
 
-  // ---- limits and faults of links
+  // ---- link limits and faults
 
   /**
-   * Sets the largest message that nodes accept from now on: a larger one ends its link at the
-   * receiver as {@code OVERSIZED}.
+   * Sets the maximum message size that nodes accept from now on. A larger message makes the
+   * receiver close the link with {@code OVERSIZED}.
    *
-   * @throws IllegalArgumentException if that is less than 1 byte
+   * @throws IllegalArgumentException if the size is less than 1 byte
    */
   public void limitMessages(int bytes) {
     if (bytes < 1) {
@@ -124,15 +124,15 @@ public final class MemoryNetwork {
     largestMessage = bytes;
   }
 
-  /** The largest message that a node accepts, in bytes without framing. */
+  /** Returns the maximum message size that a node accepts, in bytes and excluding framing. */
   public int largestMessage() {
     return largestMessage;
   }
 
   /**
-   * Limits what a node sends on all of its links together, from now on and across restarts. Links
-   * with something to send share the rate equally. Envelopes count with their {@link WireSize}, and
-   * conditions apply to an envelope when its last byte has been sent.
+   * Limits a node's total outgoing bandwidth, from now on and across restarts. Links that have data
+   * to send share the bandwidth equally. Each envelope counts as its {@link WireSize}, and
+   * conditions are applied to it once its last byte has been sent.
    *
    * @throws IllegalArgumentException if the rate is not positive
    * @throws IllegalStateException if the network's {@link Delivery} has no clock
@@ -150,41 +150,41 @@ public final class MemoryNetwork {
   }
 
   /**
-   * Imposes a condition on everything that goes from one node to another, until it is lifted. The
-   * nodes need not exist yet; the condition stays in force when they restart.
+   * Imposes a condition on all traffic from one node to another until it is lifted. The nodes need
+   * not exist yet, and the condition stays in effect when they restart.
    *
-   * @param acted called each time the condition has an effect: an envelope is lost, changed, copied
-   *     or delayed, a link breaks, or a dial fails
+   * @param acted called each time the condition has an effect: an envelope is lost, modified,
+   *     duplicated or delayed, a link breaks, or a dial fails
    */
   public Imposed impose(String from, String to, LinkCondition condition, Runnable acted) {
     return exclusively(() -> direction(from, to).impose(condition, acted));
   }
 
   /**
-   * Imposes a condition permanently on every direction between two nodes, also on future ones. It
-   * comes before all that are imposed on single directions later.
+   * Permanently imposes a condition on every direction between nodes, including future ones. It is
+   * applied before any condition that is later imposed on a single direction.
    *
-   * @param conditions makes one for each direction
-   * @param acted called as with {@link #impose}
+   * @param conditions creates a condition for each direction
+   * @param acted called each time the condition has an effect, as for {@link #impose}
    */
   public void imposeEverywhere(Supplier<LinkCondition> conditions, Runnable acted) {
     exclusively(() -> directions.imposeEverywhere(conditions, acted));
   }
 
   /**
-   * Breaks all open links between two nodes; both sides report {@code FAILED}. They may dial again
-   * at once.
+   * Breaks all open links between two nodes. Both sides report {@code FAILED} and may redial
+   * immediately.
    *
-   * @return how many links broke
+   * @return the number of broken links
    */
   public int cut(String one, String other) {
     return exclusively(() -> breakLinks(one, other, "connection reset"));
   }
 
   /**
-   * Makes the links between two nodes half-open: {@code forgetter} loses them, {@code believer}
-   * takes them for up. What it writes is lost, and only after {@link ForgottenLinks#heal()}
-   * answered by a reset.
+   * Makes the links between two nodes half-open: {@code forgetter} loses them, while {@code
+   * believer} still considers them up. Anything that {@code believer} writes is lost, and triggers
+   * a reset only after {@link ForgottenLinks#heal()} is called.
    */
   public ForgottenLinks forgetLinks(String forgetter, String believer) {
     return exclusively(() -> {
@@ -195,10 +195,10 @@ public final class MemoryNetwork {
   }
 
   /**
-   * Separates two nodes: open links break, dials and pings fail until {@link #rejoin}. Nodes that
-   * were separated twice must rejoin twice.
+   * Partitions two nodes from each other. Open links break, and dials and pings fail until {@link
+   * #rejoin} is called. Nodes that were separated twice must be rejoined twice.
    *
-   * @return how many links broke
+   * @return the number of broken links
    */
   public int separate(String one, String other) {
     return exclusively(() -> {
@@ -207,24 +207,29 @@ public final class MemoryNetwork {
     });
   }
 
-  /** Ends one {@link #separate}; nothing is dialled by itself. */
+  /** Undoes one call to {@link #separate}. Links are not redialed automatically. */
   public void rejoin(String one, String other) {
     exclusively(() -> directions.rejoin(one, other));
   }
 
-  /** Ends every separation. */
+  /** Removes all partitions. */
   public void rejoinAll() {
     exclusively(directions::rejoinAll);
   }
 
-  /** Makes dials and pings to {@code endpoint} fail or succeed from now on; open links stay. */
+  /**
+   * Sets whether future dials and pings to {@code endpoint} succeed. Open links are not affected.
+   */
   public void setReachable(Endpoint endpoint, boolean reachable) {
     exclusively(() -> reachable ? unreachable.remove(endpoint) : unreachable.add(endpoint));
   }
 
   // ---- observation
 
-  /** The names of the nodes with which a node has open links; empty if it does not run. */
+  /**
+   * Returns the names of the nodes that a node has open links to, or an empty set if it is not
+   * running.
+   */
   public Set<String> neighbours(String name) {
     return exclusively(() -> {
       Set<String> names = new TreeSet<>();
@@ -236,12 +241,15 @@ public final class MemoryNetwork {
     });
   }
 
-  /** What was written between any two nodes so far, ordered by their names. */
+  /** Returns the traffic written so far between each pair of nodes, ordered by node name. */
   public List<Traffic> traffic() {
     return exclusively(directions::traffic);
   }
 
-  /** Reports everything that is written to open links from now on, before conditions apply. */
+  /**
+   * Sets a listener for everything written to open links from now on, before conditions are
+   * applied.
+   */
   public void listen(WireListener other) {
     exclusively(() -> {
       listener = other;
@@ -249,7 +257,7 @@ public final class MemoryNetwork {
     });
   }
 
-  /** Runs an action under the lock of this network. */
+  /** Runs an action while holding this network's lock. */
   public void exclusively(Runnable action) {
     lock.lock();
     try {
@@ -259,7 +267,7 @@ public final class MemoryNetwork {
     }
   }
 
-  /** Runs an action with a result under the lock of this network. */
+  /** Runs an action while holding this network's lock, and returns its result. */
   public <T> T exclusively(Supplier<T> action) {
     lock.lock();
     try {
@@ -269,7 +277,7 @@ public final class MemoryNetwork {
     }
   }
 
-  // ---- for the transports of nodes
+  // ---- used by the nodes' transports
 
   WireListener listener() {
     return listener;
@@ -349,7 +357,10 @@ public final class MemoryNetwork {
     }
   }
 
-  /** Whether both nodes use TLS, or neither. A server with TLS reports clients without it. */
+  /**
+   * Returns whether the two nodes agree on whether to use TLS. A TLS server reports clients that do
+   * not use it.
+   */
   private boolean shakeHands(String from, MemoryComm target) {
     boolean succeeds = certificates.shakeHands(from, target.name());
     if (!succeeds && certificates.speaksTls(target.name())) {
@@ -371,7 +382,10 @@ public final class MemoryNetwork {
         new LinkInfo(secured, targetHash, diallerHash, from));
   }
 
-  /** Calls {@code answer} with the reason for which the ping failed; empty if it succeeded. */
+  /**
+   * Sends a ping and calls {@code answer} with the reason it failed, or with an empty string if it
+   * succeeded.
+   */
   void ping(MemoryComm from, Endpoint endpoint, Consumer<String> answer) {
     String to = nameAt(endpoint);
     deliver(
@@ -399,7 +413,7 @@ public final class MemoryNetwork {
     return new Transit(from, to, 0, directions.signalDelay(from, to));
   }
 
-  /** Why {@code endpoint} cannot be reached; empty if it can. */
+  /** Returns why {@code endpoint} is unreachable, or an empty string if it is reachable. */
   private String obstacle(String from, Endpoint endpoint) {
     Access access = directions.access(from, nameAt(endpoint));
     if (access == Access.SILENT) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** An orderer of {@link MemoryOrderers}. It works until it is given a fault. */
+/** One of the {@link MemoryOrderers}. It behaves correctly until a fault is injected. */
 public final class MemoryOrderer {
 
   private final MemoryOrderers service;
@@ -27,38 +27,41 @@ public final class MemoryOrderer {
     this.endpoint = endpoint;
   }
 
-  /** Where it can be reached. */
+  /** Returns the orderer's endpoint. */
   public Endpoint endpoint() {
     return endpoint;
   }
 
-  /** The same as a channel's configuration says it. */
+  /** Returns the orderer's address as it appears in a channel configuration. */
   public Orderer address() {
     return new Orderer(endpoint, List.of());
   }
 
-  /** Answers every request with {@code cause} from now on, also those that it serves now. */
+  /** Fails all current and future requests with {@code cause}. */
   public void fail(DeliveryEnd cause) {
     set(() -> fault = cause);
   }
 
-  /** Breaks all connections, and accepts no more. */
+  /** Drops all connections and stops accepting new ones. */
   public void stop() {
     fail(DeliveryEnd.CONNECTION_LOST);
     fail(DeliveryEnd.UNREACHABLE);
   }
 
-  /** Gets no block from now on beyond {@code height}, or withholds them: nobody can tell. */
+  /**
+   * Stops serving blocks beyond {@code height}. Clients cannot tell whether the orderer is behind
+   * or is withholding them.
+   */
   public void stopAt(int height) {
     set(() -> lastHeight = height);
   }
 
-  /** Changes the blocks that it sends from now on. */
+  /** Applies {@code forgery} to every block that the orderer sends from now on. */
   public void forge(UnaryOperator<Bytes> forgery) {
     set(() -> change = forgery);
   }
 
-  /** Ends all faults. */
+  /** Clears all faults. */
   public void recover() {
     set(() -> {
       fault = null;
@@ -74,12 +77,12 @@ public final class MemoryOrderer {
     });
   }
 
-  /** How often it was asked for blocks. */
+  /** Returns the number of delivery requests that the orderer has received. */
   public int requests() {
     return service.exclusively(() -> requests);
   }
 
-  // ---- used under the lock of the service
+  // ---- used under the service's lock
 
   void countRequest() {
     requests++;

@@ -16,21 +16,21 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One node's access to {@link MemoryOrderers}. */
+/** One node's client for {@link MemoryOrderers}. */
 final class MemoryOrdererClient implements OrdererClient {
 
   private final MemoryOrderers service;
   private final Map<Long, Served> deliveries = new LinkedHashMap<>();
   private @Nullable OrdererListener listener;
 
-  /** A delivery that goes on. */
+  /** A delivery in progress. */
   private static final class Served {
     private final long number;
     private final MemoryOrderer orderer;
     private final ChannelId channel;
     private final Content content;
 
-    /** What is on its way, in order. */
+    /** The callbacks in flight, in order. */
     private final Queue<Consumer<OrdererListener>> reports = new ArrayDeque<>();
 
     private long next;
@@ -106,7 +106,7 @@ final class MemoryOrdererClient implements OrdererClient {
     }
   }
 
-  /** Everything of a delivery arrives in order, whatever the latency. */
+  /** Queues a callback, so that a delivery's callbacks arrive in order regardless of latency. */
   private void report(Served served, Consumer<OrdererListener> report) {
     served.reports.add(report);
     service.later(() -> Optional.ofNullable(served.reports.poll()).ifPresent(this::report));

@@ -18,9 +18,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * An ordering service in memory: orderers that have the same blocks, and can be given faults.
+ * An in-memory ordering service whose orderers share the same blocks and support fault injection.
  *
- * <p>Deterministic, and also safe for nodes with threads of their own, as {@link MemoryNetwork} is.
+ * <p>Like {@link MemoryNetwork}, it is deterministic and also safe for nodes that run on their own
+ * threads.
  */
 public final class MemoryOrderers {
 
@@ -31,22 +32,22 @@ public final class MemoryOrderers {
   private final Map<Endpoint, MemoryOrderer> orderers = new LinkedHashMap<>();
   private final List<MemoryOrdererClient> clients = new ArrayList<>();
 
-  /** Without orderers and channels. Who asks for headers gets whole blocks. */
+  /** Creates a service with no orderers or channels. Requests for headers receive whole blocks. */
   public MemoryOrderers(Delivery delivery) {
     this(delivery, UnaryOperator.identity());
   }
 
   /**
-   * Without orderers and channels.
+   * Creates a service with no orderers or channels.
    *
-   * @param headerOf removes the transactions from a block
+   * @param headerOf strips the transactions from a block
    */
   public MemoryOrderers(Delivery delivery, UnaryOperator<Bytes> headerOf) {
     this.delivery = delivery;
     this.headerOf = headerOf;
   }
 
-  /** Starts an orderer, which has all blocks. */
+  /** Starts an orderer that has all blocks. */
   public MemoryOrderer add(String name) {
     return exclusively(() -> {
       MemoryOrderer orderer = new MemoryOrderer(this, Endpoint.of(name, 7050));
@@ -55,12 +56,15 @@ public final class MemoryOrderers {
     });
   }
 
-  /** The orderers, as the configuration of a channel names them. They trust each other. */
+  /**
+   * Returns an ordering service configuration that lists the given orderers. The consensus type is
+   * Raft, in which orderers trust each other.
+   */
   public OrderingService configuration(MemoryOrderer... named) {
     return new OrderingService("etcdraft", Stream.of(named).map(MemoryOrderer::address).toList());
   }
 
-  /** Adds the next block of a channel; the first one is its genesis block, and creates it. */
+  /** Appends a block to a channel. The first block is the genesis block and creates the channel. */
   public void append(ChannelId channel, Bytes block) {
     exclusively(() -> {
       chains.computeIfAbsent(channel, created -> new ArrayList<>()).add(block);
@@ -68,7 +72,7 @@ public final class MemoryOrderers {
     });
   }
 
-  /** A client for one node. */
+  /** Creates a client for one node. */
   public OrdererClient newClient() {
     return new MemoryOrdererClient(this);
   }
@@ -91,7 +95,7 @@ public final class MemoryOrderers {
     });
   }
 
-  /** Runs {@code action} soon, at a node or an orderer, outside of the call that is being made. */
+  /** Schedules {@code action} to run soon at a node or orderer, outside the current call. */
   void later(Runnable action) {
     delivery.deliver(new Transit("node", "orderer", 0, Duration.ZERO), () -> exclusively(action));
   }
@@ -116,7 +120,7 @@ public final class MemoryOrderers {
     clients.remove(client);
   }
 
-  /** Goes on with every delivery, after something has changed. */
+  /** Resumes every delivery after a state change. */
   void sendWhatIsDue() {
     List.copyOf(clients).forEach(MemoryOrdererClient::sendWhatIsDue);
   }

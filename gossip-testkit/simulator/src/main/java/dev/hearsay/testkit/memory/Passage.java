@@ -5,30 +5,30 @@ import dev.hearsay.domain.message.Envelope;
 import java.time.Duration;
 
 /**
- * One copy of an envelope on its way to the other side of a link.
+ * One copy of an envelope in flight to the other side of a link.
  *
- * @param envelope what arrives: the original, or a changed copy
- * @param delay what conditions have added to the latency so far
- * @param inOrder whether it keeps its place among the other envelopes of the link
+ * @param envelope the envelope that will arrive, either the original or a modified copy
+ * @param delay the latency that conditions have added so far
+ * @param inOrder whether the copy stays in order with the link's other envelopes
  */
 public record Passage(Envelope envelope, Duration delay, boolean inOrder) {
 
-  /** An envelope before any condition. */
+  /** Creates the passage for an envelope before any condition is applied. */
   public static Passage of(Envelope envelope) {
     return new Passage(envelope, Duration.ZERO, true);
   }
 
-  /** The same with another envelope. */
+  /** Returns a copy with a different envelope. */
   public Passage replacedBy(Envelope other) {
     return new Passage(other, delay, inOrder);
   }
 
-  /** The same with a longer delay. */
+  /** Returns a copy with additional delay. */
   public Passage later(Duration extra) {
     return new Passage(envelope, delay.plus(extra), inOrder);
   }
 
-  /** The same, but it may overtake and be overtaken. */
+  /** Returns a copy that may overtake other envelopes or be overtaken by them. */
   public Passage outOfOrder() {
     return new Passage(envelope, delay, false);
   }

@@ -11,10 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps the newest events of a node in order, and counts all events by type. Thread-safe. */
+/**
+ * Keeps a node's most recent events in order, and counts all events by type. This class is
+ * thread-safe.
+ */
 @InternalApi
 public final class RecordingMetrics implements GossipMetrics {
-  /** How many events are kept by default. */
+  /** The number of events that are kept by default. */
   public static final int DEFAULT_CAPACITY = 10_000;
 
   private final int capacity;
@@ -22,13 +25,13 @@ public final class RecordingMetrics implements GossipMetrics {
   private final Deque<GossipEvent> newest = new ArrayDeque<>();
   private final Map<Class<? extends GossipEvent>, Long> counts = new LinkedHashMap<>();
 
-  /** Keeps the newest {@value #DEFAULT_CAPACITY} events. */
+  /** Creates a recorder that keeps the last {@value #DEFAULT_CAPACITY} events. */
   public RecordingMetrics() {
     this(DEFAULT_CAPACITY);
   }
 
   /**
-   * Keeps the newest {@code capacity} events.
+   * Creates a recorder that keeps the last {@code capacity} events.
    *
    * @throws IllegalArgumentException if {@code capacity} is not positive
    */
@@ -50,19 +53,21 @@ public final class RecordingMetrics implements GossipMetrics {
     }
   }
 
-  /** The kept events, oldest first. */
+  /** Returns the retained events, oldest first. */
   public List<GossipEvent> events() {
     synchronized (lock) {
       return List.copyOf(newest);
     }
   }
 
-  /** The kept events of one type, oldest first. */
+  /** Returns the retained events of one type, oldest first. */
   public <E extends GossipEvent> List<E> events(Class<E> kind) {
     return events().stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
-  /** How many events of one type there were, including those that are not kept any more. */
+  /**
+   * Returns the total number of events of one type, including those that are no longer retained.
+   */
   public long count(Class<? extends GossipEvent> kind) {
     synchronized (lock) {
       return counts.getOrDefault(kind, 0L);

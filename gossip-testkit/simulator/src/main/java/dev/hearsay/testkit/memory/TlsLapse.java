@@ -3,14 +3,17 @@ package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.InternalApi;
 
-/** A fault in the TLS of a node. */
+/** A fault in a node's TLS setup. */
 @InternalApi
 public enum TlsLapse {
-  /** It presents no certificate where it dials: links come up, and the other side has no hash. */
+  /**
+   * The node presents no certificate when it dials. Links come up, but the other side has no
+   * certificate hash.
+   */
   NO_CERTIFICATE,
   /**
-   * It does not use TLS: dials from and to it fail, unless the other node does not use it either. A
-   * dialled node with TLS reports {@code TLS_HANDSHAKE_FAILED}.
+   * The node does not use TLS. Dials from and to it fail unless the other node does not use TLS
+   * either. When it dials a node that uses TLS, that node reports {@code TLS_HANDSHAKE_FAILED}.
    */
   NO_TLS
 }

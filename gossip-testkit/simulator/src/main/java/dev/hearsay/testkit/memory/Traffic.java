@@ -2,11 +2,11 @@
 package dev.hearsay.testkit.memory;
 
 /**
- * What was written in one direction between two nodes, whether it arrived or not.
+ * The traffic written in one direction between two nodes, whether or not it arrived.
  *
- * @param from the name of the node that wrote
- * @param to the name of the other node
+ * @param from the name of the sender
+ * @param to the name of the receiver
  * @param messages the number of envelopes
- * @param bytes their size on a real connection: see {@link WireSize}
+ * @param bytes the size of the envelopes on a real connection; see {@link WireSize}
  */
 public record Traffic(String from, String to, long messages, long bytes) {}

@@ -5,23 +5,23 @@ import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 
 /**
- * Something on its way through the network, for the choice of its latency.
+ * A description of something in flight through the network, used to choose its latency.
  *
  * @param from the name of the sending node
- * @param to the name of the receiving node; the dialled endpoint if no node serves there; {@code
- *     from} for a later report of a transport to its own node
- * @param bytes the size of an envelope; 0 for dials, answers, ends of links and pings
- * @param delay what conditions add to the latency
+ * @param to the name of the receiving node, the dialed endpoint if no node is listening there, or
+ *     {@code from} for a transport's deferred callback to its own node
+ * @param bytes the size of the envelope, or 0 for dials, their responses, link closures and pings
+ * @param delay the latency added by conditions
  */
 @InternalApi
 public record Transit(String from, String to, int bytes, Duration delay) {
 
-  /** Without a condition. */
+  /** Creates a transit with no added delay. */
   public Transit(String from, String to, int bytes) {
     this(from, to, bytes, Duration.ZERO);
   }
 
-  /** Whether this stays within its node. */
+  /** Returns whether the sender and the receiver are the same node. */
   public boolean isLocal() {
     return from.equals(to);
   }

@@ -7,15 +7,16 @@ import java.util.Queue;
 import java.util.TreeSet;
 
 /**
- * The bottleneck that all links of one node share, as TCP connections share an access line: every
- * link with something to send gets an equal part of the rate, and sends its messages in order.
+ * The bottleneck that all of a node's links share, in the way that TCP connections share an access
+ * line. Every link with data to send gets an equal share of the bandwidth and sends its messages in
+ * order.
  *
  * <p>This is fair queuing in virtual time. All busy flows advance at the same speed, so one
  * counter, {@link #served}, tracks them all, and a message is complete when the counter reaches the
  * message's finish tag. The cost per message is logarithmic in the number of busy flows.
  *
- * <p>The windows of the links bound what is queued here. Owned by the {@link MemoryNetwork} and
- * used only under its lock.
+ * <p>The links' flow control windows bound the amount of data queued here. Owned by the {@link
+ * MemoryNetwork} and guarded by its lock.
  */
 final class Uplink {
 
@@ -45,7 +46,9 @@ final class Uplink {
     this.node = node;
   }
 
-  /** Changes the rate, also for the rest of the messages that are being sent. */
+  /**
+   * Changes the rate. The new rate also applies to the remainder of any partially sent messages.
+   */
   void setRate(long otherBytesPerSecond) {
     advance();
     bytesPerSecond = otherBytesPerSecond;
@@ -93,7 +96,7 @@ final class Uplink {
     setTimer();
   }
 
-  /** What one link has written and the uplink has not sent yet. */
+  /** The data that one link has written but the uplink has not sent yet. */
   final class Flow implements Comparable<Flow> {
 
     private final long id;

@@ -5,14 +5,17 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.message.Envelope;
 import java.util.function.Consumer;
 
-/** Receives what nodes write to each other. Called under the network's lock. */
+/**
+ * A listener for the envelopes that nodes write to each other. It is called under the network's
+ * lock.
+ */
 @FunctionalInterface
 @InternalApi
 public interface WireListener {
 
   /**
-   * Returns what receives the envelopes that the node {@code from} writes to open links with the
-   * node {@code to}; called once for each direction.
+   * Returns the consumer for the envelopes that node {@code from} writes to its open links with
+   * node {@code to}. Called once per direction.
    */
   Consumer<Envelope> between(String from, String to);
 }

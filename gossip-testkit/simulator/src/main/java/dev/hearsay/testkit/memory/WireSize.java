@@ -7,8 +7,8 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.SecretEnvelope;
 
 /**
- * How many bytes an envelope takes on a real connection: its protobuf encoding and the five bytes
- * that gRPC puts before each message. Overhead of HTTP/2, TLS and TCP is not counted.
+ * Computes the size of an envelope on a real connection: its protobuf encoding plus the five-byte
+ * gRPC message prefix. HTTP/2, TLS and TCP overhead is not included.
  */
 @InternalApi
 public final class WireSize {
@@ -17,12 +17,12 @@ public final class WireSize {
 
   private WireSize() {}
 
-  /** The bytes of {@code envelope} on a connection. */
+  /** Returns the size of {@code envelope} on a connection, in bytes. */
   public static int of(Envelope envelope) {
     return GRPC_PREFIX + encoded(envelope);
   }
 
-  /** The bytes of the protobuf encoding of {@code envelope}. */
+  /** Returns the size of the protobuf encoding of {@code envelope}, in bytes. */
   public static int encoded(Envelope envelope) {
     return field(envelope.payload())
         + field(envelope.signature())
@@ -33,7 +33,7 @@ public final class WireSize {
     return delimited(field(secret.payload()) + field(secret.signature()));
   }
 
-  /** An empty field is not encoded. */
+  /** Returns the encoded size of a field. Empty fields are not encoded. */
   private static int field(Bytes bytes) {
     return bytes.isEmpty() ? 0 : delimited(bytes.length());
   }

@@ -12,10 +12,13 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Which nodes are affected by faults at present, so that others may rightly declare them dead. */
+/**
+ * Tracks which nodes are currently affected by faults, and may therefore legitimately be declared
+ * dead.
+ */
 final class ActiveFaults {
 
-  /** What adversaries and embedders do is no reason to declare a node dead. */
+  /** Misbehavior by adversaries and applications is no reason to declare a node dead. */
   private static final Set<FaultKind> WITHOUT_EFFECT_ON_MEMBERSHIP =
       Collections.unmodifiableSet(
           EnumSet.of(
@@ -36,10 +39,10 @@ final class ActiveFaults {
   private final Duration aftermath;
 
   /**
-   * The faults of a schedule.
+   * Creates a tracker for the faults in a schedule.
    *
-   * @param begin when the schedule started
-   * @param aftermath how long a fault affects nodes after its end
+   * @param begin the start time of the schedule
+   * @param aftermath how long a fault keeps affecting nodes after it ends
    */
   ActiveFaults(Simulation simulation, FaultSchedule schedule, Duration begin, Duration aftermath) {
     this.simulation = simulation;
@@ -48,7 +51,7 @@ final class ActiveFaults {
     this.aftermath = aftermath;
   }
 
-  /** The names of the nodes that have a fault now. */
+  /** Returns the names of the nodes that currently have a fault. */
   Set<String> nodes() {
     Duration now = simulation.elapsed().minus(begin);
     return schedule.faults().stream()
@@ -69,8 +72,8 @@ final class ActiveFaults {
   }
 
   /**
-   * A partition affects all nodes, since many alive messages are relayed; a change of CA affects
-   * all nodes of the organization.
+   * Returns whether a fault affects a node. A partition affects all nodes, because many heartbeats
+   * arrive by forwarding. A CA change affects all nodes in the organization.
    */
   private boolean affects(Fault fault, SimulatedNode node) {
     return fault.concerns(node.name())

@@ -8,8 +8,8 @@ import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import java.time.Duration;
 
 /**
- * The size and the creation time of each block of a scenario, and how much time limited uplinks
- * need for these blocks. Every channel follows the same plan.
+ * The size and creation time of each block in a scenario, and the time that limited uplinks need to
+ * carry those blocks. Every channel follows the same plan.
  */
 final class BlockPlan {
 
@@ -22,7 +22,7 @@ final class BlockPlan {
   private final Blocks blocks;
   private final StrategyCost cost;
 
-  /** At index n, the bytes of the first n blocks together. */
+  /** The cumulative block sizes: index n holds the total bytes of the first n blocks. */
   private final long[] totals;
 
   /** Creates the plan; {@code randomness} chooses which blocks are small. */
@@ -38,7 +38,7 @@ final class BlockPlan {
     }
   }
 
-  /** The size of the data in a block; numbers start at 1. */
+  /** Returns the size of a block's data. Block numbers start at 1. */
   int bytes(long number) {
     return (int) (totals[(int) number] - totals[(int) number - 1]);
   }
@@ -46,8 +46,9 @@ final class BlockPlan {
   // ---- when blocks are created
 
   /**
-   * The length of the phase with blocks and faults. A stream takes as long as its load dictates.
-   * Single blocks use the available time, or more if they would overlap on limited uplinks.
+   * Returns the length of the phase in which blocks are created and faults occur. A stream takes as
+   * long as its load dictates. Single blocks use the available time, or more if they would overlap
+   * on limited uplinks.
    */
   Duration length(Duration available) {
     if (blocks.isStream()) {
@@ -58,7 +59,9 @@ final class BlockPlan {
     return longer(available, spreadTime().multipliedBy(blocks.count()));
   }
 
-  /** When a block is created within a phase of {@code length}; indexes start at 0. */
+  /**
+   * Returns when a block is created within a phase of the given {@code length}. Indexes start at 0.
+   */
   Duration timeOf(int index, Duration length) {
     return blocks.isStream()
         ? timeInStream(Math.min(index, blocks.count()))
@@ -71,21 +74,26 @@ final class BlockPlan {
 
   // ---- how long blocks may take; all times are zero on unlimited uplinks
 
-  /** How long one block in each channel may take to reach every node. */
+  /** Returns how long it may take for one block per channel to reach every node. */
   Duration spreadTime() {
     return settings.links().areLimited()
         ? SHORTEST_PAUSE.plus(transferTime(blocks.bytes(), cost.spreadTime()))
         : Duration.ZERO;
   }
 
-  /** The highest load, in percent of the uplink, that the strategy is certain to carry. */
+  /**
+   * Returns the highest load, as a percentage of the uplink, that the strategy is certain to carry.
+   */
   int capacityPercent() {
     long oneCopy = settings.links().timeToSend(blocks.bytes()).toNanos();
     long allCopies = transferTime(blocks.bytes(), cost.busiestCopies()).toNanos();
     return (int) (PERCENT * oneCopy / Math.max(1, allCopies));
   }
 
-  /** Whether nothing excuses a lost block: there are no faults, and the links carry the load. */
+  /**
+   * Returns whether every block must arrive, because there are no faults and the links can carry
+   * the load.
+   */
   boolean mustBeLossless() {
     return settings.links().areLimited()
         && settings.isUndisturbed()
@@ -93,9 +101,9 @@ final class BlockPlan {
   }
 
   /**
-   * How long transfers may continue after a phase of {@code length}: the last block spreads, a
-   * stream above capacity clears its backlog, and after faults a single node may have to send every
-   * block to all other nodes.
+   * Returns how long transfers may continue after a phase of the given {@code length}. This allows
+   * time for the last block to spread, for an overloaded stream to clear its backlog, and, after
+   * faults, for a single node to send every block to all other nodes.
    */
   Duration drainTime(Duration length) {
     long total = totals[blocks.count()];
@@ -108,8 +116,9 @@ final class BlockPlan {
   }
 
   /**
-   * The time in which a node sends {@code copies} of so many bytes in each channel. Besides the
-   * uplink, the windows limit the rate: each link carries one window per round trip.
+   * Returns how long a node takes to send {@code copies} copies of {@code bytes} bytes in each
+   * channel. The rate is limited by the uplink and also by flow control, because each link carries
+   * one window per round trip.
    */
   private Duration transferTime(long bytes, double copies) {
     if (!settings.links().areLimited()) {

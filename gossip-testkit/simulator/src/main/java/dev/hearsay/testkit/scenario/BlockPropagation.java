@@ -20,8 +20,9 @@ import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 
 /**
- * Measures how long each block takes from its publication in an organization to its first delivery
- * at each other node there. Further publishers of the same block count as nodes that it reaches.
+ * Measures the time from each block's publication in an organization to its first delivery at each
+ * of the organization's other nodes. Additional publishers of the same block count as nodes that
+ * the block has reached.
  */
 final class BlockPropagation implements SimulationListener {
 
@@ -46,10 +47,10 @@ final class BlockPropagation implements SimulationListener {
   }
 
   /**
-   * No blocks yet.
+   * Creates an instance with no recorded blocks.
    *
-   * @param members how many members of a channel an organization has
-   * @param faulty the names of the nodes that have a fault now
+   * @param members returns the number of channel members in an organization
+   * @param faulty supplies the names of the nodes that currently have a fault
    */
   BlockPropagation(
       Supplier<Duration> clock,
@@ -84,12 +85,12 @@ final class BlockPropagation implements SimulationListener {
     }
   }
 
-  /** The latency of each delivery, in the order of deliveries. */
+  /** Returns the latency of each delivery, in delivery order. */
   List<Duration> latencies() {
     return latencies;
   }
 
-  /** Every block in every organization, in the order of publication. */
+  /** Returns the propagation of every block in every organization, in publication order. */
   List<Propagation> propagations() {
     return blocks.entrySet().stream()
         .map(entry -> propagation(entry.getKey(), entry.getValue()))

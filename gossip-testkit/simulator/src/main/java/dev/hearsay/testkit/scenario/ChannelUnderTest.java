@@ -7,33 +7,33 @@ import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.SimulationListener;
 import java.util.Optional;
 
-/** A channel of a {@link Scenario}: its orderers, its members, and their ledgers. */
+/** A channel in a {@link Scenario}, with its orderers, its members and their ledgers. */
 interface ChannelUnderTest extends SimulationListener {
 
-  /** Lets a node that was just started join and subscribe, if it is a member. */
+  /** Makes a newly started node join the channel and subscribe to it, if the node is a member. */
   void join(SimulatedNode node);
 
-  /** Has the orderers create the next block, with so many bytes of data. */
+  /** Makes the orderers create the next block, with the given amount of data. */
   void createBlock(int bytes);
 
   boolean isMember(String node);
 
-  /** How many members an organization has. */
+  /** Returns the number of channel members in an organization. */
   int members(OrgId org);
 
   boolean isPublisher(SimulatedNode node);
 
   boolean hasOrganization(OrgId org);
 
-  /** The number of the newest block; 0 before the first. */
+  /** Returns the number of the latest block, or 0 if none has been created yet. */
   long newest();
 
-  /** A block of the orderers; empty if there is none of that number. */
+  /** Returns the orderers' block with the given number, or empty if there is none. */
   Optional<Bytes> block(long number);
 
-  /** The height of a member's ledger. */
+  /** Returns the height of a member's ledger. */
   long height(SimulatedNode member);
 
-  /** Whether a member's application has received a block. */
+  /** Returns whether a member's application has received a block. */
   boolean has(SimulatedNode member, long number);
 }

@@ -26,15 +26,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A channel of all nodes, in which each node runs the commit use case. The seed decides which
- * blocks are configuration updates. Blocks are created in bursts, so that several share a force.
+ * A channel that contains all nodes, each running the commit use case. The seed determines which
+ * blocks are configuration updates. Blocks are created in bursts, so that several are forced to
+ * disk together.
  */
 final class CommittingChannel implements ChannelUnderTest {
 
   private static final int ONE_IN_UPDATE = 4;
   private static final int ONE_IN_END_OF_BURST = 3;
 
-  /** The share of chains that remove an organization, and of those with an unauthorized update. */
+  /**
+   * One in this many chains removes an organization. The same odds apply to containing an
+   * unauthorized update.
+   */
   private static final int ONE_IN_CHAINS = 3;
 
   private static final List<Kind> UPDATES =
@@ -52,10 +56,10 @@ final class CommittingChannel implements ChannelUnderTest {
   private final OrderedChain chain;
   private final CommitInvariants invariants;
 
-  /** What each block will contain, from block 1 on. */
+  /** The content of each block, starting with block 1. */
   private final List<Kind> plan;
 
-  /** The sizes of the blocks of the next burst. */
+  /** The block sizes in the next burst. */
   private final List<Integer> burst = new ArrayList<>();
 
   /** Creates the channel, and adds its listeners to the simulation. */
@@ -86,7 +90,10 @@ final class CommittingChannel implements ChannelUnderTest {
     }
   }
 
-  /** The removal falls into the third quarter, and the unauthorized update into the last. */
+  /**
+   * Chooses the content of each block. Any removal falls in the third quarter of the chain, and any
+   * unauthorized update in the last quarter.
+   */
   private List<Kind> drawPlan(int count) {
     List<Kind> kinds = new ArrayList<>();
     while (kinds.size() < count) {
@@ -106,8 +113,8 @@ final class CommittingChannel implements ChannelUnderTest {
   }
 
   /**
-   * {@inheritDoc} If an organization will be removed, the node also gets the other organizations as
-   * seeds, as from a second channel, so the membership stays complete.
+   * {@inheritDoc} If an organization is going to be removed, the node also gets seeds in the other
+   * organizations, as it would from a second channel, so that its membership view stays complete.
    */
   @Override
   public void join(SimulatedNode node) {
@@ -144,17 +151,17 @@ final class CommittingChannel implements ChannelUnderTest {
     return Objects.requireNonNull(committers.get(node.name()), node.name());
   }
 
-  /** The ledgers that are not complete at this moment. */
+  /** Returns a gap for each ledger that is not complete yet. */
   List<Liveness.Gap> gaps() {
     return committers.values().stream().flatMap(each -> invariants.gapOf(each).stream()).toList();
   }
 
-  /** Whether a member's organization was removed from the channel. */
+  /** Returns whether a member's organization was removed from the channel. */
   boolean hasRemoved(SimulatedNode member) {
     return !chain.hasMember(member.org());
   }
 
-  /** How often each event has happened at all nodes together. */
+  /** Returns how many times each event has occurred, summed over all nodes. */
   Map<CommitEvent, Long> counts() {
     Map<CommitEvent, Long> sums = new EnumMap<>(CommitEvent.class);
     for (SimulatedCommitter committer : committers.values()) {
@@ -199,7 +206,10 @@ final class CommittingChannel implements ChannelUnderTest {
     return committerOf(member).disk().durableHeight();
   }
 
-  /** {@inheritDoc} Always true, because {@link #gaps} demands more: a complete ledger. */
+  /**
+   * {@inheritDoc} Always true, because {@link #gaps} makes the stricter check that the ledger is
+   * complete.
+   */
   @Override
   public boolean has(SimulatedNode member, long number) {
     return true;

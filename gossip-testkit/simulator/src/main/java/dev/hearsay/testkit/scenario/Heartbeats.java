@@ -7,11 +7,12 @@ import dev.hearsay.domain.discovery.DiscoverySettings;
 import java.time.Duration;
 
 /**
- * How often nodes send heartbeats, and when a silent one is dead. The names are Fabric's.
+ * How often nodes send heartbeats, and when a silent node is declared dead. The components are
+ * named after Fabric's settings.
  *
- * @param aliveTimeInterval the time between two heartbeats of a node
- * @param aliveExpirationTimeout a node without a new heartbeat for this long is dead; longer than
- *     the interval
+ * @param aliveTimeInterval the interval between a node's heartbeats
+ * @param aliveExpirationTimeout how long a node may go without a new heartbeat before it is
+ *     declared dead; must be longer than the interval
  */
 public record Heartbeats(Duration aliveTimeInterval, Duration aliveExpirationTimeout) {
 
@@ -19,7 +20,7 @@ public record Heartbeats(Duration aliveTimeInterval, Duration aliveExpirationTim
   private static final int RESPONSES_PER_TIMEOUT = 5;
   private static final int FIRST_BACK_OFFS = 100;
 
-  /** Checks that a node has time for a heartbeat. */
+  /** Checks that the interval is positive and shorter than the timeout. */
   public Heartbeats {
     if (!aliveTimeInterval.isPositive()
         || aliveExpirationTimeout.compareTo(aliveTimeInterval) <= 0) {
@@ -29,20 +30,23 @@ public record Heartbeats(Duration aliveTimeInterval, Duration aliveExpirationTim
     }
   }
 
-  /** Heartbeats with Fabric's timeout for this interval, which is five times as long. */
+  /**
+   * Returns settings with the given interval and a timeout five times as long, which is Fabric's
+   * ratio.
+   */
   public static Heartbeats every(Duration aliveTimeInterval) {
     return new Heartbeats(aliveTimeInterval, aliveTimeInterval.multipliedBy(INTERVALS_PER_TIMEOUT));
   }
 
-  /** Fabric's defaults, divided by {@code factor}. */
+  /** Returns Fabric's defaults divided by {@code factor}. */
   public static Heartbeats faster(int factor) {
     DiscoverySettings usual = DiscoverySettings.defaults().faster(factor);
     return new Heartbeats(usual.aliveTimeInterval(), usual.aliveExpirationTimeout());
   }
 
   /**
-   * These settings with such heartbeats. The times that depend on them have the same ratio as in a
-   * node whose configuration names these two only.
+   * Applies these heartbeat settings to a node's settings. Dependent timeouts are derived in the
+   * same way as for a node that configures only these two values.
    */
   NodeSettings in(NodeSettings node) {
     return node.with(in(node.discovery())).with(in(node.connections()));

@@ -26,30 +26,30 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A simulated network that somebody changes while it runs. It begins with eight nodes of one
- * organization, all in one channel.
+ * A simulated network that a user can change while it runs. It starts with eight nodes in one
+ * organization and one channel.
  *
- * <p>What is done becomes a {@link Script}, and the same script gives the same run, in every JVM
- * and in a browser. Not thread-safe.
+ * <p>Every action is recorded in a {@link Script}, and the same script produces the same run in
+ * every JVM and in a browser. This class is not thread-safe.
  *
  * <p>The actions are:
  *
  * <ul>
- *   <li>{@code publish:NODE}: the orderer gives the next block to a node, and to one of each other
- *       organization that this node can reach
- *   <li>{@code stop:NODE} ends the process of a node, and {@code start:NODE} starts it again
- *   <li>{@code pause:NODE} lets a node hang: its links stay open, but it says nothing until {@code
- *       resume:NODE}
- *   <li>{@code cut:NODE,NODE} separates these nodes from all others, until {@code heal}
- *   <li>{@code forge:NODE}: another node sends a heartbeat in the name of this one
+ *   <li>{@code publish:NODE} makes the orderer send the next block to that node, and to one node in
+ *       each other organization that it can reach.
+ *   <li>{@code stop:NODE} kills a node's process, and {@code start:NODE} restarts it.
+ *   <li>{@code pause:NODE} makes a node hang until {@code resume:NODE}. Its links stay open, but it
+ *       sends nothing.
+ *   <li>{@code cut:NODE,NODE} partitions the listed nodes from all others until {@code heal}.
+ *   <li>{@code forge:NODE} makes another node send a heartbeat that impersonates the given node.
  * </ul>
  *
- * Every other action changes one of the {@link #settings()}. Nodes restart with new settings of
- * their own, as Fabric's peers do; their blocks stay.
+ * Every other action changes one of the {@link #settings()}. Like Fabric peers, nodes restart when
+ * their own settings change, and they keep their blocks.
  */
 public final class InteractiveNetwork {
 
-  /** The channel of all nodes. */
+  /** The channel that all nodes join. */
   public static final ChannelId CHANNEL = ChannelId.of("mychannel");
 
   private static final Duration SHORTEST_LATENCY = Duration.ofMillis(20);
@@ -65,16 +65,18 @@ public final class InteractiveNetwork {
   private final Queue<Script.Step> planned;
   private final Set<String> cutOff = new TreeSet<>();
 
-  /** Ends the pause of each node that hangs; does nothing if the node has started again. */
+  /**
+   * The action that resumes each paused node. It does nothing if the node has been restarted since.
+   */
   private final Map<String, Runnable> pauses = new HashMap<>();
 
   private NetworkRules rules = NetworkRules.DEFAULT;
 
   /**
-   * A network whose nodes are not started yet: add listeners to its simulation, then call {@link
+   * Creates a network without starting its nodes. Add listeners to its simulation, then call {@link
    * #start()}.
    *
-   * @param script what will be done by itself as time passes
+   * @param script the actions to perform automatically as time passes
    */
   public InteractiveNetwork(Script script, MessageCodec codec) {
     this.seed = script.seed();
@@ -94,37 +96,40 @@ public final class InteractiveNetwork {
     addNodes();
   }
 
-  /** The simulated network. Only this class may change it. */
+  /** Returns the underlying simulation. Callers must not modify it. */
   public Simulation simulation() {
     return simulation;
   }
 
-  /** Calls this for each message that will be lost, after listeners were told that it was sent. */
+  /**
+   * Sets a callback for each message that will be lost. It runs after listeners are notified that
+   * the message was sent.
+   */
   public void onLoss(Runnable listener) {
     links.onLoss(listener);
   }
 
-  /** What was done so far. */
+  /** Returns a script of the actions performed so far. */
   public Script script() {
     return new Script(seed, done);
   }
 
-  /** How many steps of the script are still to come. */
+  /** Returns the number of script steps that have not run yet. */
   public int planned() {
     return planned.size();
   }
 
-  /** The names and values of all settings. */
+  /** Returns the names and values of all settings. */
   public Map<String, String> settings() {
     return rules.values();
   }
 
-  /** The nodes that are separated from all others. */
+  /** Returns the nodes that are partitioned from all others. */
   public Set<String> cutOff() {
     return Set.copyOf(cutOff);
   }
 
-  /** The ledger height of each node that runs. */
+  /** Returns the ledger height of each running node. */
   public Map<String, Long> heights() {
     Map<String, Long> heights = new LinkedHashMap<>();
     for (SimulatedNode node : simulation.nodes()) {
@@ -135,7 +140,7 @@ public final class InteractiveNetwork {
     return heights;
   }
 
-  /** What each node knows of each other node at this moment. */
+  /** Returns what each node currently knows about every other node. */
   public MembershipSnapshot membershipSnapshot() {
     return MembershipSnapshot.of(simulation);
   }
@@ -153,10 +158,10 @@ public final class InteractiveNetwork {
   }
 
   /**
-   * Lets time pass. What the script plans is done at its time.
+   * Advances virtual time, performing the script's steps at their scheduled times.
    *
-   * @throws IllegalArgumentException with one line, if a step of the script is impossible. It is
-   *     left out, and the rest of the time has not passed
+   * @throws IllegalArgumentException with a one-line message if a step cannot be performed; that
+   *     step is skipped, and time does not advance any further
    */
   public void run(Duration duration) {
     Duration end = simulation.elapsed().plus(duration);
@@ -177,9 +182,10 @@ public final class InteractiveNetwork {
   // ---- actions
 
   /**
-   * Does something at the next full millisecond, which ends the script.
+   * Performs an action at the next whole millisecond, and discards the rest of the script.
    *
-   * @throws IllegalArgumentException with one line, if it is impossible; nothing has changed then
+   * @throws IllegalArgumentException with a one-line message if the action cannot be performed, in
+   *     which case it has no effect
    */
   public void act(String action, String value) {
     Duration elapsed = simulation.elapsed();
@@ -247,7 +253,10 @@ public final class InteractiveNetwork {
     pause.run();
   }
 
-  /** The first other running node lies about the time and the endpoint of the named one. */
+  /**
+   * Makes the first other running node send a heartbeat for the given node with a false timestamp
+   * and endpoint.
+   */
   private void forge(SimulatedNode author) {
     SimulatedNode liar =
         simulation.nodes().stream()
@@ -300,7 +309,7 @@ public final class InteractiveNetwork {
     }
   }
 
-  /** Starts nodes that are new or wanted again, and stops those that are not wanted any more. */
+  /** Starts the nodes that the new size includes, and stops those that it no longer includes. */
   private void resize(NetworkRules before) {
     List<SimulatedNode> present = nodes.first(before.nodes(), before.orgs());
     List<SimulatedNode> wanted = addNodes();
@@ -312,7 +321,7 @@ public final class InteractiveNetwork {
         .forEach(SimulatedNode::kill);
   }
 
-  /** All nodes of a network of the present size; adds those that never were there. */
+  /** Returns all nodes for the current network size, creating any that do not exist yet. */
   private List<SimulatedNode> addNodes() {
     List<SimulatedNode> added = nodes.grow(rules.nodes(), rules.orgs());
     for (SimulatedNode node : added) {
@@ -327,7 +336,7 @@ public final class InteractiveNetwork {
     return nodes.first(rules.nodes(), rules.orgs());
   }
 
-  /** Gives nodes their present settings. Those that run start again. */
+  /** Applies the current settings to the given nodes and restarts those that are running. */
   private void restart(List<SimulatedNode> changed) {
     List<SimulatedNode> running = changed.stream().filter(SimulatedNode::isRunning).toList();
     running.forEach(SimulatedNode::kill);

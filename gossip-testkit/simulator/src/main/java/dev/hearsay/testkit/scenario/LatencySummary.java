@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Percentiles of some latencies; all zero if there were none.
+ * The percentiles of a set of latencies. All values are zero if the set is empty.
  *
- * @param p50 half of them were at most this long
- * @param p90 nine of ten were
- * @param p99 99 of a hundred were
- * @param max the longest
+ * @param p50 the median
+ * @param p90 the 90th percentile
+ * @param p99 the 99th percentile
+ * @param max the maximum
  */
 public record LatencySummary(Duration p50, Duration p90, Duration p99, Duration max) {
 
@@ -23,7 +23,7 @@ public record LatencySummary(Duration p50, Duration p90, Duration p99, Duration 
         percentile(sorted, 100));
   }
 
-  /** Summarizes the times to the last node, for the blocks that reached every node. */
+  /** Summarizes the time to reach the last node, for the blocks that reached every node. */
   static LatencySummary ofLastNodes(List<ScenarioReport.Propagation> blocks) {
     return of(
         blocks.stream()

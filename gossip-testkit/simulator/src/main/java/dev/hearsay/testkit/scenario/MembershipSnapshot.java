@@ -12,39 +12,39 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What each node knows of each other node at one moment.
+ * A snapshot of what each node knows about every other node.
  *
  * @param nodes all nodes, grouped by organization
- * @param rows one row for each observer; both rows and columns are in the order of {@code nodes}
+ * @param rows one row per observer; both rows and columns follow the order of {@code nodes}
  */
 public record MembershipSnapshot(List<Node> nodes, List<List<Standing>> rows) {
 
   /**
-   * A node.
+   * A node in the snapshot.
    *
-   * @param name its name
-   * @param org its organization
-   * @param running whether it runs; a node that does not run knows nothing
+   * @param name the node's name
+   * @param org the node's organization
+   * @param running whether the node is running; a stopped node knows nothing
    */
   public record Node(String name, OrgId org, boolean running) {}
 
-  /** What an observer knows of another node. */
+  /** An observer's view of another node. */
   public enum Standing {
-    /** The observer itself. */
+    /** The node is the observer itself. */
     SELF,
-    /** Alive, with an open link. */
+    /** The observer considers the node alive and has an open link to it. */
     LINKED,
-    /** Alive. */
+    /** The observer considers the node alive but has no open link to it. */
     ALIVE,
-    /** Dead. */
+    /** The observer has declared the node dead. */
     DEAD,
-    /** Nothing, although the observer is entitled to see it. */
+    /** The observer does not know about the node, although it is entitled to. */
     UNKNOWN,
-    /** Nothing, as it should be. */
+    /** The observer does not know about the node and is not supposed to. */
     HIDDEN
   }
 
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies of the lists. */
   public MembershipSnapshot {
     nodes = List.copyOf(nodes);
     rows = List.copyOf(rows);

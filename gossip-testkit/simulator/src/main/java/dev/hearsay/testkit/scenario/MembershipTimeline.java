@@ -16,20 +16,24 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Counts the pairs of running nodes of which the first has the second in its membership, and how
- * many such pairs there should be. Updated by events, and recorded as a timeline.
+ * Counts the ordered pairs of running nodes in which the first has the second in its membership
+ * view, and how many such pairs there should be. The counts are updated from events and recorded as
+ * a timeline.
  */
 final class MembershipTimeline implements SimulationListener {
 
   private final Supplier<Duration> clock;
   private final Duration resolution;
 
-  /** The members that each running node holds for alive. */
+  /** The members that each running node considers alive. */
   private final Map<String, Set<PkiId>> alive = new HashMap<>();
 
   private final Map<PkiId, SimulatedNode> running = new HashMap<>();
 
-  /** How many running nodes hold a member for alive, also one that does not run. */
+  /**
+   * The number of running nodes that consider each member alive, whether or not that member is
+   * running.
+   */
   private final Map<PkiId, Integer> observers = new HashMap<>();
 
   private final List<MembershipSample> samples = new ArrayList<>();
@@ -37,16 +41,16 @@ final class MembershipTimeline implements SimulationListener {
   private int entitled;
 
   /**
-   * No nodes yet.
+   * Creates an empty timeline.
    *
-   * @param resolution of the changes within this time only the last one is recorded
+   * @param resolution the sampling interval; only the last change in each interval is recorded
    */
   MembershipTimeline(Supplier<Duration> clock, Duration resolution) {
     this.clock = clock;
     this.resolution = resolution;
   }
 
-  /** Whether each running node sees each running node that it is entitled to see. */
+  /** Returns whether each running node sees every running node that it is entitled to see. */
   boolean isComplete() {
     return known == entitled;
   }
@@ -77,7 +81,7 @@ final class MembershipTimeline implements SimulationListener {
     record();
   }
 
-  /** Pairs of a node with all others that run, in both directions. */
+  /** Counts the entitled pairs between a node and the other running nodes, in both directions. */
   private int entitledPairs(SimulatedNode node) {
     return 2
         * (int)

@@ -10,7 +10,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Counts events of all nodes together. */
+/** Counts events across all nodes. */
 final class NetworkCounters implements SimulationListener {
 
   private final Map<Rejection, Long> rejections = new EnumMap<>(Rejection.class);
@@ -19,15 +19,16 @@ final class NetworkCounters implements SimulationListener {
   private long messagesLost;
 
   /**
-   * Nothing is counted yet.
+   * Creates counters that start at zero.
    *
-   * @param warmup copies of blocks up to this number do not count
+   * @param warmup the number of the last warm-up block; copies of blocks up to this number are not
+   *     counted
    */
   NetworkCounters(long warmup) {
     this.warmup = warmup;
   }
 
-  /** A message was lost on a lossy link. */
+  /** Counts a message that was lost on a lossy link. */
   void countLoss() {
     messagesLost++;
   }
@@ -36,7 +37,7 @@ final class NetworkCounters implements SimulationListener {
     return messagesLost;
   }
 
-  /** How many copies of blocks were pushed, or pulled and delivered. */
+  /** Returns the number of block copies that were pushed, or pulled and delivered. */
   long blockCopies() {
     return blockCopies;
   }

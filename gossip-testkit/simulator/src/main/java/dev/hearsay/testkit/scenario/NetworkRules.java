@@ -8,15 +8,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What somebody can change in an {@link InteractiveNetwork}.
+ * The settings that a user can change in an {@link InteractiveNetwork}.
  *
- * @param nodes how many nodes each organization has
- * @param orgs how many organizations there are
- * @param hidden the number of the organization whose nodes have no external endpoint; 0 for none
- * @param heartbeats how often nodes send heartbeats, and when a silent one is dead
- * @param strategy how blocks are pushed
- * @param lossPercent how many of a hundred messages are lost
- * @param delay what is added to the latency of all links
+ * @param nodes the number of nodes per organization
+ * @param orgs the number of organizations
+ * @param hidden the number of the organization whose nodes have no external endpoint, or 0 for none
+ * @param heartbeats the heartbeat interval and expiration timeout
+ * @param strategy the name of the strategy for pushing blocks
+ * @param lossPercent the percentage of messages that are lost
+ * @param delay the latency added to all links
  */
 record NetworkRules(
     int nodes,
@@ -37,7 +37,7 @@ record NetworkRules(
   private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(500);
   private static final Duration LONGEST_DELAY = Duration.ofSeconds(10);
 
-  /** The names and values of all settings. */
+  /** Returns the names and values of all settings. */
   Map<String, String> values() {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("nodes", String.valueOf(nodes));
@@ -52,10 +52,10 @@ record NetworkRules(
   }
 
   /**
-   * These settings with another value. Another interval between heartbeats also changes the
-   * timeout, to Fabric's for this interval.
+   * Returns a copy with one setting changed. Changing the heartbeat interval also resets the
+   * timeout to Fabric's default for that interval.
    *
-   * @throws IllegalArgumentException with one line that names the setting
+   * @throws IllegalArgumentException with a one-line message that identifies the setting
    */
   NetworkRules with(String name, String value) {
     return switch (name) {
@@ -102,7 +102,7 @@ record NetworkRules(
         return number;
       }
     } catch (NumberFormatException e) {
-      // reported below, like a number that is too large
+      // Reported below in the same way as an out-of-range number.
     }
     throw new IllegalArgumentException(
         "%s: '%s' is not a number from %s to %s".formatted(name, value, least, most));
@@ -122,12 +122,12 @@ record NetworkRules(
     return time;
   }
 
-  /** Whether each node has the same settings in both. */
+  /** Returns whether both rule sets give nodes the same settings. */
   boolean nodesAreAsIn(NetworkRules other) {
     return heartbeats.equals(other.heartbeats) && strategy.equals(other.strategy);
   }
 
-  /** The settings of every node. */
+  /** Returns the settings that every node uses. */
   NodeSettings node() {
     return heartbeats
         .in(NodeSettings.defaults())

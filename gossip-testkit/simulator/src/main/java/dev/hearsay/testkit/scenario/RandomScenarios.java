@@ -17,12 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Random scenarios, one for each seed, for tests over many seeds. */
+/** Generates one random scenario per seed, for tests that run many seeds. */
 public final class RandomScenarios {
 
   private static final int FAULTS = 3;
 
-  /** Of so many seeds in a row, some have a special scenario; the remainder says which. */
+  /** Special scenarios repeat with this period. The seed's remainder selects the scenario. */
   private static final int CYCLE = 10;
 
   private static final int PAUSES_AND_RENEWALS = 0;
@@ -52,7 +52,8 @@ public final class RandomScenarios {
   private RandomScenarios() {}
 
   /**
-   * The scenario of a seed: {@link #withLargeBlocks} for a third, else {@link #withSmallBlocks}.
+   * Returns the scenario for a seed. One seed in three uses {@link #withLargeBlocks}, and the rest
+   * use {@link #withSmallBlocks}.
    */
   public static ScenarioSettings of(long seed) {
     boolean isLarge = new SeededRandomness(seed).fork("block size").nextInt(ONE_IN_LARGE) == 0;
@@ -60,12 +61,13 @@ public final class RandomScenarios {
   }
 
   /**
-   * A scenario with blocks of 1 KiB on unlimited uplinks: seven to nine nodes of two organizations,
-   * ten minutes, and three faults of any kind. Two in ten push blocks along the prefix tree.
+   * Returns a scenario with 1 KiB blocks on unlimited uplinks. It runs seven to nine nodes in two
+   * organizations for ten minutes, with three faults of any kind. Two seeds in ten push blocks
+   * along the prefix tree.
    *
-   * <p>One in ten has twelve nodes of five organizations, where alive messages have few ways to
-   * other organizations. Another has many pauses and renewals, so that nodes resume with messages
-   * of peers that do not exist any more, which rarely happens otherwise.
+   * <p>One seed in ten has twelve nodes in five organizations, so heartbeats have few paths to
+   * other organizations. Another one in ten has many pauses and renewals, so nodes resume with
+   * messages from peers that no longer exist. This rarely happens otherwise.
    */
   public static ScenarioSettings withSmallBlocks(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("scenario");
@@ -78,9 +80,10 @@ public final class RandomScenarios {
   }
 
   /**
-   * The network and the faults of {@link #withSmallBlocks} on uplinks of 4 to 20 Mbit/s, with
-   * blocks of 70 KB to 1 MB among small ones. Most seeds use the default strategy, and some have
-   * two publishers or a late node. Half of the seeds publish a stream that the strategy can carry.
+   * Returns a scenario with the network and faults of {@link #withSmallBlocks}, uplinks of 4 to 20
+   * Mbit/s, and blocks of 70 KB to 1 MB mixed with small ones. Most seeds use the default strategy,
+   * and some have two publishers or a late node. Half of the seeds publish a stream at a rate that
+   * the strategy can carry.
    */
   public static ScenarioSettings withLargeBlocks(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("large blocks");
@@ -102,8 +105,9 @@ public final class RandomScenarios {
   }
 
   /**
-   * The network of {@link #withSmallBlocks} with commits, for five minutes. Half of the seeds have
-   * only faults of processes and disks, so that these often coincide. Some have a late node.
+   * Returns a five-minute scenario with commits on the network of {@link #withSmallBlocks}. Half of
+   * the seeds have only process and disk faults, so that these often coincide. Some seeds have a
+   * late node.
    */
   public static ScenarioSettings withCommits(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("commits");
@@ -118,14 +122,15 @@ public final class RandomScenarios {
         .withCommits(new Faults(kinds, FAULTS + randomness.nextInt(10)));
   }
 
-  /** Smaller sizes are more likely, because they need less time to simulate. */
+  /** Chooses a block size. Smaller sizes are more likely, because they are faster to simulate. */
   private static int blockBytes(Randomness randomness) {
     int range = LARGEST_BLOCK - SMALLEST_LARGE_BLOCK;
     return SMALLEST_LARGE_BLOCK + randomness.nextInt(1 + randomness.nextInt(range));
   }
 
   /**
-   * A copy takes at most a fifth of a heartbeat interval, so whole blocks cause no false deaths.
+   * Chooses an uplink rate at which one copy takes at most 20% of a heartbeat interval, so that
+   * sending whole blocks does not get nodes wrongly declared dead.
    */
   private static int megabits(Randomness randomness, int bytes, int faster) {
     int slowest = Math.max(SLOWEST_MEGABITS, Math.ceilDiv(bytes * faster, BYTES_PER_MEGABIT));

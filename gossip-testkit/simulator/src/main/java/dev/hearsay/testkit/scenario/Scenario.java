@@ -37,12 +37,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a network with channels, blocks and faults, from the start of its nodes to a report.
+ * One run of a network with channels, blocks and faults, from node startup to the final report.
  *
- * <p>First all nodes start and find each other. Then faults are injected, and the same blocks are
- * published in each organization. After the last fault, late nodes start, and the network has
- * {@link #recovery()}, plus the time that limited uplinks need, to reach everything that {@link
- * Liveness} requires. All invariants are checked from start to end.
+ * <p>First, all nodes start and discover each other. Then faults are injected while the same blocks
+ * are published in each organization. After the last fault, the late nodes start. The network must
+ * then meet all {@link Liveness} goals within {@link #recovery()}, plus any time that limited
+ * uplinks need. All invariants are checked throughout the run.
  */
 public final class Scenario {
 
@@ -69,15 +69,15 @@ public final class Scenario {
   private Duration scheduleBegin = Duration.ZERO;
   private ActiveFaults activeFaults;
 
-  /** A scenario that has not started; all nodes use {@code codec}. */
+  /** Creates a scenario in which all nodes use {@code codec}, without starting it. */
   public Scenario(ScenarioSettings settings, MessageCodec codec) {
     this(settings, codec, ignored -> {});
   }
 
   /**
-   * A scenario that has not started.
+   * Creates a scenario without starting it.
    *
-   * @param onViolation is called at once for each violation, and may throw to end the run
+   * @param onViolation called immediately for each violation; it may throw to abort the run
    */
   public Scenario(ScenarioSettings settings, MessageCodec codec, Consumer<Violation> onViolation) {
     this.settings = settings;
@@ -177,22 +177,25 @@ public final class Scenario {
     }
   }
 
-  /** The simulated network. */
+  /** Returns the simulated network. */
   public Simulation simulation() {
     return simulation;
   }
 
-  /** What each node knows of each other node at this moment. */
+  /** Returns what each node currently knows about every other node. */
   public MembershipSnapshot membershipSnapshot() {
     return MembershipSnapshot.of(simulation);
   }
 
-  /** How often each event of the commit path has happened; empty without commits. */
+  /**
+   * Returns how many times each commit path event has occurred, or an empty map for a scenario
+   * without commits.
+   */
   public Map<CommitEvent, Long> commitCounts() {
     return committing == null ? Map.of() : committing.counts();
   }
 
-  /** How long the network may take to recover after the last fault. */
+  /** Returns how long the network may take to recover after the last fault. */
   public Duration recovery() {
     return Liveness.bound(settings.node());
   }
@@ -200,15 +203,16 @@ public final class Scenario {
   // ---- the run
 
   /**
-   * Runs the scenario. Can be called once.
+   * Runs the scenario. This method can be called only once.
    *
-   * @throws ScenarioTooShortException if there is no time for the faults
+   * @throws ScenarioTooShortException if the duration leaves no time for the faults
    */
   public ScenarioReport run() {
     punctualNodes().forEach(this::start);
     boolean hasFormed = awaitMembership();
     if (hasFormed && settings.links().areLimited()) {
-      // A block that is published earlier is pulled, which would distort the measurement.
+      // Blocks published before the channel has formed would be pulled, which would distort the
+      // measurement.
       pollUntil(() -> channels.keySet().stream().allMatch(this::isFormed), recovery());
     }
     Duration formed = simulation.elapsed();
@@ -227,7 +231,10 @@ public final class Scenario {
     return report(hasFormed, formed, healed);
   }
 
-  /** Whether each running member knows that all others of its organization are in a channel. */
+  /**
+   * Returns whether each running member knows that all other running members of its organization
+   * are in the channel.
+   */
   private boolean isFormed(ChannelId name) {
     List<SimulatedNode> running =
         simulation.nodes().stream()
@@ -271,7 +278,10 @@ public final class Scenario {
     return hasFormed;
   }
 
-  /** The time for faults and blocks: what recovery leaves, but at least half of the rest. */
+  /**
+   * Returns the time available for faults and blocks: the remaining time minus the recovery time,
+   * but at least half of the remaining time.
+   */
   private Duration activeTime() {
     Duration left = nonNegative(settings.duration().minus(simulation.elapsed()));
     Duration beforeRecovery = left.minus(recovery());
@@ -310,7 +320,7 @@ public final class Scenario {
         within);
   }
 
-  /** How long after its end a fault may still cause nodes to be declared dead. */
+  /** Returns how long a fault may still cause nodes to be declared dead after it ends. */
   private Duration aftermath() {
     DiscoverySettings discovery = settings.node().discovery();
     return discovery.aliveExpirationTimeout().plus(discovery.reconnectInterval());
@@ -330,7 +340,7 @@ public final class Scenario {
     channels.values().forEach(channel -> channel.createBlock(plan.bytes(number)));
   }
 
-  /** Waits for recovery. What is not reached in time is a violation. */
+  /** Waits for recovery, and reports a violation for each goal that is not met in time. */
   private Duration awaitRecovery(Duration limit) {
     Duration begin = simulation.elapsed();
     if (!pollUntil(() -> ledgerGaps().isEmpty() && liveness.isReached(), limit)) {
@@ -345,7 +355,10 @@ public final class Scenario {
     return committing == null ? List.of() : committing.gaps();
   }
 
-  /** Lets time pass until an expensive condition holds, and returns whether it did in time. */
+  /**
+   * Advances time until a condition holds, polling because it is expensive to check. Returns
+   * whether it held within the limit.
+   */
   private boolean pollUntil(BooleanSupplier condition, Duration limit) {
     Duration end = simulation.elapsed().plus(limit);
     boolean holds = condition.getAsBoolean();

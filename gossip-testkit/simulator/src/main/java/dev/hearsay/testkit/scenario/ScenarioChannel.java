@@ -30,9 +30,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * A channel with its orderers, and the embedder of each member: it commits delivered blocks in
- * order to a ledger, and reports the ledger height to its node. The first members of each
- * organization get new blocks from the orderers and gossip them.
+ * A channel with its orderers and each member's application. The application commits delivered
+ * blocks to a ledger in order and reports the ledger height to its node. The first members of each
+ * organization receive new blocks from the orderers and gossip them.
  */
 final class ScenarioChannel implements ChannelUnderTest {
 
@@ -44,10 +44,10 @@ final class ScenarioChannel implements ChannelUnderTest {
   private final int publishersOfOrg;
   private final boolean awaitsReplies;
 
-  /** The ticket of the block that each publisher has gossiped and its node has not confirmed. */
+  /** For each publisher, the ticket of the gossiped block that its node has not confirmed yet. */
   private final Map<String, Long> unconfirmed = new HashMap<>();
 
-  /** The blocks of the orderers, from number 1. */
+  /** The orderers' blocks, starting with block 1. */
   private final List<Bytes> blocks = new ArrayList<>();
 
   private final Map<String, Ledger> ledgers = new LinkedHashMap<>();
@@ -57,7 +57,10 @@ final class ScenarioChannel implements ChannelUnderTest {
 
   private ChannelConfig config;
 
-  /** A member's blocks: committed without gaps, which outlive the node, and others in memory. */
+  /**
+   * A member's blocks: a gapless committed prefix that survives restarts, plus uncommitted blocks
+   * in memory.
+   */
   private static final class Ledger {
     private final TreeSet<Long> uncommitted = new TreeSet<>();
     private long height = 1;
@@ -66,7 +69,7 @@ final class ScenarioChannel implements ChannelUnderTest {
       return number < height || uncommitted.contains(number);
     }
 
-    /** Returns whether the height has grown. */
+    /** Adds a block and returns whether the height increased. */
     boolean add(long number) {
       if (number < height) {
         return false;
@@ -81,13 +84,14 @@ final class ScenarioChannel implements ChannelUnderTest {
   }
 
   /**
-   * A channel that no node has joined yet.
+   * Creates a channel that no node has joined yet.
    *
-   * @param subscription by which members subscribe to blocks; another one for each channel
+   * @param subscription the ID that members use to subscribe to blocks, which must be unique per
+   *     channel
    * @param admitted the nodes that may join
-   * @param publishersOfOrg how many members of each organization publish blocks by themselves
-   * @param awaitsReplies whether a publisher gossips the next block only after its node has replied
-   *     to the previous one, as a real leader does, so that slow links hold the publisher back
+   * @param publishersOfOrg the number of members per organization that publish blocks automatically
+   * @param awaitsReplies whether a publisher waits for its node's reply before gossiping the next
+   *     block, as a real leader does, so that slow links apply backpressure to the publisher
    */
   ScenarioChannel(
       Simulation simulation,
@@ -123,15 +127,15 @@ final class ScenarioChannel implements ChannelUnderTest {
 
   // ---- members
 
-  /** Makes a node a member that can join from now on. */
+  /** Makes a node a member, so that it can join from now on. */
   void admit(SimulatedNode node) {
     ledgers.put(node.name(), new Ledger());
     members.computeIfAbsent(node.org(), ignored -> new ArrayList<>()).add(node);
   }
 
   /**
-   * Gives all running members a new configuration, since organizations or their anchor peers have
-   * changed.
+   * Gives all running members a new configuration after the organizations or their anchor peers
+   * have changed.
    */
   void update() {
     config = config(config.sequence() + 1);
@@ -195,13 +199,16 @@ final class ScenarioChannel implements ChannelUnderTest {
     createBlock(bytes, members.keySet().stream().flatMap(org -> publishers(org).stream()).toList());
   }
 
-  /** Creates the next block, and publishes it at these nodes. */
+  /** Creates the next block and publishes it at the given nodes. */
   void createBlock(int bytes, List<SimulatedNode> at) {
     blocks.add(simulation.authority().newBlock(name, newest() + 1, Bytes.wrap(new byte[bytes])));
     at.forEach(this::publish);
   }
 
-  /** Gossips the blocks that the publisher's ledger lacks, until it must wait for a reply. */
+  /**
+   * Gossips the blocks that are missing from the publisher's ledger, until it has to wait for a
+   * reply.
+   */
   private void publish(SimulatedNode publisher) {
     if (!publisher.isRunning() || publisher.view().channel(name).isEmpty()) {
       return;

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The command line of a scenario: {@code hearsay simulate} with all options that matter. */
+/** Builds the {@code hearsay simulate} command line for a scenario, with all relevant options. */
 final class ScenarioCommand {
 
   private static final int DEFAULT_NODES = 100;

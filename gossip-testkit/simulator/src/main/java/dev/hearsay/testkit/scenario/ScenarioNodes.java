@@ -18,12 +18,15 @@ final class ScenarioNodes {
   private final Simulation simulation;
   private final Map<OrgId, List<SimulatedNode>> organizations = new LinkedHashMap<>();
 
-  /** No nodes yet. */
+  /** Creates an instance with no nodes. */
   ScenarioNodes(Simulation simulation) {
     this.simulation = simulation;
   }
 
-  /** Adds all nodes without starting them; the last ones of each organization are invisible. */
+  /**
+   * Adds all nodes without starting them. The invisible nodes are the last ones in each
+   * organization.
+   */
   ScenarioNodes(ScenarioSettings.Size size, Simulation simulation) {
     this(simulation);
     for (int org = 1; org <= size.orgs(); org++) {
@@ -34,7 +37,10 @@ final class ScenarioNodes {
     }
   }
 
-  /** Adds nodes until each of the first organizations has this many, and returns the new ones. */
+  /**
+   * Adds nodes until each of the first {@code orgs} organizations has {@code nodesOfEach} nodes,
+   * and returns the new nodes.
+   */
   List<SimulatedNode> grow(int nodesOfEach, int orgs) {
     List<SimulatedNode> added = new ArrayList<>();
     for (int org = 1; org <= orgs; org++) {
@@ -45,7 +51,9 @@ final class ScenarioNodes {
     return added;
   }
 
-  /** The first nodes of the first organizations. */
+  /**
+   * Returns the first {@code nodesOfEach} nodes of each of the first {@code orgs} organizations.
+   */
   List<SimulatedNode> first(int nodesOfEach, int orgs) {
     return IntStream.rangeClosed(1, orgs)
         .boxed()
@@ -60,8 +68,8 @@ final class ScenarioNodes {
   /**
    * Adds a node to an organization without starting it.
    *
-   * @param org the number of the organization, from 1
-   * @param isVisible whether other organizations may see it
+   * @param org the organization's number, starting at 1
+   * @param isVisible whether other organizations may see the node
    */
   private SimulatedNode add(int org, boolean isVisible) {
     String name = "org" + org + "-peer" + nodes(org).size();
@@ -71,29 +79,31 @@ final class ScenarioNodes {
     return node;
   }
 
-  /** The organizations: {@code Org1MSP} and so on. */
+  /** Returns the organization IDs, starting with {@code Org1MSP}. */
   static List<OrgId> orgs(int count) {
     return IntStream.rangeClosed(1, count).mapToObj(ScenarioNodes::org).toList();
   }
 
-  /** The organization of this number, from 1. */
+  /** Returns the ID of the organization with the given number, starting at 1. */
   static OrgId org(int number) {
     return new OrgId("Org" + number + "MSP");
   }
 
-  /** The first nodes of the first organization. */
+  /** Returns the first {@code count} nodes of the first organization. */
   List<SimulatedNode> insiders(int count) {
     return organizations.values().iterator().next().stream().limit(count).toList();
   }
 
-  /** The last nodes of each organization. */
+  /** Returns the last {@code nodesOfEach} nodes of each organization. */
   List<SimulatedNode> last(int nodesOfEach) {
     return organizations.values().stream()
         .flatMap(nodes -> nodes.stream().skip(nodes.size() - nodesOfEach))
         .toList();
   }
 
-  /** Starts a node with the first other nodes of its organization as bootstrap peers. */
+  /**
+   * Starts a node, using the first nodes in its organization other than itself as bootstrap peers.
+   */
   void start(SimulatedNode node) {
     node.start();
     organizations.getOrDefault(node.org(), List.of()).stream()
@@ -103,8 +113,8 @@ final class ScenarioNodes {
   }
 
   /**
-   * Whether {@code one} may see {@code other} in its membership: nodes without external endpoint
-   * are visible within their organization only, and see no others.
+   * Returns whether {@code one} is allowed to see {@code other} in its membership view. A node
+   * without an external endpoint can see and be seen by only its own organization.
    */
   static boolean isEntitled(SimulatedNode one, SimulatedNode other) {
     return one.org().equals(other.org()) || (isVisible(one) && isVisible(other));

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a scenario.
  *
- * @param settings the scenario
- * @param schedule the faults that were drawn
- * @param run size and trace hash of the run
+ * @param settings the scenario's settings
+ * @param schedule the faults that were generated
+ * @param run the size and trace hash of the run
  * @param violations the first violations, at most {@link
  *     dev.hearsay.testkit.invariant.Invariants#MAX_VIOLATIONS}
- * @param members how the membership developed
+ * @param members how membership changed over time
  * @param blocks how blocks propagated
- * @param counts totals of all nodes
+ * @param counts totals across all nodes
  * @param uplinkOrNull see {@link #uplink()}
  */
 public record ScenarioReport(
@@ -36,34 +36,35 @@ public record ScenarioReport(
     Counts counts,
     @Nullable UplinkUse uplinkOrNull) {
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the violations. */
   public ScenarioReport {
     violations = List.copyOf(violations);
   }
 
-  /** How well blocks used the uplinks; empty unless the uplinks are limited. */
+  /** Returns how efficiently blocks used the uplinks, or empty if the uplinks are unlimited. */
   public Optional<UplinkUse> uplink() {
     return Optional.ofNullable(uplinkOrNull);
   }
 
   /**
-   * Size and trace hash of a run.
+   * The size and trace hash of a run.
    *
-   * @param simulated the virtual time that passed
+   * @param simulated the elapsed virtual time
    * @param events the number of simulated events
-   * @param traceHash a hash over all inputs of all nodes: equal for equal runs
+   * @param traceHash a hash of all inputs to all nodes, which is the same for identical runs
    */
   public record Run(Duration simulated, long events, String traceHash) {}
 
   /**
-   * How the membership developed.
+   * How membership changed over time.
    *
-   * @param hasFormed whether each node saw all nodes that it is entitled to see, before the
-   *     schedule of faults started
-   * @param formed when that was, or when waiting for it ended: the start of the schedule
+   * @param hasFormed whether every node saw all the nodes it is entitled to see before the fault
+   *     schedule started
+   * @param formed when the network formed or the wait for it timed out, which is when the schedule
+   *     started
    * @param healed the time from the end of the schedule to full recovery
-   * @param falseDeaths how often a node was declared dead without a fault
-   * @param timeline about a thousand samples from start to end
+   * @param falseDeaths the number of times that a node was declared dead without a fault
+   * @param timeline about a thousand samples covering the whole run
    */
   public record Members(
       boolean hasFormed,
@@ -71,34 +72,34 @@ public record ScenarioReport(
       Duration healed,
       long falseDeaths,
       List<MembershipSample> timeline) {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the timeline. */
     public Members {
       timeline = List.copyOf(timeline);
     }
   }
 
   /**
-   * The membership from one moment to the next sample.
+   * A membership sample, which is valid until the next sample.
    *
    * @param at the time since the start
-   * @param known the number of pairs of running nodes of which the first sees the second
-   * @param entitled how many of these pairs there should be
+   * @param known the number of ordered pairs of running nodes in which the first sees the second
+   * @param entitled the expected number of such pairs
    */
   public record MembershipSample(Duration at, int known, int entitled) {}
 
   /**
-   * How blocks propagated.
+   * Statistics on how blocks propagated.
    *
-   * <p>Blocks of the {@linkplain ScenarioSettings.Blocks#warmup warm-up} count for {@code
-   * latencies} and {@code propagations} only.
+   * <p>{@linkplain ScenarioSettings.Blocks#warmup Warm-up} blocks are included only in {@code
+   * latencies} and {@code propagations}.
    *
-   * @param latency the time from the publication of a block in an organization to its delivery at
-   *     each other node there
-   * @param lastNode the time to the delivery at the last node that had no fault when the block was
-   *     published, for blocks that reached all
-   * @param latencies each latency, in the order of deliveries
-   * @param copiesPerBlock how many copies of a block were sent in an organization, on average
-   * @param propagations each block in each organization, in the order of publication
+   * @param latency the time from a block's publication in an organization to its delivery at each
+   *     of the organization's other nodes
+   * @param lastNode for blocks that reached every node, the time to reach the last node that had no
+   *     fault when the block was published
+   * @param latencies every latency, in delivery order
+   * @param copiesPerBlock the average number of copies of a block sent within an organization
+   * @param propagations one entry per block and organization, in publication order
    */
   public record Blocks(
       LatencySummary latency,
@@ -106,7 +107,7 @@ public record ScenarioReport(
       List<Duration> latencies,
       double copiesPerBlock,
       List<Propagation> propagations) {
-    /** Keeps unmodifiable copies. */
+    /** Makes unmodifiable copies of the lists. */
     public Blocks {
       latencies = List.copyOf(latencies);
       propagations = List.copyOf(propagations);
@@ -118,12 +119,12 @@ public record ScenarioReport(
    *
    * @param channel the channel
    * @param org the organization
-   * @param number the number of the block
-   * @param published when it was published, since the start
-   * @param arrivals the latencies to the other nodes that it reached, shortest first
-   * @param others how many other members of the channel the organization has
+   * @param number the block number
+   * @param published the publication time, relative to the start
+   * @param arrivals the latencies to the other nodes that the block reached, shortest first
+   * @param others the number of other channel members in the organization
    * @param lastArrival the longest latency to a node that had no fault when the block was
-   *     published; zero if it reached none
+   *     published, or zero if it reached no such node
    */
   public record Propagation(
       ChannelId channel,
@@ -133,26 +134,28 @@ public record ScenarioReport(
       List<Duration> arrivals,
       int others,
       Duration lastArrival) {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the arrivals. */
     public Propagation {
       arrivals = List.copyOf(arrivals);
     }
 
-    /** Whether the block reached all members of the organization. */
+    /** Returns whether the block reached all members of the organization. */
     public boolean isComplete() {
       return arrivals.size() == others;
     }
   }
 
   /**
-   * How well the measured blocks used limited uplinks. Copies are computed from all bytes that
-   * nodes wrote from the first measured block until the network had recovered.
+   * How efficiently the measured blocks used limited uplinks. Copy counts are derived from all the
+   * bytes that nodes wrote between the first measured block and the network's recovery.
    *
-   * @param copyTime T, the time to send one copy of a block: its size divided by the uplink
-   * @param lastNode the time to the last node, for blocks of full size
-   * @param copiesPerNode the copies sent for each node that needed a block; 1 is the minimum
-   * @param copiesOfBusiestNode the copies of each block that the busiest node sent
-   * @param carried the throughput of blocks that reached every node, as a share of the uplink
+   * @param copyTime T, the time to send one copy of a block, which is its size divided by the
+   *     uplink rate
+   * @param lastNode the time to reach the last node, for full-size blocks
+   * @param copiesPerNode the number of copies sent per node that needed a block; the minimum is 1
+   * @param copiesOfBusiestNode the number of copies of each block that the busiest node sent
+   * @param carried the throughput of blocks that reached every node, as a fraction of the uplink
+   *     rate
    */
   public record UplinkUse(
       Duration copyTime,
@@ -161,19 +164,20 @@ public record ScenarioReport(
       double copiesOfBusiestNode,
       double carried) {
 
-    /** Returns a time in units of T; 0 for empty blocks. */
+    /** Converts a time to units of T. Returns 0 if blocks are empty. */
     public double inT(Duration time) {
       return copyTime.isZero() ? 0 : (double) time.toNanos() / copyTime.toNanos();
     }
   }
 
   /**
-   * Totals of all nodes.
+   * Totals across all nodes.
    *
-   * @param bytesSent the bytes written to links
-   * @param peersPerNode with how many others a node had a link, on average
-   * @param messagesLost the messages lost by the loss of all links, without those lost by faults
-   * @param faultsInjected the number of real effects of each kind of fault
+   * @param bytesSent the number of bytes written to links
+   * @param peersPerNode the average number of peers that a node had a link to
+   * @param messagesLost the number of messages lost to the network-wide loss rate, excluding those
+   *     lost to faults
+   * @param faultsInjected the number of actual effects of each kind of fault
    * @param rejections the number of rejections for each reason
    */
   public record Counts(

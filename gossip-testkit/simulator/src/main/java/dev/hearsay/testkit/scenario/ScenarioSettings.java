@@ -12,18 +12,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The settings of a scenario. Equal settings give equal runs.
+ * The settings of a scenario. The same settings always produce the same run.
  *
- * @param seed determines all random numbers
+ * @param seed the seed for all random numbers
  * @param size the nodes and organizations
- * @param duration the virtual time of the run; a run on limited uplinks lasts longer if its blocks
- *     need more time
- * @param faults the faults to draw
- * @param links latency, loss and bandwidth of all links
+ * @param duration the length of the run in virtual time; a run on limited uplinks lasts longer if
+ *     its blocks need more time
+ * @param faults the faults to generate
+ * @param links the latency, loss and bandwidth of all links
  * @param blocks the blocks to publish
- * @param nodes the settings of every node
- * @param commits whether the nodes commit the blocks of the main channel with the production code,
- *     and its chain contains configuration updates
+ * @param nodes the settings that every node uses
+ * @param commits whether nodes commit the main channel's blocks with the production code, in which
+ *     case its chain contains configuration updates
  */
 public record ScenarioSettings(
     long seed,
@@ -36,19 +36,20 @@ public record ScenarioSettings(
     boolean commits) {
 
   /**
-   * The nodes and organizations.
+   * The nodes and organizations in a scenario.
    *
-   * @param nodes the number of all nodes, distributed evenly over the organizations
+   * @param nodes the total number of nodes, distributed evenly across the organizations
    * @param orgs the number of organizations
-   * @param invisible how many nodes of each organization have no external endpoint, so that other
-   *     organizations never see them
-   * @param insiders how many nodes of the first organization are also in a second channel; 0 for no
-   *     second channel
-   * @param late how many nodes of each organization start only after the last block was created
+   * @param invisible the number of nodes per organization that have no external endpoint and are
+   *     therefore never seen by other organizations
+   * @param insiders the number of nodes in the first organization that also join a second channel,
+   *     or 0 for no second channel
+   * @param late the number of nodes per organization that start only after the last block has been
+   *     created
    */
   public record Size(int nodes, int orgs, int invisible, int insiders, int late) {
 
-    /** Checks the numbers. */
+    /** Validates the node and organization counts. */
     public Size {
       require(orgs >= 1 && nodes >= 2 * orgs, nodes + " nodes in " + orgs + " organizations");
       require(
@@ -57,7 +58,7 @@ public record ScenarioSettings(
       require(late >= 0 && late < nodes / orgs, late + " late nodes in each organization");
     }
 
-    /** All nodes start at the beginning. */
+    /** Creates a size with no late nodes. */
     public Size(int nodes, int orgs, int invisible, int insiders) {
       this(nodes, orgs, invisible, insiders, 0);
     }
@@ -66,55 +67,54 @@ public record ScenarioSettings(
       return insiders > 0 ? 2 : 1;
     }
 
-    /** How many nodes the largest organization has. */
+    /** Returns the number of nodes in the largest organization. */
     int largestOrg() {
       return Math.ceilDiv(nodes, orgs);
     }
   }
 
   /**
-   * The faults to draw.
+   * The faults to generate.
    *
    * @param kinds the kinds to choose from
    * @param count the number of faults
    * @param steady whether all faults last from the first measured block to the last, at full
-   *     strength and at different nodes, none of which publishes blocks; otherwise time and
+   *     strength and on different nodes, none of which publishes blocks; otherwise, timing and
    *     strength are random
    */
   public record Faults(List<FaultKind> kinds, int count, boolean steady) {
 
-    /** The number of faults by default. */
+    /** The default number of faults. */
     public static final int DEFAULT_COUNT = 3;
 
     /** No faults. */
     public static final Faults NONE = new Faults(List.of(), 0);
 
-    /** Keeps an unmodifiable copy. */
+    /** Validates the count and makes an unmodifiable copy of the kinds. */
     public Faults {
       kinds = List.copyOf(kinds);
       require(count >= 0 && (count == 0 || !kinds.isEmpty()), count + " faults of no kind");
     }
 
-    /** Faults at random times. */
+    /** Creates settings for faults at random times. */
     public Faults(List<FaultKind> kinds, int count) {
       this(kinds, count, false);
     }
 
-    /** Faults of any kind, for a scenario without commits. */
+    /** Returns settings for faults of any kind, for a scenario without commits. */
     public static Faults any(int count) {
       return new Faults(List.copyOf(FaultInjector.kinds()), count);
     }
   }
 
   /**
-   * Latency, loss and bandwidth of all links.
+   * The latency, loss and bandwidth of all links.
    *
-   * @param shortestLatency the shortest latency between two nodes
-   * @param longestLatency the longest one
-   * @param lossPerMille how many of a thousand messages are lost, on all links from start to end;
-   *     any loss counts as a fault that affects all nodes
-   * @param uplinkKilobits what each node can send on all of its links together, in kbit/s; 0 for no
-   *     limit
+   * @param shortestLatency the minimum latency between two nodes
+   * @param longestLatency the maximum latency between two nodes
+   * @param lossPerMille the number of messages lost per thousand, on all links and for the whole
+   *     run; any loss counts as a fault that affects all nodes
+   * @param uplinkKilobits each node's total outgoing bandwidth in kbit/s, or 0 for no limit
    */
   public record Links(
       Duration shortestLatency, Duration longestLatency, int lossPerMille, int uplinkKilobits) {
@@ -123,8 +123,7 @@ public record ScenarioSettings(
     private static final double NANOS_PER_SECOND = 1e9;
 
     /**
-     * Checks the loss and the uplink; the latencies are checked with the settings of the
-     * simulation.
+     * Validates the loss and the uplink. The latencies are validated with the simulation settings.
      */
     public Links {
       require(
@@ -132,32 +131,32 @@ public record ScenarioSettings(
       require(uplinkKilobits >= 0, "an uplink of " + uplinkKilobits + " kbit/s");
     }
 
-    /** Links with unlimited bandwidth. */
+    /** Creates settings for links with unlimited bandwidth. */
     public Links(Duration shortestLatency, Duration longestLatency, int lossPerMille) {
       this(shortestLatency, longestLatency, lossPerMille, 0);
     }
 
-    /** Links without loss. */
+    /** Creates settings for lossless links with unlimited bandwidth. */
     public Links(Duration shortestLatency, Duration longestLatency) {
       this(shortestLatency, longestLatency, 0);
     }
 
-    /** Whether any messages are lost. */
+    /** Returns whether the links lose any messages. */
     public boolean areLossy() {
       return lossPerMille > 0;
     }
 
-    /** Whether the uplinks of the nodes are limited. */
+    /** Returns whether the nodes' uplinks are limited. */
     public boolean areLimited() {
       return uplinkKilobits > 0;
     }
 
-    /** The same links behind an uplink of so many kbit/s. */
+    /** Returns a copy with the uplink limited to the given rate in kbit/s. */
     public Links withUplink(int kilobits) {
       return new Links(shortestLatency, longestLatency, lossPerMille, kilobits);
     }
 
-    /** The uplink in Mbit/s, as an exact decimal number. */
+    /** Returns the uplink rate in Mbit/s, as an exact decimal number. */
     public String uplinkMegabits() {
       String fraction = String.valueOf(1_000 + uplinkKilobits % 1_000).substring(1);
       while (fraction.endsWith("0")) {
@@ -170,7 +169,7 @@ public record ScenarioSettings(
       return uplinkKilobits * BYTES_PER_KILOBIT;
     }
 
-    /** How long a limited uplink needs to send so many bytes. */
+    /** Returns how long a limited uplink takes to send the given number of bytes. */
     Duration timeToSend(double bytes) {
       return Duration.ofNanos((long) (bytes * NANOS_PER_SECOND / uplinkBytesPerSecond()));
     }
@@ -179,21 +178,22 @@ public record ScenarioSettings(
   /**
    * The blocks to publish.
    *
-   * @param count the number of blocks in each channel
-   * @param bytes the size of the data in each block
-   * @param publishers how many members of each organization publish each block, at the same time
-   * @param warmup how many of the first blocks are not measured
-   * @param smallPercent the share of blocks, chosen at random, that have only {@link #SMALL_BYTES}
-   * @param loadPercent the rate of a stream of blocks, as a share of the uplink that may exceed
-   *     100; 0 for single blocks, spread evenly over the time before recovery
+   * @param count the number of blocks per channel
+   * @param bytes the size of each block's data
+   * @param publishers the number of members per organization that publish each block simultaneously
+   * @param warmup the number of initial blocks that are not measured
+   * @param smallPercent the percentage of blocks, chosen at random, that contain only {@link
+   *     #SMALL_BYTES}
+   * @param loadPercent the rate of the block stream as a percentage of the uplink, which may exceed
+   *     100; or 0 for single blocks spread evenly over the time before recovery
    */
   public record Blocks(
       int count, int bytes, int publishers, int warmup, int smallPercent, int loadPercent) {
 
-    /** The size of the data in a small block. */
+    /** The size of a small block's data. */
     public static final int SMALL_BYTES = 1_024;
 
-    /** Checks the numbers. */
+    /** Checks that all values are in range. */
     public Blocks {
       require(count >= 0 && bytes >= 0, count + " blocks of " + bytes + " bytes");
       require(publishers >= 1, "blocks of " + publishers + " publishers");
@@ -202,58 +202,60 @@ public record ScenarioSettings(
       require(loadPercent >= 0, "a load of " + loadPercent + "%");
     }
 
-    /** Single blocks of one size. */
+    /** Creates settings for single blocks that all have the same size. */
     public Blocks(int count, int bytes, int publishers, int warmup) {
       this(count, bytes, publishers, warmup, 0, 0);
     }
 
-    /** All blocks are measured, and one member of each organization publishes them. */
+    /** Creates settings with no warm-up and one publisher per organization. */
     public Blocks(int count, int bytes) {
       this(count, bytes, 1, 0);
     }
 
-    /** The same blocks as a stream at this share of the uplink. */
+    /**
+     * Returns a copy that publishes the blocks as a stream at the given percentage of the uplink.
+     */
     public Blocks withLoad(int percent) {
       return new Blocks(count, bytes, publishers, warmup, smallPercent, percent);
     }
 
-    /** Whether the blocks follow each other at a given load. */
+    /** Returns whether the blocks are published as a continuous stream at a given load. */
     public boolean isStream() {
       return loadPercent > 0;
     }
   }
 
   /**
-   * The settings of every node.
+   * The settings that every node uses.
    *
-   * @param strategies creates the strategy by which a node pushes blocks
-   * @param faster all timers of the protocol except heartbeats are divided by this
-   * @param tight whether bounds are so tight that a small network reaches them
-   * @param heartbeats how often nodes send heartbeats, and when a silent one is dead
+   * @param strategies creates the strategy that a node uses to push blocks
+   * @param faster the factor by which all protocol timers except heartbeats are divided
+   * @param tight whether limits are so tight that a small network reaches them
+   * @param heartbeats the heartbeat interval and expiration timeout
    */
   public record Nodes(
       StrategyProvider strategies, int faster, boolean tight, Heartbeats heartbeats) {
 
-    /** Default settings. */
+    /** The default settings. */
     public static final Nodes DEFAULT =
         new Nodes(PushSettings.defaults().strategyProvider(), 1, false);
 
-    /** Checks the numbers. */
+    /** Checks that the speedup factor is in range. */
     public Nodes {
       require(faster >= 1 && faster <= 10, "times divided by " + faster);
     }
 
-    /** Nodes whose heartbeats are as much faster as everything else. */
+    /** Creates settings in which heartbeats are sped up by the same factor as all other timers. */
     public Nodes(StrategyProvider strategies, int faster, boolean tight) {
       this(strategies, faster, tight, Heartbeats.faster(faster));
     }
 
-    /** Nodes with a built-in strategy. */
+    /** Creates settings that use the built-in strategy with the given name. */
     public Nodes(String strategy, int faster, boolean tight) {
       this(PushSettings.defaults().withStrategy(strategy).strategyProvider(), faster, tight);
     }
 
-    /** The name of the strategy. */
+    /** Returns the name of the strategy. */
     public String strategy() {
       return strategies.name();
     }
@@ -264,7 +266,7 @@ public record ScenarioSettings(
     }
   }
 
-  /** Checks the duration, and that the settings fit together. */
+  /** Checks that the duration is positive and that the settings are compatible with each other. */
   public ScenarioSettings {
     require(duration.isPositive(), "a duration of " + duration);
     require(!blocks.isStream() || links.areLimited(), "a load without a limited uplink");
@@ -275,7 +277,7 @@ public record ScenarioSettings(
     }
   }
 
-  /** Settings without commits. */
+  /** Creates settings for a scenario without commits. */
   public ScenarioSettings(
       long seed,
       Size size,
@@ -287,12 +289,15 @@ public record ScenarioSettings(
     this(seed, size, duration, faults, links, blocks, nodes, false);
   }
 
-  /** All kinds of faults for scenarios with commits, or without them. */
+  /** Returns all kinds of faults that are available in scenarios with or without commits. */
   public static Set<FaultKind> faultKinds(boolean commits) {
     return commits ? FaultInjector.kindsWithCommits() : FaultInjector.kinds();
   }
 
-  /** Two organizations, ten minutes, 50 blocks of 1 KiB, latencies of 20 to 80 ms, no faults. */
+  /**
+   * Returns the default scenario: two organizations, ten minutes, 50 blocks of 1 KiB, latencies of
+   * 20 to 80 ms, and no faults.
+   */
   public static ScenarioSettings of(long seed, int nodes) {
     return new ScenarioSettings(
         seed,
@@ -304,61 +309,62 @@ public record ScenarioSettings(
         Nodes.DEFAULT);
   }
 
-  /** The same with another seed. */
+  /** Returns a copy with a different seed. */
   public ScenarioSettings withSeed(long other) {
     return new ScenarioSettings(other, size, duration, faults, links, blocks, nodes, commits);
   }
 
-  /** The same with another size. */
+  /** Returns a copy with a different size. */
   public ScenarioSettings withSize(Size other) {
     return new ScenarioSettings(seed, other, duration, faults, links, blocks, nodes, commits);
   }
 
-  /** The same with another duration. */
+  /** Returns a copy with a different duration. */
   public ScenarioSettings withDuration(Duration other) {
     return new ScenarioSettings(seed, size, other, faults, links, blocks, nodes, commits);
   }
 
-  /** The same with other faults. */
+  /** Returns a copy with different faults. */
   public ScenarioSettings withFaults(Faults other) {
     return new ScenarioSettings(seed, size, duration, other, links, blocks, nodes, commits);
   }
 
-  /** The same with other links. */
+  /** Returns a copy with different link settings. */
   public ScenarioSettings withLinks(Links other) {
     return new ScenarioSettings(seed, size, duration, faults, other, blocks, nodes, commits);
   }
 
-  /** The same with other blocks. */
+  /** Returns a copy with different block settings. */
   public ScenarioSettings withBlocks(Blocks other) {
     return new ScenarioSettings(seed, size, duration, faults, links, other, nodes, commits);
   }
 
-  /** The same with other settings of the nodes. */
+  /** Returns a copy with different node settings. */
   public ScenarioSettings withNodes(Nodes other) {
     return new ScenarioSettings(seed, size, duration, faults, links, blocks, other, commits);
   }
 
   /**
-   * The same with commits.
+   * Returns a copy with commits enabled.
    *
-   * @param other the faults, whose kinds must be among {@link #faultKinds} for commits
+   * @param other the faults, whose kinds must be among the {@link #faultKinds} for scenarios with
+   *     commits
    */
   public ScenarioSettings withCommits(Faults other) {
     return new ScenarioSettings(seed, size, duration, other, links, blocks, nodes, true);
   }
 
-  /** The command that runs this scenario. */
+  /** Returns the command that runs this scenario. */
   public String command() {
     return ScenarioCommand.of(this);
   }
 
-  /** Whether all nodes run from start to end, without faults or loss. */
+  /** Returns whether all nodes run from start to end, without faults or loss. */
   boolean isUndisturbed() {
     return faults.count() == 0 && !links.areLossy() && size.late() == 0;
   }
 
-  /** The settings of a node. */
+  /** Returns the settings that every node uses. */
   NodeSettings node() {
     return nodes.settings(size);
   }

@@ -3,7 +3,7 @@ package dev.hearsay.testkit.scenario;
 
 import dev.hearsay.domain.InternalApi;
 
-/** A scenario leaves no time for its faults. */
+/** Thrown when a scenario's duration leaves no time for its faults. */
 @InternalApi
 public final class ScenarioTooShortException extends IllegalArgumentException {
 

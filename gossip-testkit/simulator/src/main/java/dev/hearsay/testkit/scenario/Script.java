@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is done with an {@link InteractiveNetwork}, and when. As text it can stand in an address:
- * {@code seed=7&2.5s=publish:org1-peer0&4s=stop:org1-peer3}.
+ * A timed sequence of actions on an {@link InteractiveNetwork}. Its text form can be embedded in a
+ * URL: {@code seed=7&2.5s=publish:org1-peer0&4s=stop:org1-peer3}.
  *
- * @param seed determines all random numbers
- * @param steps in the order of time
+ * @param seed the seed for all random numbers
+ * @param steps the steps, in chronological order
  */
 public record Script(long seed, List<Step> steps) {
 
-  /** More steps than anybody takes by hand. */
+  /** The maximum number of steps, which is more than anyone would perform by hand. */
   public static final int MOST_STEPS = 1_000;
 
   private static final String SEED = "seed=";
@@ -22,11 +22,11 @@ public record Script(long seed, List<Step> steps) {
   private static final int DECIMALS = 3;
 
   /**
-   * One thing that is done.
+   * A single action.
    *
    * @param at the time since the start, in whole milliseconds
-   * @param action what is done, such as {@code stop}, or the setting that is changed
-   * @param value the node, or the new value; may be empty
+   * @param action the action, such as {@code stop}, or the name of the setting to change
+   * @param value the target node or the setting's new value; may be empty
    */
   public record Step(Duration at, String action, String value) {
 
@@ -36,16 +36,16 @@ public record Script(long seed, List<Step> steps) {
     }
   }
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the steps. */
   public Script {
     steps = List.copyOf(steps);
   }
 
   /**
-   * Reads the text of a script. Parts that are neither a seed nor a step are ignored, since an
-   * address may have others.
+   * Parses the text form of a script. Parts that are neither a seed nor a step are ignored, because
+   * a URL may contain other parameters.
    *
-   * @throws IllegalArgumentException with one line that names the part that is wrong
+   * @throws IllegalArgumentException with a one-line message that identifies the invalid part
    */
   public static Script parse(String text) {
     long seed = 1;
@@ -89,9 +89,10 @@ public record Script(long seed, List<Step> steps) {
   }
 
   /**
-   * Reads a time such as {@code 2.5s}.
+   * Parses a time such as {@code 2.5s}.
    *
-   * @throws IllegalArgumentException if it is something else, or more than a day
+   * @throws IllegalArgumentException if the text is not such a time, or has more than five digits
+   *     of seconds, which is just over a day
    */
   static Duration time(String text) {
     int end = text.length() - 1;
@@ -115,7 +116,7 @@ public record Script(long seed, List<Step> steps) {
         && text.chars().allMatch(character -> character >= '0' && character <= '9');
   }
 
-  /** A time as {@link #time} reads it. */
+  /** Formats a time so that {@link #time} can parse it. */
   static String text(Duration time) {
     long millis = time.toMillis();
     String decimals = String.valueOf(MILLIS + millis % MILLIS).substring(1);

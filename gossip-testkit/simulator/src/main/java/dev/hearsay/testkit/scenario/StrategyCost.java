@@ -6,25 +6,27 @@ import dev.hearsay.domain.routing.PrefixTreePush;
 import dev.hearsay.domain.time.SlowLink;
 
 /**
- * Upper limits on what a strategy needs to spread one block in one organization without faults. The
- * limits follow from the strategy's design and include a margin for repair by pull. A custom
+ * Upper bounds on what it costs a strategy to spread one block in one organization without faults.
+ * The bounds follow from the strategy's design and include a margin for repair by pull. A custom
  * strategy may cost as much as flooding.
  *
- * @param copies the copies that all members send together
- * @param busiestCopies the copies that the busiest member sends
- * @param spreadTime the time until the last copy has arrived, in units of T, which is the time to
- *     send one copy
+ * @param copies the total number of copies that all members send
+ * @param busiestCopies the number of copies that the busiest member sends
+ * @param spreadTime the time until the last copy arrives, in units of T, the time to send one copy
  */
 record StrategyCost(double copies, double busiestCopies, double spreadTime) {
 
-  /** One copy, plus the overhead of parts and the repair of some of them. */
+  /** One copy, plus the overhead of splitting the block into parts and repairing some of them. */
   private static final double SPLIT_COPIES = 1.5;
 
   private static final int TREE_COPIES_PER_MEMBER = 2;
   private static final int TREE_COPIES_OF_ROOT = 12;
   private static final int PULLED_COPIES = 1;
 
-  /** The cost of a block of {@code bytes} in an organization of {@code members}. */
+  /**
+   * Returns the cost of a block of {@code bytes} bytes in an organization with {@code members}
+   * members.
+   */
   static StrategyCost of(ScenarioSettings settings, int members, int bytes) {
     String strategy = settings.nodes().strategy();
     int publishers = settings.blocks().publishers();

@@ -14,8 +14,8 @@ import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 
 /**
- * Default timers, and bounds so tight that a network of ten nodes reaches them. They grow with the
- * network as far as its membership needs.
+ * Node settings with default timers and limits so tight that a ten-node network reaches them. The
+ * limits grow with the network only as much as its membership requires.
  */
 final class TightSettings {
 
@@ -27,13 +27,13 @@ final class TightSettings {
 
   private TightSettings() {}
 
-  /** The largest message that nodes accept, for blocks of so many bytes. */
+  /** Returns the maximum message size that nodes accept, given the block size. */
   static int largestMessage(int blockBytes) {
     long bytes = (long) BLOCKS_PER_MESSAGE * blockBytes;
     return Math.clamp(bytes, MIB, MemoryNetwork.DEFAULT_LARGEST_MESSAGE);
   }
 
-  /** The settings of a node. */
+  /** Returns the node settings for a network of the given size. */
   static NodeSettings of(ScenarioSettings.Size size) {
     int members = Math.max(SMALLEST_NETWORK, 2 * size.nodes());
     NodeSettings usual = NodeSettings.defaults();

@@ -6,13 +6,13 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.testkit.invariant.BlockTrafficIsBounded;
 import java.util.function.ToIntBiFunction;
 
-/** The bytes that the blocks of a scenario may cost: the {@link StrategyCost} plus allowances. */
+/** The traffic budget for a scenario's blocks: the {@link StrategyCost} plus allowances. */
 final class TrafficBudget implements BlockTrafficIsBounded.Budget {
 
-  /** Covers the block's header and the messages around one copy. */
+  /** Covers the block header and the protocol messages that accompany one copy. */
   private static final int OVERHEAD_BYTES = 512;
 
-  /** A node that has not seen a large block yet may request the first one from so many peers. */
+  /** A node that has not seen a large block yet may request its first one from this many peers. */
   private static final int FIRST_BLOCK_REQUESTS = 7;
 
   /** With faults, healthy nodes also replace what a faulty relay or an adversary withheld. */
@@ -25,7 +25,7 @@ final class TrafficBudget implements BlockTrafficIsBounded.Budget {
   /**
    * Creates the budget.
    *
-   * @param members how many members of a channel an organization has
+   * @param members returns the number of channel members in an organization
    */
   TrafficBudget(
       ScenarioSettings settings, BlockPlan plan, ToIntBiFunction<ChannelId, OrgId> members) {

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Measures how well blocks use limited uplinks. It counts every byte that nodes write between
- * {@link #start} and {@link #stop}, including heartbeats, as a counter on a real interface would.
+ * Measures how efficiently blocks use limited uplinks. Like a counter on a real network interface,
+ * it counts every byte that nodes write between {@link #start} and {@link #stop}, including
+ * heartbeats.
  */
 final class UplinkMeter {
 

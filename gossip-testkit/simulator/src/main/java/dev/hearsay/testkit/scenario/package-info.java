@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Scenarios: a network with organizations, channels, blocks and faults, described by a few
- * settings, and a report of the run.
+ * Scenarios. Each one describes a network with organizations, channels, blocks and faults in a few
+ * settings, and produces a report of the run.
  *
  * <p>Start with {@link dev.hearsay.testkit.scenario.Scenario}.
  */

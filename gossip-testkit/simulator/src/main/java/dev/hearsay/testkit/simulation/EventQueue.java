@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Virtual time: runs planned actions in the order of their times, and those of the same time in the
- * order in which they were planned. Time stands still while an action runs.
+ * The source of virtual time. It runs scheduled actions in time order, and breaks ties by the order
+ * in which they were scheduled. Time does not advance while an action runs.
  */
 @InternalApi
 public final class EventQueue {
@@ -25,9 +25,9 @@ public final class EventQueue {
   private long executed;
 
   /**
-   * An action at a time.
+   * An action scheduled for a specific time.
    *
-   * @param sequence how many events were planned before
+   * @param sequence the number of events scheduled before this one
    */
   private record Event(long atNanos, long sequence, Runnable action) implements Comparable<Event> {
     @Override
@@ -37,51 +37,51 @@ public final class EventQueue {
     }
   }
 
-  /** An empty queue whose wall clock starts at {@code epoch}. */
+  /** Creates an empty queue whose wall clock starts at {@code epoch}. */
   public EventQueue(Instant epoch) {
     this.epoch = epoch;
   }
 
   /**
-   * Plans an action after a delay. If the delay is zero or negative, it runs at the present time,
-   * after everything that is planned for it already.
+   * Schedules an action to run after a delay. If the delay is zero or negative, the action runs at
+   * the current time, after everything already scheduled for that time.
    */
   public void plan(Duration delay, Runnable action) {
     planNanos(TimeUnit.NANOSECONDS.convert(delay), action);
   }
 
-  /** The same with a delay in nanoseconds. */
+  /** Schedules an action to run after a delay in nanoseconds. */
   void planNanos(long delay, Runnable action) {
     long bounded = Math.clamp(delay, 0, Long.MAX_VALUE - nowNanos);
     events.add(new Event(nowNanos + bounded, planned++, action));
   }
 
-  /** A scheduler whose timers are passed to {@code sink} exactly when they are due. */
+  /** Returns a scheduler that passes its timers to {@code sink} exactly when they are due. */
   public <T> Scheduler<T> into(Consumer<? super T> sink) {
     return (delay, timer) -> plan(delay, () -> sink.accept(timer));
   }
 
-  /** The present time. */
+  /** Returns the current virtual time. */
   public Now now() {
     return new Now(nowNanos, epoch.plusNanos(nowNanos));
   }
 
-  /** Virtual time since the beginning. */
+  /** Returns the virtual time elapsed since the start. */
   public Duration elapsed() {
     return Duration.ofNanos(nowNanos);
   }
 
-  /** Virtual time since the beginning, in nanoseconds. */
+  /** Returns the virtual time elapsed since the start, in nanoseconds. */
   long elapsedNanos() {
     return nowNanos;
   }
 
-  /** How many events have been executed. */
+  /** Returns the number of events executed so far. */
   public long executed() {
     return executed;
   }
 
-  /** Executes all events of the next {@code duration}, and moves time to its end. */
+  /** Advances time by {@code duration}, executing all events that become due. */
   public void run(Duration duration) {
     long end = nowNanos + duration.toNanos();
     for (Event next = events.peek(); next != null && next.atNanos <= end; next = events.peek()) {
@@ -90,7 +90,7 @@ public final class EventQueue {
     nowNanos = end;
   }
 
-  /** Moves time to the next event and executes it. Returns false if there is none. */
+  /** Advances time to the next event and executes it. Returns false if there is none. */
   public boolean step() {
     Event next = events.poll();
     if (next == null) {

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * The clocks of one node's machine. Without faults they show virtual time.
+ * The clocks on one node's machine. Without faults, they show the virtual time.
  *
- * <p>A jump moves the wall clock only, like a correction of the time of day. A drift makes the wall
- * clock and the monotonic clock run faster or slower, so that timers end early or late. Several
- * jumps and drifts add up; each can be undone on its own.
+ * <p>A jump moves only the wall clock, as when the time of day is corrected. A drift makes both the
+ * wall clock and the monotonic clock run faster or slower, so timers fire early or late. Multiple
+ * jumps and drifts add up, and each can be undone individually.
  */
 public final class NodeClock {
 
@@ -20,7 +20,7 @@ public final class NodeClock {
 
   private final EventQueue events;
 
-  /** Virtual time and shown time when the drift last changed. */
+  /** The virtual time and this clock's reading when the drift last changed. */
   private long trueAnchor;
 
   private long shownAnchor;
@@ -33,7 +33,7 @@ public final class NodeClock {
     this.shownAnchor = trueAnchor;
   }
 
-  /** What both clocks show. */
+  /** Returns the current reading of both clocks. */
   public Now now() {
     Now real = events.now();
     long shown = elapsedNanos();
@@ -46,10 +46,10 @@ public final class NodeClock {
   }
 
   /**
-   * Makes both clocks run faster from now on, in parts per thousand of true time; slower if
-   * negative.
+   * Speeds up both clocks from now on by the given parts per thousand of true time. A negative
+   * value slows them down.
    *
-   * @throws IllegalArgumentException if time would stand still or run backwards with this
+   * @throws IllegalArgumentException if the clocks would stop or run backward
    */
   public void drift(int perThousand) {
     if (drift + perThousand <= -WHOLE) {
@@ -61,7 +61,10 @@ public final class NodeClock {
     drift += perThousand;
   }
 
-  /** A scheduler whose timers are passed to {@code sink} when they are due by this clock. */
+  /**
+   * Returns a scheduler that passes its timers to {@code sink} when they are due according to this
+   * clock.
+   */
   <T> Scheduler<T> into(Consumer<? super T> sink) {
     return (delay, timer) -> {
       Duration bounded = delay.compareTo(LONGEST_TIMER) < 0 ? delay : LONGEST_TIMER;
@@ -69,7 +72,10 @@ public final class NodeClock {
     };
   }
 
-  /** Plans again if the clock became slower in the meantime and does not show the time yet. */
+  /**
+   * Schedules an action for a time on this clock, rescheduling it if the clock slows down in the
+   * meantime.
+   */
   private void planFor(long dueNanos, Runnable action) {
     events.planNanos(
         trueNanos(dueNanos - elapsedNanos()),
@@ -87,7 +93,7 @@ public final class NodeClock {
     return shownAnchor + since + since / WHOLE * drift + since % WHOLE * drift / WHOLE;
   }
 
-  /** The true time, rounded up, in which this clock advances by {@code nanos}. */
+  /** Returns the true time, rounded up, that this clock takes to advance by {@code nanos}. */
   private long trueNanos(long nanos) {
     if (drift == 0 || nanos <= 0) {
       return nanos;

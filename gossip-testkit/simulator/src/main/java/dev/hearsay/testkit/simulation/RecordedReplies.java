@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Everything that a node reported to its embedder, in order, including earlier runs. */
+/** Everything that a node has reported to its application, in order and across restarts. */
 @InternalApi
 public final class RecordedReplies {
 
   private final Map<Long, Reply> replies = new LinkedHashMap<>();
   private final List<Output> forSubscribers = new ArrayList<>();
 
-  /** The blocks from one number up to, but not including, another were skipped for a subscriber. */
+  /** A range of blocks that was skipped for a subscriber. The upper bound is exclusive. */
   public record Loss(long subscription, ChannelId channel, long from, long to) {}
 
   RecordedReplies() {}
@@ -39,17 +39,17 @@ public final class RecordedReplies {
     return forSubscribers.stream().filter(kind::isInstance).map(kind::cast);
   }
 
-  /** The reply to a command; empty as long as there is none. */
+  /** Returns the reply to a command, or empty if there is no reply yet. */
   public Optional<Reply> to(long ticket) {
     return Optional.ofNullable(replies.get(ticket));
   }
 
-  /** Delivered messages, once for each subscription. */
+  /** Returns the delivered messages, with one entry per subscription that received them. */
   public List<ChannelMessage> delivered() {
     return all(Output.Delivered.class).map(Output.Delivered::message).toList();
   }
 
-  /** Skipped blocks, once for each subscription. */
+  /** Returns the ranges of skipped blocks, with one entry per affected subscription. */
   public List<Loss> losses() {
     return all(Output.OfBlocks.class)
         .flatMap(told ->
@@ -59,12 +59,12 @@ public final class RecordedReplies {
         .toList();
   }
 
-  /** The subscriptions that were reported as lagging, once for each report. */
+  /** Returns the subscriptions that were reported as lagging, with one entry per report. */
   public List<Long> lagging() {
     return all(Output.Lagging.class).map(Output.Lagging::subscription).toList();
   }
 
-  /** Messages that were passed on without verification. */
+  /** Returns the messages that were passed through to subscribers without verification. */
   public List<ReceivedMessage> passedThrough() {
     return all(Output.PassedThrough.class).map(Output.PassedThrough::message).toList();
   }

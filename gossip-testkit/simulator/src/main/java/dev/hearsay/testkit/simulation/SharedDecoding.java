@@ -14,13 +14,14 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Decodes each signed message once for all nodes, since a heartbeat arrives several times at every
- * node. They also share the decoded message, so that a large network fits into memory.
+ * A codec that decodes each signed message once for all nodes, because every node receives each
+ * heartbeat several times. Nodes also share the decoded message, so that a large network fits in
+ * memory.
  *
- * <p>Remembers the last {@value #REMEMBERED} signed messages, and as many secrets. Messages without
- * a signature go from one node to another, and are decoded each time. Large blocks are the
- * exception: the last {@value #REMEMBERED_BLOCKS} are shared too, so that nodes that pull or
- * reassemble a block do not each keep a copy of it.
+ * <p>The codec caches the last {@value #REMEMBERED} signed messages and the same number of secrets.
+ * Unsigned messages travel between just two nodes, so they are decoded every time. Large blocks are
+ * the exception. The last {@value #REMEMBERED_BLOCKS} are shared too, so that nodes that pull or
+ * reassemble a block do not each keep their own copy.
  */
 final class SharedDecoding implements MessageCodec {
 
@@ -72,9 +73,9 @@ final class SharedDecoding implements MessageCodec {
   }
 
   /**
-   * Decodes something new.
+   * Decodes a new value and caches it.
    *
-   * @param encoded compact, since it may have been a part of a much larger message
+   * @param encoded a compact copy, because the original may be a slice of a much larger message
    */
   private static <E, D> D remember(
       Map<E, D> known, E encoded, Function<? super E, ? extends D> decoding) {

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** The ledger of a simulated embedder: blocks in memory, which outlive the process of the node. */
+/**
+ * The ledger of a simulated application. Its blocks are kept in memory and survive node restarts.
+ */
 public final class SimulatedLedger implements Ledger {
 
   private final ConcurrentSkipListMap<Long, Bytes> blocks =
@@ -18,12 +20,15 @@ public final class SimulatedLedger implements Ledger {
 
   private final NavigableSet<Long> configurations = new ConcurrentSkipListSet<>(BlockNumbers.ORDER);
 
-  /** Stores a block. Others may be missing. */
+  /** Stores a block. Gaps are allowed. */
   public void add(long number, Bytes block) {
     blocks.put(number, block);
   }
 
-  /** Removes the blocks from a number on, as a crash may, and returns how many there were. */
+  /**
+   * Removes all blocks from the given number onward, as a crash might, and returns how many were
+   * removed.
+   */
   public int truncate(long height) {
     configurations.tailSet(height, true).clear();
     Map<Long, Bytes> lost = blocks.tailMap(height, true);
@@ -71,7 +76,10 @@ public final class SimulatedLedger implements Ledger {
     return Optional.ofNullable(blocks.get(number));
   }
 
-  /** {@inheritDoc} The next process of the node continues it. */
+  /**
+   * {@inheritDoc} This implementation does nothing, so that the node's next process can continue to
+   * use the ledger.
+   */
   @Override
   public void close() {}
 }

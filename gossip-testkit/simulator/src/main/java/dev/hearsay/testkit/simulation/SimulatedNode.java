@@ -42,11 +42,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node under virtual time: the production domain and application, over links in memory.
+ * A node that runs the production domain and application code in virtual time, over in-memory
+ * links.
  *
- * <p>This object stands for the machine, which outlives the process: {@link #kill()} and {@link
- * #start()} model a crash and a restart with the same identity, unless {@link #renew} replaced it
- * in the meantime. The machine has a {@link #clock()} of its own and can be slow.
+ * <p>An instance represents the machine, which outlives the process. {@link #kill()} and {@link
+ * #start()} model a crash and a restart with the same identity, unless {@link #renew} replaces the
+ * identity in between. The machine has its own {@link #clock()} and can be slowed down.
  */
 public final class SimulatedNode {
 
@@ -92,43 +93,44 @@ public final class SimulatedNode {
     this.self = new SelfDescription(external, internal, Bytes.EMPTY, identity);
   }
 
-  /** Whether an endpoint is the internal endpoint of a node. */
+  /** Returns whether an endpoint is a node's internal endpoint. */
   public static boolean isInternal(Endpoint endpoint) {
     return endpoint.text().contains(INTERNAL + ":");
   }
 
   // ---- identity
 
-  /** The node's name in the simulation. */
+  /** Returns the node's name in the simulation. */
   public String name() {
     return name;
   }
 
-  /** The node's identity. */
+  /** Returns the node's identity. */
   public ValidatedIdentity identity() {
     return self.identity();
   }
 
-  /** The node's PKI-ID. */
+  /** Returns the node's PKI-ID. */
   public PkiId pkiId() {
     return identity().pkiId();
   }
 
-  /** The node's organization. */
+  /** Returns the node's organization. */
   public OrgId org() {
     return identity().org();
   }
 
-  /** How the node describes itself. */
+  /** Returns the node's description of itself. */
   public SelfDescription self() {
     return self;
   }
 
   /**
-   * Replaces the node's identity by another one of the same organization, before the next start.
+   * Replaces the node's identity with another one from the same organization, effective at the next
+   * start.
    *
-   * @throws IllegalStateException if the node runs
-   * @throws IllegalArgumentException if the identity is of another organization
+   * @throws IllegalStateException if the node is running
+   * @throws IllegalArgumentException if the identity belongs to a different organization
    */
   public void renew(ValidatedIdentity other) {
     requireStopped("identity");
@@ -140,9 +142,9 @@ public final class SimulatedNode {
   }
 
   /**
-   * Gives the node another endpoint for other organizations, or none, before the next start.
+   * Changes or removes the node's external endpoint, effective at the next start.
    *
-   * @throws IllegalStateException if the node runs
+   * @throws IllegalStateException if the node is running
    */
   public void advertise(Endpoint external) {
     requireStopped("endpoint");
@@ -156,8 +158,8 @@ public final class SimulatedNode {
   }
 
   /**
-   * Gives the node other settings than the simulation's, from its next start on. It then pushes
-   * blocks as these say.
+   * Overrides the simulation's settings for this node, effective at the next start. The new
+   * settings also select the strategy for pushing blocks.
    */
   public void configure(NodeSettings other) {
     settings = other;
@@ -166,7 +168,7 @@ public final class SimulatedNode {
 
   // ---- start and stop
 
-  /** Starts the node, with a new incarnation if it ran before. */
+  /** Starts the node, with a new incarnation number if it has run before. */
   public void start() {
     if (node != null) {
       throw new IllegalStateException(name + " runs already");
@@ -221,17 +223,17 @@ public final class SimulatedNode {
   }
 
   /**
-   * Stops the node in good order. It is not running from now on, but its process and timers stay
+   * Stops the node gracefully. It no longer counts as running, but its process and timers remain
    * until it is killed.
    *
-   * @throws IllegalStateException if the node does not run
+   * @throws IllegalStateException if the node is not running
    */
   public void stop() {
     command(new Input.Command.Stop());
     stopping = true;
   }
 
-  /** Ends the process at once, without any message to others. */
+  /** Kills the process immediately, without notifying other nodes. */
   public void kill() {
     stopping = false;
     MemoryComm transport = comm;
@@ -245,20 +247,20 @@ public final class SimulatedNode {
     }
   }
 
-  /** Whether the process runs and the node was not stopped. */
+  /** Returns whether the process is running and the node has not been stopped. */
   public boolean isRunning() {
     return node != null && !stopping;
   }
 
-  /** How often the node has been started. */
+  /** Returns the number of times that the node has been started. */
   public int starts() {
     return starts;
   }
 
   /**
-   * The crypto service of the running process.
+   * Returns the crypto service of the running process.
    *
-   * @throws IllegalStateException if the node does not run
+   * @throws IllegalStateException if the node is not running
    */
   public MessageCryptoService crypto() {
     return required(crypto);
@@ -278,10 +280,10 @@ public final class SimulatedNode {
   // ---- commands
 
   /**
-   * Gives the node a command, as its embedder would.
+   * Submits a command to the node, as its application would.
    *
-   * @return the ticket of the command in {@link #replies()}
-   * @throws IllegalStateException if the node does not run
+   * @return the ticket that identifies the command in {@link #replies()}
+   * @throws IllegalStateException if the node is not running
    */
   public long command(Input.Command command) {
     SimulatedProcess inputs = required(process);
@@ -294,14 +296,14 @@ public final class SimulatedNode {
   }
 
   /**
-   * Sets the ledger from which the node answers requests for old blocks of a channel, before and
-   * after restarts. Without one it answers from memory.
+   * Sets the ledger from which the node serves requests for a channel's old blocks. The setting
+   * survives restarts. Without a ledger, the node serves blocks from memory.
    */
   public void serveBlocks(ChannelId channel, BlockReader ledger) {
     ledgers.put(channel, ledger);
   }
 
-  /** The last configuration of each channel that the node was given, before and after restarts. */
+  /** Returns the last configuration that the node was given for each channel, across restarts. */
   public Map<ChannelId, ChannelConfig> configurations() {
     return Collections.unmodifiableMap(configurations);
   }
@@ -309,9 +311,9 @@ public final class SimulatedNode {
   // ---- observation
 
   /**
-   * What the node knows.
+   * Returns the node's current view of the network.
    *
-   * @throws IllegalStateException if the node does not run
+   * @throws IllegalStateException if the node is not running
    */
   public NodeView view() {
     GossipNode current = running();
@@ -320,40 +322,45 @@ public final class SimulatedNode {
   }
 
   /**
-   * How full each bounded queue and table of the node is.
+   * Returns the usage of each of the node's bounded queues and tables.
    *
-   * @throws IllegalStateException if the node does not run
+   * @throws IllegalStateException if the node is not running
    */
   public List<ResourceUsage> fills() {
     return running().fills();
   }
 
-  /** All events of the node since its first start, unless the simulation keeps no history. */
+  /**
+   * Returns all of the node's events since its first start, unless the simulation keeps no history.
+   */
   public List<GossipEvent> events() {
     return List.copyOf(events);
   }
 
-  /** All replies to the embedder since the first start, unless the simulation keeps no history. */
+  /**
+   * Returns all replies to the application since the first start, unless the simulation keeps no
+   * history.
+   */
   public RecordedReplies replies() {
     return replies;
   }
 
-  /** Keeps every envelope that arrives from now on, before any check, for {@link #received()}. */
+  /** Starts recording every incoming envelope, before any checks, for {@link #received()}. */
   public void record() {
     recording = true;
   }
 
-  /** The envelopes that arrived since {@link #record()}. */
+  /** Returns the envelopes that have arrived since {@link #record()} was called. */
   public List<Envelope> received() {
     return List.copyOf(received);
   }
 
-  /** How many inputs the node has handled since its first start. */
+  /** Returns the number of inputs that the node has handled since its first start. */
   public long steps() {
     return steps;
   }
 
-  /** How many inputs wait because the process is paused or slow. */
+  /** Returns the number of inputs that are queued because the process is paused or slow. */
   public int waitingInputs() {
     SimulatedProcess inputs = process;
     return inputs == null ? 0 : inputs.waiting();
@@ -361,27 +368,27 @@ public final class SimulatedNode {
 
   // ---- faults
 
-  /** The clock of the node's machine. */
+  /** Returns the clock of the node's machine. */
   public NodeClock clock() {
     return clock;
   }
 
   /**
-   * Pauses the process: inputs and timers wait, while links stay up and time goes on.
+   * Pauses the process. Inputs and timers queue up, while links stay up and time keeps advancing.
    *
-   * @return ends this pause; the waiting inputs are then handled at once, unless there is another
-   *     pause. Has no effect after a restart
-   * @throws IllegalStateException if the node does not run
+   * @return an action that ends this pause; the queued inputs are then handled immediately, unless
+   *     another pause is active. The action has no effect after a restart
+   * @throws IllegalStateException if the node is not running
    */
   public Runnable pause() {
     return required(process).pause();
   }
 
   /**
-   * Makes each step of the node take longer by {@code perStep} from now on, also after a restart; a
-   * negative time undoes this.
+   * Adds {@code perStep} to the time that each step takes, from now on and across restarts. A
+   * negative duration undoes a slowdown.
    *
-   * @throws IllegalArgumentException if a step would take less than no time
+   * @throws IllegalArgumentException if the step time would become negative
    */
   public void slowDown(Duration perStep) {
     Duration sum = stepTime.plus(perStep);
@@ -392,10 +399,10 @@ public final class SimulatedNode {
   }
 
   /**
-   * Discards messages that the node sends; the node takes them for sent.
+   * Discards outgoing messages. The node still believes that they were sent.
    *
-   * @param discarded says of each envelope whether it is discarded
-   * @return removes this filter
+   * @param discarded selects the envelopes to discard
+   * @return an action that removes this filter
    */
   public Runnable discardOutbound(Predicate<Envelope> discarded) {
     outboundFilters.add(discarded);
@@ -403,9 +410,9 @@ public final class SimulatedNode {
   }
 
   /**
-   * Writes an envelope to all open links, as only a node does that violates the protocol.
+   * Writes an envelope to all open links, which only a node that violates the protocol would do.
    *
-   * @throws IllegalStateException if the node does not run
+   * @throws IllegalStateException if the node is not running
    */
   public void write(Envelope envelope) {
     MemoryComm transport = required(comm);
@@ -418,14 +425,16 @@ public final class SimulatedNode {
    * @deprecated use {@link #discardOutbound}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // would need a library
+  @SuppressWarnings("InlineMeSuggester") // The suggested annotation would require another library.
   public Runnable muzzle(Predicate<Envelope> discarded) {
     return discardOutbound(discarded);
   }
 
-  // ---- what the process and the node call
+  // ---- callbacks from the process and the node
 
-  /** Handles an input of the process of the start number {@code run}, unless it has ended. */
+  /**
+   * Handles an input for the process from start number {@code run}, unless that process has exited.
+   */
   private void step(int run, Input input) {
     GossipNode current = node;
     if (current != null && run == starts) {
@@ -450,7 +459,7 @@ public final class SimulatedNode {
     simulation.listeners().forEach(listener -> listener.told(this, output));
   }
 
-  /** Discards what the filters name. */
+  /** A transport that discards the envelopes matched by the outbound filters. */
   private final class FilteredComm extends ForwardingComm {
     FilteredComm(Comm comm) {
       super(comm);
@@ -466,7 +475,7 @@ public final class SimulatedNode {
     }
   }
 
-  /** Reports envelopes before the node receives them. */
+  /** A listener that reports envelopes to observers before the node receives them. */
   private final class ReceivedReports implements ForwardingListener {
     private final CommListener target;
 

@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs offloaded jobs in virtual time: each job is done at once, and its result arrives after a
- * random time. Results of one lane keep their order; those of different lanes may overtake each
- * other.
+ * Runs offloaded jobs in virtual time. Each job runs immediately, and its result arrives after a
+ * random delay. Results within a lane stay in order, but results from different lanes may overtake
+ * each other.
  *
- * @param <A> the inputs that bring results
+ * @param <A> the type of the inputs that carry the results
  */
 @InternalApi
 public final class SimulatedOffload<A> implements Offload<A> {
@@ -28,7 +28,7 @@ public final class SimulatedOffload<A> implements Offload<A> {
   private final Consumer<? super A> results;
   private final Map<Object, Long> busyUntilNanos = new HashMap<>();
 
-  /** An offload whose results take up to {@code longest}. */
+  /** Creates an offload whose results take up to {@code longest} to arrive. */
   public SimulatedOffload(
       EventQueue events, Randomness randomness, Duration longest, Consumer<? super A> results) {
     this.events = events;

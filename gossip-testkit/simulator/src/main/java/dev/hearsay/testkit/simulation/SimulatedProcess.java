@@ -9,12 +9,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The process in which a node runs, from a start to the next: hands inputs to the node one by one,
- * urgent ones first.
+ * The process that runs a node from one start to the next. It passes inputs to the node one at a
+ * time, urgent ones first.
  *
- * <p>An input is handled at once unless the process is paused or busy with the one before; then it
- * waits, as in the input queue of a node with its own thread. The queues are bounded by the node:
- * messages by what it requests on each link, everything else by what it causes itself.
+ * <p>An input is handled immediately unless the process is paused or still busy with the previous
+ * input. Otherwise it waits, as it would in the input queue of a node with its own thread. The node
+ * itself bounds the queues: messages are limited by how many it requests on each link, and all
+ * other inputs result from its own actions.
  */
 final class SimulatedProcess {
 
@@ -29,9 +30,9 @@ final class SimulatedProcess {
   private boolean isWakeUpPlanned;
 
   /**
-   * A running process.
+   * Creates a running process.
    *
-   * @param stepTime how long the node takes for the next input
+   * @param stepTime supplies the time that the node takes to handle the next input
    * @param node handles an input
    */
   SimulatedProcess(EventQueue events, Supplier<Duration> stepTime, Consumer<Input> node) {
@@ -47,8 +48,8 @@ final class SimulatedProcess {
   }
 
   /**
-   * Pauses the process until the returned action runs. After several pauses it continues when all
-   * of them have ended.
+   * Pauses the process until the returned action runs. If there are several pauses, the process
+   * resumes when all of them have ended.
    */
   Runnable pause() {
     pauses++;
@@ -66,7 +67,7 @@ final class SimulatedProcess {
     };
   }
 
-  /** How many inputs wait. */
+  /** Returns the number of queued inputs. */
   int waiting() {
     return urgent.size() + ordinary.size();
   }
@@ -91,7 +92,10 @@ final class SimulatedProcess {
     }
   }
 
-  /** Whether the node is still busy with the last input; if so, work goes on when it is done. */
+  /**
+   * Returns whether the node is still busy with the last input. If so, schedules work to resume
+   * when it is done.
+   */
   private boolean isBusy() {
     long busyFor = busyUntilNanos - events.elapsedNanos();
     if (busyFor > 0 && !isWakeUpPlanned) {

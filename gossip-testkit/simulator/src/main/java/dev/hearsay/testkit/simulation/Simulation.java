@@ -30,15 +30,16 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network of production nodes on one thread, in virtual time. Not thread-safe.
+ * A network of production nodes that runs on one thread, in virtual time. This class is not
+ * thread-safe.
  *
- * <p>Nodes are added, started, killed and given commands between runs; {@link #run} and {@link
- * #runUntil} let time pass. The same settings and the same calls give the same run, and so the same
- * {@link #traceHash()}, in every JVM.
+ * <p>{@link #run} and {@link #runUntil} advance time. Between those calls, you can add, start and
+ * kill nodes and send them commands. The same settings and calls produce the same run, and
+ * therefore the same {@link #traceHash()}, in every JVM.
  */
 public final class Simulation {
 
-  /** The wall clock of every simulation starts here. */
+  /** The wall-clock time at which every simulation starts. */
   public static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
   private static final Duration CERTIFICATE_VALIDITY = Duration.ofDays(3_650);
@@ -59,7 +60,7 @@ public final class Simulation {
   private boolean keepsHistory = true;
 
   /**
-   * A network without nodes.
+   * Creates a network with no nodes.
    *
    * @param orgs the organizations that every node trusts
    */
@@ -75,18 +76,21 @@ public final class Simulation {
   // ---- nodes
 
   /**
-   * Adds a node with an external endpoint, so that other organizations see it. Does not start it.
+   * Adds a node without starting it. The node has an external endpoint, so other organizations can
+   * see it.
    */
   public SimulatedNode add(String name, OrgId org) {
     return add(name, org, externalEndpoint(name));
   }
 
-  /** The external endpoint that a node of this name has, unless it is invisible. */
+  /** Returns the external endpoint that a visible node with the given name has. */
   public static Endpoint externalEndpoint(String name) {
     return Endpoint.of(name + ".example", 7051);
   }
 
-  /** Adds a node without external endpoint, which other organizations must never learn of. */
+  /**
+   * Adds a node that has no external endpoint and that other organizations must never learn about.
+   */
   public SimulatedNode addInvisible(String name, OrgId org) {
     return add(name, org, Endpoint.NONE);
   }
@@ -101,36 +105,36 @@ public final class Simulation {
     return node;
   }
 
-  /** Makes {@code other}, of the same organization, a bootstrap peer of {@code node}. */
+  /** Makes {@code other}, which is in the same organization, a bootstrap peer of {@code node}. */
   public void bootstrap(SimulatedNode node, SimulatedNode other) {
     node.command(new Input.Command.Connect(new Seed.Bootstrap(other.self().internalEndpoint())));
   }
 
-  /** Makes {@code other}, of another organization, an anchor peer of {@code node}. */
+  /** Makes {@code other}, which is in a different organization, an anchor peer of {@code node}. */
   public void anchor(SimulatedNode node, SimulatedNode other) {
     node.command(
         new Input.Command.Connect(new Seed.Anchor(other.self().externalEndpoint(), other.org())));
   }
 
   /**
-   * Limits what a node sends on all of its links together, from now on and across restarts.
+   * Limits a node's total outgoing bandwidth, from now on and across restarts.
    *
-   * @param bytesPerSecond at least 1; 20 Mbit/s is 2,500,000
+   * @param bytesPerSecond the limit, at least 1; for example, 20 Mbit/s is 2,500,000
    * @see MemoryNetwork#limitUplink
    */
   public void limitUplink(SimulatedNode node, long bytesPerSecond) {
     network.limitUplink(node.name(), bytesPerSecond);
   }
 
-  /** All nodes, in the order in which they were added. */
+  /** Returns all nodes in the order in which they were added. */
   public List<SimulatedNode> nodes() {
     return List.copyOf(nodes.values());
   }
 
   /**
-   * The node of that name.
+   * Returns the node with the given name.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if there is no such node
    */
   public SimulatedNode node(String name) {
     return find(name)
@@ -139,7 +143,7 @@ public final class Simulation {
                 "there is no node called '" + name + "', only " + nodes.keySet()));
   }
 
-  /** The node of that name; empty if there is none. */
+  /** Returns the node with the given name, or empty if there is none. */
   public Optional<SimulatedNode> find(String name) {
     return Optional.ofNullable(nodes.get(name));
   }
@@ -154,12 +158,12 @@ public final class Simulation {
     adversaries.put(name, identity);
   }
 
-  /** Whether this is the identity of an adversary. */
+  /** Returns whether a PKI-ID belongs to an adversary. */
   public boolean isAdversary(PkiId pkiId) {
     return adversaries.values().stream().anyMatch(adversary -> adversary.pkiId().equals(pkiId));
   }
 
-  /** The organization of a node or adversary; empty for unknown names. */
+  /** Returns the organization of a node or adversary, or empty if the name is unknown. */
   public Optional<OrgId> orgOf(String name) {
     return find(name)
         .map(SimulatedNode::org)
@@ -173,15 +177,16 @@ public final class Simulation {
     events.plan(delay, action);
   }
 
-  /** Lets {@code duration} pass. */
+  /** Advances virtual time by {@code duration}. */
   public void run(Duration duration) {
     events.run(duration);
   }
 
   /**
-   * Lets time pass until {@code condition} holds; it is checked after every event.
+   * Advances virtual time until {@code condition} holds. The condition is checked after every
+   * event.
    *
-   * @return how long it took; empty if it did not hold within {@code limit}
+   * @return the time that it took, or empty if the condition did not hold within {@code limit}
    */
   public Optional<Duration> runUntil(BooleanSupplier condition, Duration limit) {
     Duration start = events.elapsed();
@@ -193,7 +198,7 @@ public final class Simulation {
     return Optional.of(events.elapsed().minus(start));
   }
 
-  /** Virtual time since the beginning. */
+  /** Returns the virtual time elapsed since the start. */
   public Duration elapsed() {
     return events.elapsed();
   }
@@ -227,7 +232,7 @@ public final class Simulation {
 
   // ---- observation
 
-  /** Adds a listener to everything that happens from now on. */
+  /** Adds a listener that observes everything from now on. */
   public void listen(SimulationListener listener) {
     listeners.add(listener);
   }
@@ -247,8 +252,8 @@ public final class Simulation {
     }
   }
 
-  /** Decodes an envelope once, however many links it is written to in a row. */
-  @SuppressWarnings("ReferenceEquality") // the same object, not an equal one
+  /** Decodes an envelope only once, even if it is written to many links in a row. */
+  @SuppressWarnings("ReferenceEquality") // The identity comparison is intentional.
   private SignedMessage decode(Envelope envelope) {
     if (lastSent == null || lastSent.envelope() != envelope) {
       lastSent =
@@ -274,39 +279,39 @@ public final class Simulation {
     trace.add(events.elapsedNanos(), node, input);
   }
 
-  /** A hash over every input of every node so far. */
+  /** Returns a hash of every input to every node so far. */
   public String traceHash() {
     return trace.value();
   }
 
-  /** How many events have been executed. */
+  /** Returns the number of events executed so far. */
   public long events() {
     return events.executed();
   }
 
   // ---- what nodes share
 
-  /** The links between the nodes, for faults. */
+  /** Returns the network between the nodes, for injecting faults. */
   public MemoryNetwork network() {
     return network;
   }
 
-  /** Issues and revokes identities, and signs blocks. */
+  /** Returns the authority that issues and revokes identities and signs blocks. */
   public KeylessAuthority authority() {
     return authority;
   }
 
-  /** The settings of this simulation. */
+  /** Returns the settings of this simulation. */
   public SimulationSettings settings() {
     return settings;
   }
 
-  /** What all nodes encode and decode with. */
+  /** Returns the codec that all nodes use. */
   public MessageCodec codec() {
     return codec;
   }
 
-  /** A random stream of its own for each label, derived from the seed. */
+  /** Returns an independent random stream for the given label, derived from the seed. */
   public Randomness randomness(String label) {
     return randomness.fork(label);
   }

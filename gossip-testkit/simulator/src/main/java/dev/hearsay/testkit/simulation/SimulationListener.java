@@ -10,45 +10,48 @@ import dev.hearsay.testkit.memory.Transit;
 import java.time.Duration;
 
 /**
- * Observes a {@link Simulation}, at the moment at which something happens. Must not change anything
- * within a call; actions can be scheduled with {@link Simulation#plan}.
+ * An observer of a {@link Simulation}, called synchronously as things happen. Callbacks must not
+ * modify the simulation, but they can schedule actions with {@link Simulation#plan}.
  */
 public interface SimulationListener {
 
-  /** A node was started; it has not taken any input yet. */
+  /** Called when a node has started, before it handles any input. */
   default void started(SimulatedNode node) {}
 
-  /** The process of a node has ended. */
+  /** Called when a node's process has exited. */
   default void stopped(SimulatedNode node) {}
 
-  /** A node wrote a message to an open link, which may still lose it. */
+  /** Called when a node writes a message to an open link. The link may still lose the message. */
   default void sent(SentMessage sent) {}
 
   /**
-   * Something is on its way to another node since now: the message that was sent last, or a signal
-   * of the link, which has no bytes. On a limited uplink, a message departs when its last byte has
-   * been sent, so other messages may have been written in the meantime.
+   * Called when something departs for another node: either the most recently sent message or a
+   * control signal, which has no bytes. On a limited uplink, a message departs when its last byte
+   * has been sent, so other messages may have been written in the meantime.
    *
-   * @param latency after which it arrives, unless earlier messages of the link are later
+   * @param latency the time until it arrives, unless earlier messages on the link hold it up
    */
   default void departed(Transit transit, Duration latency) {}
 
-  /** An envelope arrived at a node, with all changes that links made to it. */
+  /** Called when an envelope arrives at a node, including any changes that the link made to it. */
   default void received(SimulatedNode node, Envelope envelope) {}
 
-  /** A node emitted an event. */
+  /** Called when a node emits an event. */
   default void emitted(SimulatedNode node, GossipEvent event) {}
 
-  /** A node told its embedder something. */
+  /** Called when a node produces an output for its application. */
   default void told(SimulatedNode node, Output output) {
     if (output instanceof Output.Delivered(long subscription, ChannelMessage message)) {
       delivered(node, subscription, message);
     }
   }
 
-  /** A node delivered a message to a subscriber: one kind of what {@link #told} gets. */
+  /**
+   * Called when a node delivers a message to a subscriber. This is one kind of output that {@link
+   * #told} receives.
+   */
   default void delivered(SimulatedNode node, long subscription, ChannelMessage message) {}
 
-  /** A node has handled an input; {@link SimulatedNode#view()} shows the outcome. */
+  /** Called after a node has handled an input. {@link SimulatedNode#view()} shows the outcome. */
   default void stepped(SimulatedNode node, Input input) {}
 }

@@ -8,12 +8,12 @@ import java.time.Duration;
 /**
  * The settings of a simulation.
  *
- * @param seed the same seed reproduces the same run
- * @param shortestLatency the shortest latency between two nodes
- * @param longestLatency the longest one; each transit draws its own between the two
- * @param longestOffload how long the result of an offloaded job takes at most
- * @param node the settings of every node
- * @param strategies creates the strategy by which each node pushes blocks
+ * @param seed the random seed; the same seed reproduces the same run
+ * @param shortestLatency the minimum latency between two nodes
+ * @param longestLatency the maximum latency; each transit gets a random latency between the two
+ * @param longestOffload the maximum time until the result of an offloaded job arrives
+ * @param node the settings that every node uses
+ * @param strategies creates the strategy that each node uses to push blocks
  */
 public record SimulationSettings(
     long seed,
@@ -23,7 +23,7 @@ public record SimulationSettings(
     NodeSettings node,
     StrategyProvider strategies) {
 
-  /** Checks the order of the latencies. */
+  /** Checks that the latencies form a valid range. */
   public SimulationSettings {
     if (shortestLatency.isNegative() || longestLatency.compareTo(shortestLatency) < 0) {
       throw new IllegalArgumentException(
@@ -31,7 +31,7 @@ public record SimulationSettings(
     }
   }
 
-  /** Nodes that push blocks as their settings say. */
+  /** Creates settings in which the node settings select the strategy for pushing blocks. */
   public SimulationSettings(
       long seed,
       Duration shortestLatency,
@@ -47,7 +47,7 @@ public record SimulationSettings(
         node.push().strategyProvider());
   }
 
-  /** Default settings of nodes, and latencies from 1 to 5 ms. */
+  /** Returns settings with default node settings and latencies of 1 to 5 ms. */
   public static SimulationSettings of(long seed) {
     return new SimulationSettings(
         seed,
@@ -57,12 +57,14 @@ public record SimulationSettings(
         NodeSettings.defaults());
   }
 
-  /** The same with other settings of the nodes, which push blocks as these say. */
+  /**
+   * Returns a copy with different node settings, which also select the strategy for pushing blocks.
+   */
   public SimulationSettings withNode(NodeSettings other) {
     return new SimulationSettings(seed, shortestLatency, longestLatency, longestOffload, other);
   }
 
-  /** The same with another strategy for blocks, built in or not. */
+  /** Returns a copy with a different strategy for pushing blocks, either built-in or custom. */
   public SimulationSettings withStrategy(StrategyProvider other) {
     return new SimulationSettings(
         seed, shortestLatency, longestLatency, longestOffload, node, other);

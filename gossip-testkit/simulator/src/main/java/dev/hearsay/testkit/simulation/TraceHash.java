@@ -7,8 +7,8 @@ import dev.hearsay.domain.message.SignedMessage;
 import java.util.HexFormat;
 
 /**
- * A hash over the time and type of every input of every node, and over all bytes that arrive on
- * links. Runs with equal hashes were the same. Not a cryptographic hash.
+ * A hash of the time and type of every input to every node, and of all bytes that arrive on links.
+ * Runs with the same hash were identical. The hash is not cryptographic.
  */
 final class TraceHash {
 
@@ -16,7 +16,6 @@ final class TraceHash {
 
   private long hash;
 
-  /** Adds an input. */
   void add(long elapsedNanos, String node, Input input) {
     mix(elapsedNanos);
     mix(node.hashCode());
@@ -35,7 +34,7 @@ final class TraceHash {
     hash = mixed ^ (mixed >>> 29);
   }
 
-  /** The hash as hexadecimal digits. */
+  /** Returns the hash in hexadecimal. */
   String value() {
     return HexFormat.of().toHexDigits(hash);
   }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Production nodes under virtual time: one thread, one queue of events, and one seed for all random
- * numbers, so that each run can be reproduced.
+ * Production nodes in virtual time. One thread, one event queue and one seed for all random numbers
+ * make every run reproducible.
  *
  * <p>Start with {@link dev.hearsay.testkit.simulation.Simulation}.
  */

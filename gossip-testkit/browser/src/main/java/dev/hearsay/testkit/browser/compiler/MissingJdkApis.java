@@ -12,14 +12,17 @@ import org.teavm.model.CallLocation;
 import org.teavm.model.FieldReference;
 import org.teavm.model.MethodReference;
 
-/** Says what the compiler lacks of the JDK, who uses it, and where to add it. */
+/**
+ * Reports which JDK APIs the TeaVM compiler is missing, which code uses them, and where to add
+ * substitutes.
+ */
 final class MissingJdkApis {
 
   private static final String SOURCES = "gossip-testkit/browser/src/main/java/";
 
   private MissingJdkApis() {}
 
-  /** One text for each part that is missing. */
+  /** Returns one message for each missing API. */
   static List<String> describe(List<Problem> problems) {
     Map<String, List<Problem>> byText =
         problems.stream()
@@ -63,7 +66,10 @@ final class MissingJdkApis {
     };
   }
 
-  /** A class that is a substitute already gets further methods itself. */
+  /**
+   * Returns the source file for a substitute. If the class already has a substitute, new methods go
+   * directly into it.
+   */
   private static String source(String className, String suffix) {
     String path = (SubstituteClasses.PREFIX + "." + className).replace('.', '/');
     boolean isSubstitute =

@@ -14,8 +14,9 @@ import org.teavm.tooling.TeaVMToolException;
 import org.teavm.vm.TeaVMOptimizationLevel;
 
 /**
- * Compiles a class of the class path, with everything that it uses, to {@code nodes.js}: {@code
- * NodeCompiler CLASS FOLDER}. Its exported methods become those of {@code window.nodes}.
+ * Compiles a class on the class path, along with everything it uses, to {@code nodes.js}. Usage:
+ * {@code NodeCompiler CLASS FOLDER}. The class's exported methods become methods of {@code
+ * window.nodes}.
  */
 public final class NodeCompiler {
 
@@ -23,7 +24,7 @@ public final class NodeCompiler {
 
   private NodeCompiler() {}
 
-  /** Compiles; fails if a part of the JDK is missing. */
+  /** Runs the compiler. Fails if a required JDK API is missing. */
   public static void main(String[] args) throws IOException, TeaVMToolException {
     TeaVMTool tool = new TeaVMTool();
     tool.setMainClass(args[0]);

@@ -18,10 +18,10 @@ import org.teavm.vm.spi.TeaVMHost;
 import org.teavm.vm.spi.TeaVMPlugin;
 
 /**
- * Keeps protobuf's descriptors, and with them its reflection, out of the compiled code: methods
- * that take or return one fail, and messages are neither compared nor printed. Encoding and
- * decoding need none, except to estimate the memory for a large message. That step is skipped,
- * because the nodes of a page receive messages only from each other.
+ * Keeps protobuf's descriptors, and therefore its reflection support, out of the compiled code.
+ * Methods that take or return a descriptor throw, and messages cannot be compared or printed.
+ * Encoding and decoding need descriptors only to estimate the memory for a large message. That step
+ * is skipped, because the nodes in a page receive messages only from each other.
  */
 public final class SmallProtobuf implements TeaVMPlugin, ClassHolderTransformer {
 

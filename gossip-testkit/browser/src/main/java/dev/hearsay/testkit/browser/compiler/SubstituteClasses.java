@@ -4,7 +4,10 @@ package dev.hearsay.testkit.browser.compiler;
 import org.teavm.extension.spi.substitution.SubstitutionPolicy;
 import org.teavm.extension.spi.substitution.SubstitutionSink;
 
-/** Takes a class from the package {@link #PREFIX} if there is one of the same name. */
+/**
+ * Replaces a class with the class of the same name under the package {@link #PREFIX}, if there is
+ * one.
+ */
 public final class SubstituteClasses implements SubstitutionPolicy {
 
   static final String PREFIX = "dev.hearsay.testkit.browser.substitute";

@@ -18,9 +18,10 @@ import org.teavm.vm.spi.TeaVMHost;
 import org.teavm.vm.spi.TeaVMPlugin;
 
 /**
- * Adds the methods of a class {@code XMethods} to class {@code X}, or replaces them. All are static
- * there: if the first parameter is an {@code X}, it is the object whose method this is, unless
- * {@code X} has the same static method.
+ * Adds the methods of a class {@code XMethods} to the class {@code X}, replacing any existing
+ * versions. All methods in {@code XMethods} are static. A method whose first parameter is an {@code
+ * X} becomes an instance method with that parameter as its receiver, unless {@code X} has a static
+ * method with the same signature.
  */
 public final class SubstituteMethods implements TeaVMPlugin, ClassHolderTransformer {
 

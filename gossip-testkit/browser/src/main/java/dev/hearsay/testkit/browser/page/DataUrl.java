@@ -4,10 +4,13 @@ package dev.hearsay.testkit.browser.page;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** A URL that contains its file. */
+/** Builds {@code data:} URLs, which embed a file's content. */
 final class DataUrl {
 
-  /** What is readable, and has no meaning in URLs, JSON and HTML. */
+  /**
+   * The printable characters that need no escaping, because they have no special meaning in these
+   * URLs, JSON or HTML.
+   */
   private static final String PLAIN = " !$'()*+,-./:;=?@[]^_`{|}~";
 
   private static final HexFormat DIGITS = HexFormat.of().withUpperCase();

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Writes a page that opens from disk, since it loads nothing: {@code PageAssembler PAGE FOLDER...}.
- * The folders have {@code index.html} and what it refers to; a file of an earlier folder replaces
- * those of the same name.
+ * Writes a self-contained page that can be opened from disk. Usage: {@code PageAssembler PAGE
+ * FOLDER...}. The directories contain {@code index.html} and the files that it references. A file
+ * in an earlier directory overrides files with the same name in later ones.
  *
- * <p>Browsers load no ES modules from disk. So each module becomes a URL that contains it, and an
- * import map tells which one.
+ * <p>Browsers do not load ES modules from disk. Each module is therefore embedded as a data URL,
+ * and an import map resolves module names to those URLs.
  */
 public final class PageAssembler {
 
@@ -33,7 +33,7 @@ public final class PageAssembler {
     this.files = files;
   }
 
-  /** A file in a tag; its folder does not matter. */
+  /** Returns a pattern that matches a file reference in a tag, ignoring its directory. */
   private static Pattern reference(String before, String after) {
     return Pattern.compile(before + "\"(?!data:)(?:[^\"]*/)?([^\"/]+)\"" + after);
   }
@@ -72,7 +72,10 @@ public final class PageAssembler {
     return "<link rel=\"icon\" href=\"" + DataUrl.of("image/svg+xml", svg) + "\">";
   }
 
-  /** What would end the script can only be part of a text in it. */
+  /**
+   * Wraps a script in a tag. Sequences that would end the script early can occur only inside string
+   * literals, so they can be escaped safely.
+   */
   private static String scriptTag(String script) {
     String text = script.replace("</script", "<\\/script").replace("<!--", "<\\!--");
     return "<script>" + text + "</script>";
@@ -95,8 +98,9 @@ public final class PageAssembler {
   }
 
   /**
-   * Adds a module and all that it imports. The import map knows {@code "state.js"}; {@code
-   * "./state.js"} would be relative to the URL of the module.
+   * Adds a module and everything it imports. Imports of {@code "./state.js"} are rewritten to
+   * {@code "state.js"}, the name in the import map, because they would otherwise resolve relative
+   * to the module's URL.
    */
   private void addModule(String name, Map<String, String> urls) throws IOException {
     if (urls.containsKey(name)) {

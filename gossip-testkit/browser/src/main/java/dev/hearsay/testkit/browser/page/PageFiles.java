@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The files of several folders by name. That of an earlier folder replaces those of later ones. */
+/**
+ * The files in several directories, by name. A file in an earlier directory overrides files in
+ * later ones.
+ */
 record PageFiles(Map<String, Path> byName) {
 
   static PageFiles in(List<Path> folders) throws IOException {

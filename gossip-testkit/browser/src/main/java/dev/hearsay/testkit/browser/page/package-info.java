@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Puts a web page into one file. */
+/** Bundles a web page into a single file. */
 @NullMarked
 package dev.hearsay.testkit.browser.page;
 

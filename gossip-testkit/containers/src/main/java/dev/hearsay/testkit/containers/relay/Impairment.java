@@ -4,27 +4,27 @@ package dev.hearsay.testkit.containers.relay;
 
 import java.time.Duration;
 
-/** What the relay does to the data on one {@link RelayRoute}. */
+/** A fault that the relay injects into the traffic on one {@link RelayRoute}. */
 public sealed interface Impairment {
 
-  /** Forwards data at once. */
+  /** Returns an impairment that forwards data immediately. */
   static Impairment none() {
     return new Delay(Duration.ZERO, 0);
   }
 
-  /** Holds data back until the interruption ends, as TCP does by sending it again. */
+  /** An impairment that holds data back until it is lifted, which mimics TCP retransmission. */
   record Interruption() implements Impairment {}
 
   /**
-   * Forwards data later.
+   * An impairment that forwards data after a delay.
    *
-   * @param latency the delay of all data
-   * @param loss the share of packets, from 0 to 1, that are lost; they are forwarded {@link
-   *     Pipe#RETRANSMISSION_DELAY} later
+   * @param latency the delay applied to all data
+   * @param loss the fraction of packets that are lost, from 0 to 1; a lost packet is delayed by an
+   *     additional {@link Pipe#RETRANSMISSION_DELAY}
    */
   record Delay(Duration latency, double loss) implements Impairment {
 
-    /** Checks the values. */
+    /** Validates the latency and the loss rate. */
     public Delay {
       if (latency.isNegative()) {
         throw new IllegalArgumentException("latency is " + latency + ": it must not be negative");
@@ -35,7 +35,7 @@ public sealed interface Impairment {
     }
   }
 
-  /** Encodes this for the relay. */
+  /** Encodes this impairment for sending to the relay. */
   default String text() {
     return switch (this) {
       case Interruption ignored -> "interruption";
@@ -43,7 +43,7 @@ public sealed interface Impairment {
     };
   }
 
-  /** Decodes what {@link #text} encoded. */
+  /** Decodes an impairment that was encoded by {@link #text}. */
   static Impairment parse(String text) {
     if (text.equals("interruption")) {
       return new Interruption();

@@ -33,7 +33,7 @@ final class Impairments {
     }
   }
 
-  /** Waits until the route is not interrupted; returns its delay. */
+  /** Waits until the route is not interrupted, and returns its delay. */
   Impairment.Delay awaitNoInterruption(RelayRoute route) throws InterruptedException {
     lock.lock();
     try {

@@ -9,7 +9,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Lines of text before the data of a connection. Nothing behind a line is read with it. */
+/**
+ * Reads and writes the text lines that precede a connection's data. Reading never consumes bytes
+ * past the end of a line.
+ */
 final class Lines {
   private static final int MAX_BYTES = 8192;
 
@@ -18,7 +21,7 @@ final class Lines {
   /**
    * Reads a line.
    *
-   * @throws IOException if the connection ends before, or the line is too long
+   * @throws IOException if the connection closes first or the line is too long
    */
   static String read(InputStream in) throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();

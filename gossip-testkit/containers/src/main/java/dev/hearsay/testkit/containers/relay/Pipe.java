@@ -14,12 +14,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Forwards the data of one route of a connection, in order and with the current {@link Impairment}.
- * One thread reads and one writes. When {@value #MAX_CHUNKS} chunks are between them, the sender
- * has to wait. Closes both sockets when one fails or both directions have ended.
+ * Forwards one direction of a connection in order, applying the current {@link Impairment}. One
+ * thread reads and another writes. Once {@value #MAX_CHUNKS} chunks are buffered between them, the
+ * sender has to wait. Both sockets are closed when either fails or when both directions reach the
+ * end of the stream.
  */
 final class Pipe {
-  /** The usual time after which TCP sends a lost packet again. */
+  /** A typical TCP retransmission timeout. */
   static final Duration RETRANSMISSION_DELAY = Duration.ofMillis(200);
 
   private static final int MAX_CHUNKS = 64;
@@ -31,7 +32,10 @@ final class Pipe {
   private final Socket to;
   private final BlockingQueue<Chunk> chunks = new ArrayBlockingQueue<>(MAX_CHUNKS);
 
-  /** Bytes that were read together, and when. Without bytes, the end of the stream. */
+  /**
+   * The bytes from a single read, and the time of that read. An empty chunk marks the end of the
+   * stream.
+   */
   private static final class Chunk {
     private final byte[] bytes;
     private final long readNanos;
@@ -49,7 +53,9 @@ final class Pipe {
     this.to = to;
   }
 
-  /** Forwards both directions; {@code route} is that from the client to the server. */
+  /**
+   * Forwards data in both directions. {@code route} is the direction from the client to the server.
+   */
   static void between(Impairments impairments, RelayRoute route, Socket client, Socket server)
       throws IOException {
     client.setTcpNoDelay(true);
@@ -74,7 +80,7 @@ final class Pipe {
     } catch (IOException | InterruptedException e) {
       Relay.close(from);
       Relay.close(to);
-      chunks.clear(); // lets the other thread continue and fail as well
+      chunks.clear(); // Unblock the other thread so that it fails too.
     }
   }
 

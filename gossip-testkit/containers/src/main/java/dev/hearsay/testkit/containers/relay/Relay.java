@@ -18,27 +18,29 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Forwards the connections between the nodes of a network, with interruptions and delays. It does
+ * Forwards the connections between a network's nodes, and can block or delay them. The relay does
  * not decrypt TLS.
  *
- * <p>Usage: {@code Relay NAME=PORT …}, with the port at which the relay serves for each name. It
- * recognizes a connecting container by its address. Connections of unknown ones are forwarded as
- * they are; why one cannot be is printed.
+ * <p>Usage: {@code Relay NAME=PORT …}, where each port is the one on which the relay accepts
+ * connections for the named node. The relay identifies a connecting container by its IP address.
+ * Connections from unknown containers are forwarded without faults. If a connection cannot be
+ * forwarded, the relay prints the reason.
  *
- * <p>{@link #OUTER_PORT} is for the process of the test. It accepts three kinds of requests:
+ * <p>The test process uses {@link #OUTER_PORT}, which accepts three kinds of requests:
  *
  * <ul>
- *   <li>those of {@link RelayControl}, which say where nodes are and what happens to their data;
- *   <li>{@code CONNECT HOST:PORT}, as HTTP proxies have it, for a node outside that connects to
- *       another one. It names itself as the user;
- *   <li>{@code ACCEPT NAME} of a {@link ReverseTunnel}, for connections to a node outside.
+ *   <li>{@link RelayControl} requests, which register the location of each node and set the faults
+ *       on its traffic;
+ *   <li>{@code CONNECT HOST:PORT}, as in an HTTP proxy, for connections from a node outside Docker
+ *       to another node. The connecting node sends its name as the proxy user;
+ *   <li>{@code ACCEPT NAME} from a {@link ReverseTunnel}, for connections to a node outside Docker.
  * </ul>
  */
 public final class Relay {
-  /** The port for requests from outside. */
+  /** The port for requests from outside the Docker network. */
   public static final int OUTER_PORT = 7000;
 
-  /** The line that the relay prints when it serves. */
+  /** The line that the relay prints once it accepts connections. */
   public static final String READY = "relay is ready";
 
   static final String CONTAINER = "CONTAINER";
@@ -46,7 +48,7 @@ public final class Relay {
   static final String HEAL = "HEAL";
   static final String ACCEPT = "ACCEPT";
 
-  /** Follows the last request, and is its answer. */
+  /** Marks the end of a batch of requests. The relay echoes it as an acknowledgment. */
   static final String DONE = "DONE";
 
   private static final String PROXY_USER = "proxy-authorization: basic ";
@@ -55,10 +57,13 @@ public final class Relay {
   private final Impairments impairments = new Impairments();
   private final Map<String, Target> targets = new ConcurrentHashMap<>();
 
-  /** The nodes of which it was said that they do not run; others try again each second. */
+  /**
+   * The nodes already reported as not running. Other nodes retry every second, so each is reported
+   * only once.
+   */
   private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
 
-  /** Where a node is. */
+  /** The location of a node. */
   interface Target {
     Socket connect() throws IOException, InterruptedException;
   }
@@ -84,7 +89,7 @@ public final class Relay {
 
   /** Runs the relay until the process is killed. */
   public static void main(String[] args) throws IOException {
-    // a restarted node has another address
+    // Disable DNS caching, because a restarted node gets a new address.
     Security.setProperty("networkaddress.cache.ttl", "0");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
     Map<Integer, String> names = new HashMap<>();
@@ -232,7 +237,7 @@ public final class Relay {
     try {
       socket.close();
     } catch (IOException e) {
-      // the connection has failed anyway
+      // The connection has already failed.
     }
   }
 }

@@ -11,19 +11,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells a running {@link Relay} what to do. Each method returns when that is in effect.
+ * A client that controls a running {@link Relay}. Each method returns once its change is in effect.
  *
- * @param address where the relay accepts requests
+ * @param address the address on which the relay accepts requests
  */
 public record RelayControl(InetSocketAddress address) {
   private static final int TIMEOUT_MILLIS = 60_000;
 
-  /** Says that a node is in the container with this host name, and listens at this port. */
+  /** Registers the host name of a node's container and the port that the node listens on. */
   public void place(String node, String host, int port) {
     request(Stream.of("%s %s %s %s".formatted(Relay.CONTAINER, node, host, port)));
   }
 
-  /** Sets what happens to the data on some routes. */
+  /** Applies an impairment to the traffic on the given routes. */
   public void impair(Collection<RelayRoute> routes, Impairment impairment) {
     request(
         routes.stream()
@@ -31,7 +31,7 @@ public record RelayControl(InetSocketAddress address) {
                 String.join(" ", Relay.IMPAIR, route.from(), route.to(), impairment.text())));
   }
 
-  /** Ends all impairments. */
+  /** Removes all impairments. */
   public void heal() {
     request(Stream.of(Relay.HEAL));
   }

@@ -3,7 +3,7 @@
 package dev.hearsay.testkit.containers.relay;
 
 /**
- * The data that one node sends to another.
+ * One direction of the traffic between two nodes.
  *
  * @param from the name of the sender
  * @param to the name of the receiver

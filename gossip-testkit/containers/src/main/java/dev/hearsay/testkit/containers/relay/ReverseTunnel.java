@@ -9,9 +9,9 @@ import java.net.Socket;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Lets containers connect to a node of this machine, wherever the container engine runs and
- * whatever a firewall says: the connections are made from here. One always waits at the {@link
- * Relay}, which uses it when somebody connects to the node.
+ * Lets containers connect to a node on the test host. The host opens all connections itself, so
+ * this works wherever Docker runs and regardless of firewall rules. One idle connection is always
+ * waiting at the {@link Relay}, which uses it when a peer connects to the node.
  */
 public final class ReverseTunnel implements AutoCloseable {
   private final InetSocketAddress relay;
@@ -27,11 +27,11 @@ public final class ReverseTunnel implements AutoCloseable {
   }
 
   /**
-   * Opens a tunnel. It ends with the relay.
+   * Opens a tunnel, which lasts until the relay stops.
    *
-   * @param relay where the relay accepts requests
-   * @param name the name of the node
-   * @param port its port on this machine
+   * @param relay the address on which the relay accepts requests
+   * @param name the node's name
+   * @param port the node's port on the test host
    * @throws IOException if the relay does not accept the connection
    */
   public static ReverseTunnel open(InetSocketAddress relay, String name, int port)
@@ -62,7 +62,7 @@ public final class ReverseTunnel implements AutoCloseable {
         forward(used);
       }
     } catch (IOException ended) {
-      // the network has ended, or this tunnel was closed
+      // The network was stopped or this tunnel was closed.
     }
   }
 
@@ -75,7 +75,7 @@ public final class ReverseTunnel implements AutoCloseable {
     }
   }
 
-  /** Ends the tunnel; connections in use end with the node. */
+  /** Closes the tunnel. Connections that are in use stay open until the node stops. */
   @Override
   public void close() {
     closed = true;

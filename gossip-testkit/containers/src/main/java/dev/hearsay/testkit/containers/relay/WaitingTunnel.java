@@ -8,14 +8,23 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The connection of a {@link ReverseTunnel} that waits for somebody to connect to its node. */
+/**
+ * The relay's end of a {@link ReverseTunnel}: an idle connection that waits for a peer to connect
+ * to the node.
+ */
 final class WaitingTunnel implements Relay.Target {
-  /** The next one comes as soon as one is in use. */
+  /**
+   * How long to wait for an idle connection. The tunnel opens a new one as soon as the previous one
+   * is used.
+   */
   private static final int TIMEOUT_SECONDS = 10;
 
   private final BlockingQueue<Socket> waiting = new ArrayBlockingQueue<>(1);
 
-  /** Takes the place of a connection that still waits, which is of an earlier node of this name. */
+  /**
+   * Stores a new idle connection. Any connection still waiting belongs to an earlier node with the
+   * same name and is closed.
+   */
   void offer(Socket tunnel) {
     while (!waiting.offer(tunnel)) {
       Socket earlier = waiting.poll();

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * A TCP relay that interrupts and delays the connections between nodes in containers. {@link
- * dev.hearsay.testkit.containers.relay.Relay} is a program in a container of its own, so it works
- * with any container engine and needs no network permissions. It must use nothing but the JDK,
- * since only the classes of this module are copied into the container.
+ * A TCP relay that blocks and delays connections between containerized nodes. {@link
+ * dev.hearsay.testkit.containers.relay.Relay} runs as a program in its own container, so it works
+ * with any container runtime and needs no network privileges. It must depend only on the JDK,
+ * because only this module's classes are copied into the container.
  */
 @InternalApi
 @NullMarked

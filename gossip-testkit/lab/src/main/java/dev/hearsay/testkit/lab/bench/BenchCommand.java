@@ -5,7 +5,7 @@ package dev.hearsay.testkit.lab.bench;
 import dev.hearsay.cli.support.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** {@code hearsay bench}. */
+/** The {@code hearsay bench} command group. */
 @Command(
     name = "bench",
     description = "Measures speed and cost of gossip.",

@@ -15,7 +15,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code hearsay bench catch-up}: measures how fast a new node gets old blocks. */
+/**
+ * The {@code hearsay bench catch-up} command, which measures how fast a new node fetches old
+ * blocks.
+ */
 @Command(
     name = "catch-up",
     description =

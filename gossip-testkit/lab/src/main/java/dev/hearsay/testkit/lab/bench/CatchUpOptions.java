@@ -38,9 +38,9 @@ final class CatchUpOptions {
   @Mixin private JsonOption json = new JsonOption();
 
   /**
-   * Checks the limits.
+   * Checks that the options are in range.
    *
-   * @throws IllegalArgumentException with one line that names the option
+   * @throws IllegalArgumentException with a one-line message that identifies the option
    */
   void check() {
     UsageCheck.requireRange("--peers", peers, 1, NetworkPlan.MAX_NODES - 1);
@@ -49,7 +49,7 @@ final class CatchUpOptions {
     UsageCheck.requireRange("--runs", runs, 1, 1_000);
   }
 
-  /** Where the result is written. */
+  /** Returns the destination of the JSON result. */
   OutputTarget json() {
     return json.target();
   }

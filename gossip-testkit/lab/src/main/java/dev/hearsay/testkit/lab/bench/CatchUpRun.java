@@ -23,8 +23,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how fast a new node gets the blocks of nodes that have them in their ledgers only, as
- * after a restart. All nodes run in this process, with block logs on disk.
+ * Measures how fast a new node fetches blocks from nodes that have them only in their ledgers, as
+ * they would after a restart. All nodes run in this process and keep their block logs on disk.
  */
 final class CatchUpRun implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -36,11 +36,11 @@ final class CatchUpRun implements AutoCloseable {
   private final LocalNetwork network;
 
   /**
-   * A start of the new node.
+   * The measurements from one start of the new node.
    *
-   * @param firstMillis until it had stored the first blocks
-   * @param millis until it had stored all
-   * @param cpuSeconds the processor time of all nodes meanwhile
+   * @param firstMillis the time until the node had stored its first blocks
+   * @param millis the time until the node had stored all blocks
+   * @param cpuSeconds the CPU time that all nodes used during that period
    */
   record Run(double firstMillis, double millis, double cpuSeconds) {
 
@@ -71,7 +71,7 @@ final class CatchUpRun implements AutoCloseable {
       return options.blocks * 1_000 / run.millis();
     }
 
-    /** The JSON fields, in their order. */
+    /** Returns the JSON fields in output order. */
     Map<String, @Nullable Object> toJson() {
       Map<String, @Nullable Object> json = new LinkedHashMap<>();
       json.put("peers", options.peers);
@@ -101,8 +101,8 @@ final class CatchUpRun implements AutoCloseable {
    * Runs the measurement.
    *
    * @throws InterruptedException if the thread is interrupted
-   * @throws NotFormedException if the nodes do not find each other, or the new one does not get all
-   *     blocks, within three minutes
+   * @throws NotFormedException if the nodes do not discover each other, or the new node does not
+   *     receive all blocks, within three minutes
    */
   Result run() throws InterruptedException, NotFormedException {
     List<String> names = network.names();

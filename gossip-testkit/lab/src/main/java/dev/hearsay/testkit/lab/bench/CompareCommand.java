@@ -30,9 +30,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code hearsay bench compare}: runs {@code bench dissemination} with several strategies, or
- * beside another program, in turn. Each run has a process of its own, so that none profits from
- * what the JIT compiler has done for the one before.
+ * The {@code hearsay bench compare} command, which runs {@code bench dissemination} with several
+ * strategies, or against another program, taking turns. Each run gets its own process, so that it
+ * does not benefit from JIT compilation during an earlier run.
  */
 @Command(
     name = "compare",
@@ -84,8 +84,8 @@ public final class CompareCommand implements Callable<Integer> {
   /**
    * A benchmark to run.
    *
-   * @param name for the table
-   * @param option the option that asked for it, for error messages
+   * @param name the name shown in the table
+   * @param option the option that requested the benchmark, for error messages
    * @param command the program and its arguments
    */
   private record Program(String name, String option, List<String> command) {}
@@ -106,7 +106,8 @@ public final class CompareCommand implements Callable<Integer> {
     List<Benchmark> benchmarks =
         programs.stream().map(program -> new Benchmark(program.name(), new ArrayList<>())).toList();
     for (int run = 1; run <= runs; run++) {
-      // the other program is the last one: if its command line is wrong, that shows at once
+      // Iterate in reverse so that the external program runs first and a mistake in its command
+      // line shows up immediately.
       for (int i = programs.size() - 1; i >= 0; i--) {
         Program program = programs.get(i);
         out.println("run %s of %s: %s".formatted(run, runs, program.name()));
@@ -131,9 +132,9 @@ public final class CompareCommand implements Callable<Integer> {
   // ---- the options
 
   /**
-   * The benchmarks, ours first.
+   * Returns the benchmarks to run, with Hearsay's first.
    *
-   * @throws ParameterException if an option is wrong, or there is nothing to compare
+   * @throws ParameterException if an option is invalid or there is nothing to compare
    */
   private List<Program> programs() {
     UsageCheck.run(spec.commandLine(), () -> UsageCheck.requireRange("--runs", runs, 1, MAX_RUNS));
@@ -153,7 +154,9 @@ public final class CompareCommand implements Callable<Integer> {
     return programs;
   }
 
-  /** Our benchmark with one strategy; the other options are passed on as they are. */
+  /**
+   * Returns Hearsay's benchmark for one strategy. All other options are passed through unchanged.
+   */
   private Program dissemination(String strategy) {
     List<String> words = new ArrayList<>();
     for (OptionSpec option :
@@ -172,7 +175,7 @@ public final class CompareCommand implements Callable<Integer> {
     return new Program(strategy, STRATEGY + " " + strategy, host.command(words));
   }
 
-  /** Finds out now what each run would complain about. */
+  /** Validates the options up front, so that individual runs do not fail on them. */
   private void check(DisseminationOptions run) {
     UsageCheck.run(spec.commandLine(), run::check);
     Workload workload = run.workload();
@@ -184,7 +187,7 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  /** The value of an option as it was typed; empty if it was not. */
+  /** Returns an option's value as the user typed it, or empty if the option was not given. */
   private Optional<String> given(String option) {
     return Optional.ofNullable(spec.commandLine().getParseResult().matchedOption(option))
         .map(matched -> matched.originalStringValues().getLast());

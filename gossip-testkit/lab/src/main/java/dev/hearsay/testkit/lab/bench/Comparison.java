@@ -15,22 +15,26 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the results of several benchmarks by the medians of their runs. Only numbers that all of
- * them have are compared; one within an object is named like {@code lastNodeMillis.p99}.
+ * Compares the results of several benchmarks by the medians of their runs. Only numeric fields that
+ * appear in every benchmark are compared. Nested fields have dotted names, such as {@code
+ * lastNodeMillis.p99}.
  *
- * @param benchmarks the first one is what the others are compared with
+ * @param benchmarks the benchmarks, the first of which is the baseline
  */
 record Comparison(List<Benchmark> benchmarks) {
 
   /**
    * The runs of one benchmark.
    *
-   * @param name for people
-   * @param results the JSON object of each run, at least one
+   * @param name the display name
+   * @param results the JSON object from each run, at least one
    */
   record Benchmark(String name, List<Map<String, Object>> results) {
 
-    /** The numbers of all runs by name, in the order of the results. */
+    /**
+     * Returns the numeric values from all runs by field name, in the order in which they appear in
+     * the results.
+     */
     private Map<String, List<Double>> numbers() {
       Map<String, List<Double>> numbers = new LinkedHashMap<>();
       results.forEach(result -> collect("", result, numbers));
@@ -50,9 +54,9 @@ record Comparison(List<Benchmark> benchmarks) {
     }
   }
 
-  /** A number that all benchmarks have: its value in each run of each benchmark. */
+  /** A numeric field that all benchmarks share, with its value in each run of each benchmark. */
   private record Field(String name, List<List<Double>> values) {
-    /** Whether it is the same everywhere, as settings are. */
+    /** Returns whether the value is the same in every run, as it is for a setting. */
     private boolean isConstant() {
       return values.stream().flatMap(Collection::stream).distinct().count() == 1;
     }
@@ -65,7 +69,10 @@ record Comparison(List<Benchmark> benchmarks) {
           : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 
-    /** The median relative to that of the first benchmark; empty if that is 0. */
+    /**
+     * Returns the ratio of a benchmark's median to the baseline median, or empty if the baseline is
+     * 0.
+     */
     private Optional<Double> ratio(int benchmark) {
       return median(0) == 0 ? Optional.empty() : Optional.of(median(benchmark) / median(0));
     }
@@ -82,7 +89,10 @@ record Comparison(List<Benchmark> benchmarks) {
         .toList();
   }
 
-  /** A table with a line for each number that differs, and a line with all others. */
+  /**
+   * Returns a table with one row per field that varies, followed by a line that lists the constant
+   * fields.
+   */
   List<String> table() {
     List<Field> fields = fields();
     if (fields.isEmpty()) {
@@ -121,7 +131,7 @@ record Comparison(List<Benchmark> benchmarks) {
     return String.format(Locale.ROOT, value == Math.rint(value) ? "%,.0f" : "%,.2f", value);
   }
 
-  /** The JSON fields, in their order. Scripts depend on their names. */
+  /** Returns the JSON fields in output order. Scripts depend on the field names. */
   Map<String, @Nullable Object> toJson() {
     List<Field> fields = fields();
     List<Map<String, @Nullable Object>> all = new ArrayList<>();

@@ -17,7 +17,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code hearsay bench dissemination}: measures the speed and the cost of block dissemination. */
+/**
+ * The {@code hearsay bench dissemination} command, which measures the speed and cost of block
+ * dissemination.
+ */
 @Command(
     name = "dissemination",
     description =

@@ -18,8 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options of {@code hearsay bench dissemination}. A field has the value that was typed; what
- * has to be looked up has a method.
+ * The options of {@code hearsay bench dissemination}. Fields hold the values as typed, and methods
+ * provide the values that require a lookup.
  */
 final class DisseminationOptions {
   @Option(
@@ -80,10 +80,11 @@ final class DisseminationOptions {
   }
 
   /**
-   * Checks the values.
+   * Validates the options.
    *
-   * @throws IllegalArgumentException with one line that names the option
-   * @throws dev.hearsay.application.base.SetupException likewise, for an adapter that is not there
+   * @throws IllegalArgumentException with a one-line message that identifies the option
+   * @throws dev.hearsay.application.base.SetupException with a one-line message if an adapter is
+   *     not available
    */
   void check() {
     workload();
@@ -116,18 +117,18 @@ final class DisseminationOptions {
     }
   }
 
-  /** The blocks to measure. */
+  /** Returns the workload to measure. */
   Workload workload() {
     return workload.of(blocks);
   }
 
-  /** The network to start. */
+  /** Returns the plan of the network to start. */
   NetworkPlan plan() {
     NetworkPlan plan = network.plan(nodes / network.orgs(), nodeSettings());
     return stoppedMember ? plan.withMemberProcess() : plan;
   }
 
-  /** The defaults, with the number of blocks that each node stores. */
+  /** Returns the default settings, adjusted for the number of blocks that each node stores. */
   private NodeSettings nodeSettings() {
     NodeSettings defaults = NodeSettings.defaults();
     BlockSettings usual = defaults.channels().blocks();
@@ -137,7 +138,7 @@ final class DisseminationOptions {
         defaults.channels().withBlocks(usual.with(changed -> changed.store = store)));
   }
 
-  /** Where the result is written. */
+  /** Returns the destination of the JSON result. */
   OutputTarget json() {
     return json.target();
   }

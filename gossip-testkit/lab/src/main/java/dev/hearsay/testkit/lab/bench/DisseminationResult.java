@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a measurement. Scripts depend on the names of the JSON fields.
  *
- * @param options what was measured
- * @param membership the formation of the network
+ * @param options the options of the measurement
+ * @param membership how the network formed
  * @param deliveries the deliveries of the measured blocks
- * @param cost the resources that they took
+ * @param cost the resources that those deliveries used
  * @param publishSeconds the time from the first to the last publication
- * @param rejections the number of rejections during the measurement by reason
+ * @param rejections the number of rejections during the measurement, by reason
  */
 record DisseminationResult(
     DisseminationOptions options,
@@ -32,35 +32,35 @@ record DisseminationResult(
     Map<Rejection, Long> rejections) {
 
   /**
-   * The formation of the network.
+   * Statistics on how the network formed.
    *
-   * @param millis the time from the start of the last node until all nodes knew each other
-   * @param dials all dials until the end of the measurement
-   * @param idle the processor time of the idle network in seconds per minute; negative if it was
-   *     not measured
+   * @param millis the time from the start of the last node until all nodes had discovered each
+   *     other
+   * @param dials the total number of dials by the end of the measurement
+   * @param idle the CPU time of the idle network in seconds per minute, or a negative value if it
+   *     was not measured
    */
   record Membership(long millis, long dials, double idle) {}
 
   /**
-   * The resources that the blocks took.
+   * The resources used to disseminate the blocks.
    *
-   * @param usage until half a second after the last block was published
-   * @param heapBytes the used heap after garbage collections: at the start, in each quarter, at the
-   *     end
+   * @param usage the resources used until half a second after the last block was published
+   * @param heapBytes the heap usage after garbage collection at the start, in each quarter and at
+   *     the end
    */
   record Cost(ResourceMeter.Usage usage, List<Long> heapBytes) {
-    /** Keeps a copy. */
     Cost {
       heapBytes = List.copyOf(heapBytes);
     }
   }
 
-  /** Whether every node received every block exactly once. */
+  /** Returns whether every node received every block exactly once. */
   boolean goalMet() {
     return deliveries.published() == options.workload().blocks() && deliveries.isExact();
   }
 
-  /** The result in one line. */
+  /** Returns a one-line summary of the result. */
   String summary() {
     LatencyPercentiles pushed = deliveries.latencies().pushed();
     String latency =
@@ -84,7 +84,7 @@ record DisseminationResult(
         cost.usage().wallSeconds());
   }
 
-  /** The JSON fields, in their order. */
+  /** Returns the JSON fields in output order. */
   Map<String, @Nullable Object> toJson() {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("nodes", options.nodes);
@@ -112,7 +112,7 @@ record DisseminationResult(
     return byName;
   }
 
-  /** Null for a single block. */
+  /** Returns the publication rate, or null if only one block was published. */
   private @Nullable Double blocksPerSecond() {
     return publishSeconds > 0
         ? (Double) hundredths((deliveries.published() - 1) / publishSeconds)

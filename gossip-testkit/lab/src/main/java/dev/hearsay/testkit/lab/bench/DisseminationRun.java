@@ -26,8 +26,8 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 
 /**
- * One measurement: starts the network, measures it while it is idle if requested, publishes a
- * workload as warm-up, and then publishes and measures it again. Everything happens in the thread
+ * One measurement. It starts the network, optionally measures it while idle, publishes the workload
+ * once as a warm-up, and then publishes it again while measuring. Everything happens on the thread
  * that calls {@link #run}, which must be a platform thread.
  */
 final class DisseminationRun {
@@ -36,7 +36,7 @@ final class DisseminationRun {
   private static final Duration COOL_DOWN = Duration.ofMillis(500);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-  /** The number of periods for which the heap is reported. */
+  /** The number of periods for which heap usage is reported. */
   private static final int PARTS = 4;
 
   private final LabHost host;
@@ -46,7 +46,10 @@ final class DisseminationRun {
   private final Consumer<String> progress;
   private final TimedBlockMaker maker;
 
-  /** Creates blocks and measures the processor time that this takes, since nodes do not use it. */
+  /**
+   * Creates blocks and tracks the CPU time spent doing so, which must not be attributed to the
+   * nodes.
+   */
   private static final class TimedBlockMaker {
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private final IntFunction<Content.Payload> maker;
@@ -67,8 +70,8 @@ final class DisseminationRun {
   /**
    * Prepares a measurement.
    *
-   * @param network a network that is not started
-   * @param progress receives a line at the beginning of each phase
+   * @param network a network that has not been started
+   * @param progress receives a status line at the start of each phase
    */
   DisseminationRun(
       LabHost host, DisseminationOptions options, LocalNetwork network, Consumer<String> progress) {
@@ -126,7 +129,9 @@ final class DisseminationRun {
     return millis;
   }
 
-  /** Starts the member that is to be stopped, and waits until the others know it. */
+  /**
+   * Starts the member that will be suspended, and waits until the other nodes have discovered it.
+   */
   private Optional<MemberProcess> startFurtherMember()
       throws InterruptedException, NotFormedException {
     if (!options.stoppedMember) {
@@ -150,7 +155,9 @@ final class DisseminationRun {
                 member.lastWords()));
   }
 
-  /** Returns the processor time in seconds per minute; negative if not requested. */
+  /**
+   * Returns the idle CPU time in seconds per minute, or a negative value if it was not requested.
+   */
   private double idle() throws InterruptedException {
     if (options.idle.isZero()) {
       return -1;
@@ -162,7 +169,7 @@ final class DisseminationRun {
     return meter.used(0).cpuSecondsPerMinute();
   }
 
-  /** Returns the number of blocks published. */
+  /** Publishes the warm-up blocks and returns how many there were. */
   private int warmUp() throws InterruptedException {
     Workload warmup = workload.lasting(options.warmup);
     progress.accept("warming up with " + Quantity.of(warmup.blocks(), "block"));

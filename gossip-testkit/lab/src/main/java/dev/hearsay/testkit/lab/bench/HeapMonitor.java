@@ -20,14 +20,14 @@ import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 
 /**
- * Measures the used heap after garbage collections in each part of a measurement, to see whether it
+ * Measures heap usage after garbage collection in each part of a measurement, to show whether it
  * grows.
  *
- * <p>The first and last values are exact, since they follow a full collection that this class
- * requests. Between them it listens to the collections of the JVM and takes the lowest value of
- * each part, since a minor collection leaves old garbage.
+ * <p>The first and last values are exact, because they follow a full collection that this class
+ * requests. In between, the monitor listens for the JVM's own collections. It takes the lowest
+ * value in each part, because a minor collection leaves garbage in the old generation.
  *
- * <p>Used by one thread; notifications come from another.
+ * <p>The monitor is used by a single thread, but notifications arrive on another thread.
  */
 final class HeapMonitor implements AutoCloseable {
   private static final long NOTHING = Long.MAX_VALUE;
@@ -45,9 +45,9 @@ final class HeapMonitor implements AutoCloseable {
   }
 
   /**
-   * Collects garbage and starts to listen.
+   * Runs a garbage collection and starts listening.
    *
-   * @param parts the number of parts of the measurement
+   * @param parts the number of parts in the measurement
    */
   static HeapMonitor start(int parts) {
     return new HeapMonitor(parts);
@@ -67,7 +67,7 @@ final class HeapMonitor implements AutoCloseable {
         .toList();
   }
 
-  /** The used heap after a full collection. */
+  /** Returns the heap usage after a full collection. */
   private static long live() {
     System.gc();
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
@@ -90,26 +90,26 @@ final class HeapMonitor implements AutoCloseable {
         .sum();
   }
 
-  /** Notes that {@code bytes} were in use after a collection. */
+  /** Records that {@code bytes} were in use after a collection. */
   void collected(long bytes) {
     lowest.accumulateAndGet(part.get(), bytes, Math::min);
   }
 
-  /** The lowest value of a part; {@link Long#MAX_VALUE} if there was no collection. */
+  /** Returns the lowest value in a part, or {@link Long#MAX_VALUE} if there was no collection. */
   long lowest(int number) {
     return lowest.get(number);
   }
 
-  /** Begins a part of the measurement, counted from 0. */
+  /** Starts a part of the measurement. Parts are numbered from 0. */
   void enter(int number) {
     part.set(number);
   }
 
   /**
-   * Collects garbage again and stops listening.
+   * Runs another garbage collection and stops listening.
    *
-   * @return the used bytes at the start, in each part and at the end; for a part without a
-   *     collection, the value before
+   * @return the bytes in use at the start, in each part and at the end; a part without a collection
+   *     repeats the previous value
    */
   List<Long> end() {
     close();
@@ -128,7 +128,7 @@ final class HeapMonitor implements AutoCloseable {
       try {
         emitter.removeNotificationListener(listener);
       } catch (ListenerNotFoundException alreadyRemoved) {
-        // closed twice
+        // The monitor was already closed.
       }
     }
   }

@@ -2,7 +2,7 @@
 
 package dev.hearsay.testkit.lab.bench;
 
-/** The members do not know each other in time, so nothing can be measured. */
+/** Thrown when the members do not discover each other in time, so nothing can be measured. */
 final class NotFormedException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -20,19 +20,19 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * One run of a benchmark in a process of its own, which prints its result as a JSON object. Closing
- * it ends the process and those below it.
+ * One run of a benchmark in a separate process, which prints its result as a JSON object. Closing
+ * the run terminates the process and its descendants.
  */
 final class ProgramRun implements AutoCloseable {
-  /** A result has a few kilobytes. */
+  /** The output limit. A result is only a few kilobytes. */
   private static final int MAX_OUTPUT = 1 << 20;
 
   private static final int MAX_LINE = 4096;
 
-  /** How long processes may take to end after SIGTERM. */
+  /** How long processes may take to exit after SIGTERM. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  /** What a shell exits with if there is no such program, or if it cannot be executed. */
+  /** The shell's exit codes for a program that cannot be executed or does not exist. */
   private static final List<Integer> NO_PROGRAM = List.of(126, 127);
 
   private final Process process;
@@ -45,7 +45,7 @@ final class ProgramRun implements AutoCloseable {
     this.deadline = System.nanoTime() + timeout.toNanos();
   }
 
-  /** A run has no result; the message says why. */
+  /** Thrown when a run produces no result. The message gives the reason. */
   static final class NoResultException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -60,20 +60,24 @@ final class ProgramRun implements AutoCloseable {
       this(ExitCodes.GOAL_MISSED, line);
     }
 
-    /** {@link ExitCodes#WRONG_USAGE} if there is no such program. */
+    /**
+     * Returns the exit code to use, which is {@link ExitCodes#WRONG_USAGE} if the program does not
+     * exist.
+     */
     int exitCode() {
       return exitCode;
     }
   }
 
   /**
-   * Runs a program.
+   * Runs a program and returns its result.
    *
    * @param command the program and its arguments
-   * @param timeout after this time it is ended
-   * @return the JSON object; lines before it are ignored
-   * @throws NoResultException if it prints no JSON object in time, or fails. {@link
-   *     ExitCodes#GOAL_MISSED} is no failure: it says that blocks were lost
+   * @param timeout the time after which the program is terminated
+   * @return the JSON object; any lines before it are ignored
+   * @throws NoResultException if the program fails or does not print a JSON object in time. {@link
+   *     ExitCodes#GOAL_MISSED} is not treated as a failure, because it only means that blocks were
+   *     lost
    * @throws InterruptedException if the thread is interrupted
    */
   static Map<String, Object> resultOf(List<String> command, Duration timeout)
@@ -110,14 +114,14 @@ final class ProgramRun implements AutoCloseable {
     }
   }
 
-  /** Starts to read from the process, which cannot be interrupted. */
+  /** Reads from the process on a background thread, because the read cannot be interrupted. */
   private static Future<String> inBackground(Callable<String> reading) {
     FutureTask<String> task = new FutureTask<>(reading);
     Thread.ofPlatform().daemon().start(task);
     return task;
   }
 
-  /** The last line of a stream of any length; empty if there is none. */
+  /** Returns the last line of an arbitrarily long stream, or an empty string if there is none. */
   private static String lastLine(InputStream in) throws IOException {
     String end = "";
     for (byte[] next = in.readNBytes(MAX_LINE); next.length > 0; next = in.readNBytes(MAX_LINE)) {

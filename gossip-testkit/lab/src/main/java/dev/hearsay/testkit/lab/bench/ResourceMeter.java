@@ -13,29 +13,28 @@ import java.lang.management.MemoryType;
 import java.util.List;
 
 /**
- * Measures the resources that the process and its nodes have used since its creation. Not
- * thread-safe.
+ * Measures the resources that the process and its nodes have used since the meter was created. This
+ * class is not thread-safe.
  *
- * <p>The peak of the heap is the sum of the peaks of its pools, which may have occurred at
- * different times, so it is an upper bound. It includes garbage.
+ * <p>Peak heap usage is the sum of the peaks of the heap's memory pools. These may occur at
+ * different times, so the sum is an upper bound. It includes garbage.
  */
 final class ResourceMeter {
   private final LocalNetwork network;
   private final Reading start;
 
   /**
-   * The resources that a network has used in a period.
+   * The resources that a network used during a period.
    *
-   * @param cpuSeconds the processor time of all threads
+   * @param cpuSeconds the CPU time of all threads
    * @param wallSeconds the length of the period
-   * @param blockCopies pushed copies of blocks
-   * @param bytesSent bytes of all sent messages
-   * @param signatures verified signatures
-   * @param dials attempted connections
-   * @param heapPeakBytes the peak of the used heap, including garbage
-   * @param rssPeakBytes the peak of the resident memory since the start of the process; 0 if
-   *     unknown
-   * @param linksPerNode the open links of a node at the end, on average
+   * @param blockCopies the number of block copies pushed
+   * @param bytesSent the total size of all messages sent
+   * @param signatures the number of signatures verified
+   * @param dials the number of connection attempts
+   * @param heapPeakBytes the peak heap usage, including garbage
+   * @param rssPeakBytes the peak resident memory since the process started, or 0 if unknown
+   * @param linksPerNode the average number of open links per node at the end of the period
    */
   record Usage(
       double cpuSeconds,
@@ -48,7 +47,7 @@ final class ResourceMeter {
       long rssPeakBytes,
       double linksPerNode) {
 
-    /** Processor time in seconds per minute. */
+    /** Returns the CPU time in seconds per minute. */
     double cpuSecondsPerMinute() {
       return cpuSeconds / wallSeconds * 60;
     }
@@ -85,9 +84,9 @@ final class ResourceMeter {
   }
 
   /**
-   * The resources used so far.
+   * Returns the resources used so far.
    *
-   * @param otherCpuNanos processor time to subtract, since the nodes have not used it
+   * @param otherCpuNanos the CPU time to subtract because it was not used by the nodes
    */
   Usage used(long otherCpuNanos) {
     Reading now = read();

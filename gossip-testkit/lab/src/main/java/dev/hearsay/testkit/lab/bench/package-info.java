@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * {@code hearsay bench}: {@link dev.hearsay.testkit.lab.bench.DisseminationRun} measures how fast
- * blocks reach all nodes of a network and which resources that takes.
+ * The {@code hearsay bench} commands. {@link dev.hearsay.testkit.lab.bench.DisseminationRun}
+ * measures how fast blocks reach all nodes in a network and what resources that takes.
  */
 @InternalApi
 @NullMarked

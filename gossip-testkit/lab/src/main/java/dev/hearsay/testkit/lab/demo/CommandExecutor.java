@@ -21,10 +21,10 @@ final class CommandExecutor {
   private final IntFunction<String> publisher;
 
   /**
-   * Executes commands.
+   * Creates an executor.
    *
-   * @param display explains itself to those who ask for help
-   * @param publisher publishes this many blocks, and returns a line to show
+   * @param display the display, whose explanation is included in the help text
+   * @param publisher publishes the given number of blocks and returns a line to show
    */
   CommandExecutor(LocalNetwork network, Display display, IntFunction<String> publisher) {
     this.network = network;

@@ -34,8 +34,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code hearsay demo}: starts a network of nodes and publishes blocks, while the user watches and
- * stops or starts nodes.
+ * The {@code hearsay demo} command, which starts a network and publishes blocks while the user
+ * watches and stops or starts nodes.
  */
 @Command(
     name = "demo",
@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
 public final class DemoCommand implements Callable<Integer> {
   private static final int FAST = 10;
 
-  /** Those of about a minute with a hundred nodes. */
+  /** Enough for about a minute of activity with a hundred nodes. */
   private static final int MAX_EVENTS = 50_000;
 
   private final LabHost host;
@@ -99,7 +99,10 @@ public final class DemoCommand implements Callable<Integer> {
     }
   }
 
-  /** A table on a terminal, also if that is standard error beside the JSON; lines elsewhere. */
+  /**
+   * Chooses a table if the output is a terminal, and plain lines otherwise. The table goes to
+   * standard error if the JSON goes to standard output.
+   */
   private Display display(PrintWriter text) {
     boolean besideJson = options.json() instanceof OutputTarget.StandardOutput;
     int file = besideJson ? WindowSize.STANDARD_ERROR : WindowSize.STANDARD_OUTPUT;
@@ -118,7 +121,10 @@ public final class DemoCommand implements Callable<Integer> {
     return options.network.open(options.network.plan(options.peers, settings), listeners, feed);
   }
 
-  /** Logs the events of the nodes unless there is a table, which log lines would disturb. */
+  /**
+   * Returns a node's listeners. Events are logged only if there is no table, because log lines
+   * would garble it.
+   */
   private List<GossipMetrics> listeners(
       NodeSlot slot, Display display, AtomicBoolean finished, Closer closer) {
     List<GossipMetrics> all = new ArrayList<>();
@@ -131,7 +137,7 @@ public final class DemoCommand implements Callable<Integer> {
     return all;
   }
 
-  /** Nothing is logged while the nodes are stopped one after the other. */
+  /** Returns a listener that logs events, except while the nodes are being shut down one by one. */
   private static GossipMetrics log(NodeSlot slot, AtomicBoolean finished) {
     EventLog log =
         new EventLog(LoggerFactory.getLogger("hearsay." + slot.name()), System::nanoTime);

@@ -21,14 +21,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The options of {@code hearsay demo}. A field has the value that was typed; what depends on
- * several options has a method.
+ * The options of {@code hearsay demo}. Fields hold the values as typed, and methods provide the
+ * values that depend on several options.
  */
 final class DemoOptions {
   private static final int MAX_ORGS = 26;
   private static final Duration SHOWN_DURATION = Duration.ofMinutes(10);
 
-  /** One each second. */
+  /** One block per second. */
   private static final int SHOWN_BLOCKS = (int) SHOWN_DURATION.toSeconds();
 
   private final LabHost host;
@@ -111,10 +111,11 @@ final class DemoOptions {
   }
 
   /**
-   * Checks the values.
+   * Validates the options.
    *
-   * @throws IllegalArgumentException with one line that names the option
-   * @throws dev.hearsay.application.base.SetupException likewise, for an adapter that is not there
+   * @throws IllegalArgumentException with a one-line message that identifies the option
+   * @throws dev.hearsay.application.base.SetupException with a one-line message if an adapter is
+   *     not available
    */
   void check() {
     workload();
@@ -137,29 +138,32 @@ final class DemoOptions {
     }
   }
 
-  /** The number of all nodes. */
+  /** Returns the total number of nodes. */
   int nodes() {
     return network.orgs() * peers;
   }
 
-  /** The blocks to publish. */
+  /** Returns the workload to publish. */
   Workload workload() {
     Workload typed = workload.of(orOnMap("--blocks", blocks, SHOWN_BLOCKS));
     return new Workload(
         typed.blocks(), typed.blockBytes(), orOnMap("--rate", typed.perSecond(), 1.0));
   }
 
-  /** After this time the demo ends. */
+  /** Returns the time after which the demo ends. */
   Duration duration() {
     return orOnMap("--duration", duration, SHOWN_DURATION);
   }
 
-  /** Whether the user has said how long the demo is to last. */
+  /** Returns whether the user specified how long the demo should last. */
   boolean isLimited() {
     return isTyped("--blocks") || isTyped("--duration");
   }
 
-  /** The value of an option, or the default for a live map. */
+  /**
+   * Returns an option's value, or the live map's default if the map is enabled and the option was
+   * not given.
+   */
   private <T> T orOnMap(String option, T value, T shown) {
     return web == null || isTyped(option) ? value : shown;
   }
@@ -168,7 +172,7 @@ final class DemoOptions {
     return spec.commandLine().getParseResult().hasMatchedOption(option);
   }
 
-  /** The names of metrics of plugins. */
+  /** Returns the names of the selected metrics plugins. */
   List<String> metrics() {
     return metrics.stream()
         .map(name -> host.resolve(LabHost.Kind.METRICS, name))
@@ -176,14 +180,14 @@ final class DemoOptions {
         .toList();
   }
 
-  /** Where the result is written. */
+  /** Returns the destination of the JSON result. */
   OutputTarget json() {
     return json.target();
   }
 
-  /** The candidates in the help. */
+  /** The metrics plugin names listed in the help text. */
   public static final class Metrics extends LabHost.Names {
-    /** Called by picocli. */
+    /** Creates the list of names. Called by picocli. */
     public Metrics(LabHost host) {
       super(host, LabHost.Kind.METRICS);
     }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the number of nodes
  * @param orgs the number of organizations
  * @param transport the name of the transport
- * @param formation whether and when all nodes knew each other
- * @param deliveries the deliveries of the blocks
+ * @param formation whether and when all nodes discovered each other
+ * @param deliveries the block deliveries
  * @param complete whether all blocks were published
- * @param cost resources and rejections
+ * @param cost the resource usage and rejections
  */
 public record DemoResult(
     int nodes,
@@ -30,30 +30,30 @@ public record DemoResult(
     boolean complete,
     Cost cost) {
 
-  /** Whether every node has seen all nodes that it should. */
+  /** Whether every node has discovered all the nodes that it should. */
   public sealed interface Formation {
     /**
-     * Yes.
+     * The network formed completely.
      *
-     * @param membershipMillis the time since the start of the last node
+     * @param membershipMillis the time from the start of the last node until the network formed
      */
     record Complete(long membershipMillis) implements Formation {}
 
-    /** No. */
+    /** The network did not form completely. */
     record Incomplete() implements Formation {}
   }
 
   /**
-   * Resources and rejections of all nodes.
+   * The resource usage and rejections of all nodes.
    *
-   * @param dials attempted connections
+   * @param dials the number of connection attempts
    * @param rejections the number of rejections by reason
-   * @param rssPeakBytes the peak of the resident memory; 0 if unknown
+   * @param rssPeakBytes the peak resident memory, or 0 if unknown
    * @param idle the cost of the idle network
    */
   public record Cost(
       long dials, Map<Rejection, Long> rejections, long rssPeakBytes, IdleCost idle) {
-    /** Keeps a copy in the order of the reasons. */
+    /** Makes a copy of the rejections, sorted by reason. */
     public Cost {
       Map<Rejection, Long> sorted = new EnumMap<>(Rejection.class);
       sorted.putAll(rejections);
@@ -61,18 +61,18 @@ public record DemoResult(
     }
   }
 
-  /** The processor time of the idle network. */
+  /** The CPU time of the idle network. */
   public sealed interface IdleCost {
-    /** Not measured. */
+    /** The idle cost was not measured. */
     record Unknown() implements IdleCost {}
 
-    /** Of all threads, in seconds per minute. */
+    /** The measured CPU time of all threads, in seconds per minute. */
     record Measured(double cpuSecondsPerMinute) implements IdleCost {}
   }
 
   /**
-   * Whether all nodes knew each other, all blocks were published, and every node received every
-   * block exactly once.
+   * Returns whether all nodes discovered each other, all blocks were published, and every node
+   * received every block exactly once.
    */
   public boolean goalMet() {
     return hasFormed() && complete && deliveries.isExact();
@@ -82,7 +82,7 @@ public record DemoResult(
     return formation instanceof Formation.Complete;
   }
 
-  /** The JSON fields, in their order. */
+  /** Returns the JSON fields in output order. */
   public Map<String, @Nullable Object> toJson() {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("nodes", nodes);

@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of the demo: starts the nodes, waits until they know each other, publishes blocks, and
- * executes commands of the user meanwhile. Everything happens in the thread that calls {@link
- * #run}.
+ * One run of the demo. It starts the nodes, waits until they have discovered each other, and
+ * publishes blocks, while executing the user's commands. Everything happens on the thread that
+ * calls {@link #run}.
  */
 final class DemoRun {
   private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(10);
@@ -31,7 +31,7 @@ final class DemoRun {
   private static final Duration DISPLAY_INTERVAL = Duration.ofMillis(500);
   private static final Duration LAST_DELIVERIES = Duration.ofSeconds(3);
 
-  /** More than anybody waits for. */
+  /** Effectively forever. */
   private static final Duration ENDLESS = Duration.ofNanos(Long.MAX_VALUE);
 
   private final DemoOptions options;
@@ -51,7 +51,7 @@ final class DemoRun {
   /**
    * Prepares a run.
    *
-   * @param commands commands of the user; {@link PromptCommand.Quit} ends the run
+   * @param commands the user's commands; {@link PromptCommand.Quit} ends the run
    */
   DemoRun(
       DemoOptions options,
@@ -68,7 +68,7 @@ final class DemoRun {
   }
 
   /**
-   * Runs the demo to its end.
+   * Runs the demo to completion.
    *
    * @throws InterruptedException if the thread is interrupted
    */
@@ -103,7 +103,7 @@ final class DemoRun {
     return (isBusy ? FAST_POLL_INTERVAL : SLOW_POLL_INTERVAL).toNanos();
   }
 
-  /** Waits for the blocks that are on their way when the user ends the demo. */
+  /** Waits for the blocks that are still in flight when the user ends the demo. */
   private void awaitDeliveries() throws InterruptedException {
     List<String> running = network.running().stream().map(node -> node.slot().name()).toList();
     long begin = System.nanoTime();
@@ -113,7 +113,10 @@ final class DemoRun {
     }
   }
 
-  /** Without prompt and live map, it is over when its goal is met. */
+  /**
+   * Returns whether the demo is over. Without a prompt or a live map, it ends as soon as its goal
+   * is met.
+   */
   private boolean isOver(long begin) {
     Duration longest = options.duration().plus(options.measureIdle);
     return quit
@@ -151,14 +154,17 @@ final class DemoRun {
     }
   }
 
-  /** Peers must know each other in the channel too, since blocks are pushed to known peers only. */
+  /**
+   * Returns whether the network has formed. Peers must also know each other in the channel, because
+   * blocks are pushed only to known peers.
+   */
   private boolean hasFormed() {
     return formation instanceof Formation.Complete && network.channelProgress().isComplete();
   }
 
   /**
-   * Publishes what is due, which waits while no node runs. Returns the nanoseconds until the next
-   * block may be due.
+   * Publishes the next block if it is due and at least one node is running. Returns the nanoseconds
+   * until another block may be due.
    */
   private long publish(long now) {
     return publisher == null || network.running().isEmpty()

@@ -12,44 +12,43 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the demo shows at one moment: of each node the {@link NodeSummary}, as on the live map, and
- * what only the one who runs the network knows of it.
+ * The state that the demo shows at one point in time. For each node, it holds the same {@link
+ * NodeSummary} as the live map, plus details that only the demo itself knows.
  *
- * @param uptime since the first node was started
- * @param nodes in the order of their start
+ * @param uptime the time since the first node was started
+ * @param nodes the nodes, in start order
  */
 record DemoSnapshot(Duration uptime, List<Node> nodes) {
 
-  /** Keeps an unmodifiable copy. */
   DemoSnapshot {
     nodes = List.copyOf(nodes);
   }
 
   /**
-   * One node.
+   * One node in the snapshot.
    *
-   * @param name its unique name
-   * @param org its organization
-   * @param id its PKI-ID
-   * @param state what it does now
+   * @param name the node's unique name
+   * @param org the node's organization
+   * @param id the node's PKI-ID
+   * @param state the node's current state
    */
   record Node(String name, OrgId org, PkiId id, State state) {}
 
-  /** What a node does. */
+  /** The state of a node. */
   sealed interface State {
-    /** It does not run. */
+    /** The node is not running. */
     record Stopped() implements State {}
 
-    /** It is paused, so nobody can ask it for anything. */
+    /** The node is paused and cannot be queried. */
     record Paused() implements State {}
 
     /**
-     * It runs.
+     * The node is running.
      *
-     * @param summary what it knows
-     * @param uptime since its last start
-     * @param messagesPerSecond sent and received, averaged over three seconds
-     * @param latestMillis the latency of the latest block; NaN if there is none
+     * @param summary the node's view of the network
+     * @param uptime the time since the node was last started
+     * @param messagesPerSecond the rate of sent and received messages, averaged over three seconds
+     * @param latestMillis the latency of the latest block, or NaN if there is none
      */
     record Running(
         NodeSummary summary, Duration uptime, double messagesPerSecond, double latestMillis)
@@ -57,9 +56,9 @@ record DemoSnapshot(Duration uptime, List<Node> nodes) {
   }
 
   /**
-   * The state of a network now.
+   * Takes a snapshot of a network.
    *
-   * @param beginNanos when its first node was started
+   * @param beginNanos the time at which the first node was started
    */
   static DemoSnapshot of(LocalNetwork network, long beginNanos, long nowNanos) {
     List<Node> nodes = new ArrayList<>();

@@ -18,29 +18,32 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Renders a snapshot as a table: a row for each node with the nodes that it knows, its traffic and
- * its ledger. Status and response follow. Nothing is wider than the window, and the last line stays
- * free for the prompt: what is least important is left out.
+ * Renders a snapshot as a table with one row per node, showing the nodes it knows, its traffic and
+ * its ledger. The status and the response to the last command follow. The output always fits the
+ * window and leaves the last line free for the prompt, omitting the least important content if
+ * necessary.
  */
 final class DemoTable {
   private static final int MIN_NAME = 8;
 
-  /** Rows of nodes that a long response leaves. */
+  /** The minimum number of node rows that stay visible above a long response. */
   private static final int MIN_NODES = 3;
 
-  /** In narrower windows the status always takes two lines, so that the prompt stays in place. */
+  /**
+   * In windows narrower than this, the status always takes two lines, so that the prompt does not
+   * move.
+   */
   private static final int LONG_STATUS = 100;
 
   private final WindowSize window;
   private final Symbols symbols;
 
-  /** A table for a window. */
   DemoTable(WindowSize window, Symbols symbols) {
     this.window = window;
     this.symbols = symbols;
   }
 
-  /** Explains the columns. */
+  /** Returns the help text for the columns. */
   static List<String> explanation(Symbols symbols) {
     return List.of(
         "1 2 3: what a row's node thinks of these nodes: " + symbols.legend(),
@@ -50,11 +53,11 @@ final class DemoTable {
   }
 
   /**
-   * All lines above the prompt.
+   * Returns all lines above the prompt.
    *
-   * @param kept lines that are never left out
-   * @param status one line about the progress
-   * @param response to the last command; may be empty
+   * @param kept the lines that are never omitted
+   * @param status a one-line progress report
+   * @param response the response to the last command; may be empty
    */
   List<String> render(
       DemoSnapshot snapshot, List<String> kept, String status, List<String> response) {
@@ -68,7 +71,7 @@ final class DemoTable {
     for (int i = 0; i < snapshot.nodes().size(); i++) {
       nodes.add(layout.row(i));
     }
-    int free = window.rows() - statusLines.size() - 3; // title, header and prompt
+    int free = window.rows() - statusLines.size() - 3; // Title, header and prompt take three rows.
     List<String> answer =
         cut(
             response.stream().flatMap(line -> wrapped(line).stream()).toList(),
@@ -98,7 +101,7 @@ final class DemoTable {
     return lines.subList(above, lines.size()).stream().map(this::truncate).toList();
   }
 
-  /** The first lines, and how many are missing if there are more than {@code most}. */
+  /** Truncates a list to {@code most} lines. If lines are omitted, the last line says how many. */
   private static List<String> cut(List<String> lines, int most) {
     if (lines.size() <= most) {
       return lines;
@@ -111,7 +114,7 @@ final class DemoTable {
     return cut;
   }
 
-  /** Breaks a line that does not fit, after a semicolon or else between words. */
+  /** Wraps a line that does not fit, preferably after a semicolon and otherwise between words. */
   private List<String> wrapped(String line) {
     List<String> lines = new ArrayList<>();
     String rest = line;
@@ -149,14 +152,14 @@ final class DemoTable {
         : stripped.substring(0, window.columns());
   }
 
-  /** Minutes and seconds, with hours if there are any. */
+  /** Formats a duration as minutes and seconds, adding hours if necessary. */
   private static String clock(Duration time) {
     String minutes =
         String.format(Locale.ROOT, "%02d:%02d", time.toMinutesPart(), time.toSecondsPart());
     return time.toHours() == 0 ? minutes : time.toHours() + ":" + minutes;
   }
 
-  /** The columns of one snapshot. */
+  /** The column layout for one snapshot. */
   private final class Layout {
     private final DemoSnapshot snapshot;
     private final int digits;
@@ -221,7 +224,7 @@ final class DemoTable {
     }
   }
 
-  /** A column right of the matrix. */
+  /** A column to the right of the matrix. */
   private record Column(String title, int width, String meaning, Function<Running, String> value) {
     private static final Column ALIVE =
         new Column(
@@ -259,14 +262,14 @@ final class DemoTable {
         List.of(ALIVE, DEAD, LINKS, MESSAGES, HEIGHT, LATENCY, UP);
     private static final List<Column> ESSENTIAL = List.of(ALIVE, DEAD, HEIGHT);
 
-    /** The others, the most important first. */
+    /** The optional columns, most important first. */
     private static final List<Column> FURTHER = List.of(LATENCY, MESSAGES, LINKS, UP);
 
     private static int width(Collection<Column> columns) {
       return columns.stream().mapToInt(Column::width).sum();
     }
 
-    /** As many as fit, in their order. */
+    /** Returns as many columns as fit, in display order. */
     private static List<Column> fitting(int width) {
       List<Column> fitting = new ArrayList<>(ESSENTIAL);
       for (Column column : FURTHER) {
@@ -278,7 +281,7 @@ final class DemoTable {
     }
   }
 
-  /** One decimal place below 1,000, none above, so that the value fits its column. */
+  /** Formats a value to fit its column, with one decimal place below 1,000 and none otherwise. */
   static String rounded(double value) {
     return Double.isNaN(value)
         ? "-"

@@ -4,26 +4,29 @@ package dev.hearsay.testkit.lab.demo;
 
 import java.util.List;
 
-/** Shows the progress of the demo. Used by one thread. */
+/** Shows the progress of the demo. Used by a single thread. */
 interface Display {
 
   /**
    * Shows the state of all nodes.
    *
-   * @param status one line about the progress
+   * @param status a one-line progress report
    */
   void show(DemoSnapshot snapshot, String status);
 
-  /** Shows a line that stays visible, whatever is shown later. */
+  /** Shows a line that stays visible regardless of later output. */
   void keep(String line);
 
-  /** Explains what {@link #show} shows; empty if that explains itself. */
+  /**
+   * Returns help text for the output of {@link #show}, or an empty list if the output is
+   * self-explanatory.
+   */
   List<String> explanation();
 
-  /** Whether the user can type commands. Then the demo goes on until it is ended. */
+  /** Returns whether the user can type commands. If so, the demo continues until it is ended. */
   boolean hasPrompt();
 
-  /** Shows the response to a command until the next one. */
+  /** Shows the response to a command until the next command is entered. */
   void showResponse(List<String> lines);
 
   /** Shows the final status. */

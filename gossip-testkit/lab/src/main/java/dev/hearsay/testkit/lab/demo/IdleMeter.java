@@ -7,7 +7,7 @@ import dev.hearsay.testkit.lab.demo.DemoResult.IdleCost;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
-/** Measures the processor time of an idle network. Not thread-safe. */
+/** Measures the CPU time of an idle network. This class is not thread-safe. */
 final class IdleMeter {
   private final long periodNanos;
   private State state = new State.Waiting();
@@ -20,7 +20,9 @@ final class IdleMeter {
     record Done(IdleCost cost) implements State {}
   }
 
-  /** Measures for {@code period}; not at all if that is zero. */
+  /**
+   * Creates a meter that measures for {@code period}. A period of zero disables the measurement.
+   */
   IdleMeter(Duration period) {
     this.periodNanos = period.toNanos();
     if (period.isZero()) {
@@ -35,7 +37,7 @@ final class IdleMeter {
     }
   }
 
-  /** Whether the measurement is finished, or none was requested. */
+  /** Returns true if the measurement has finished or none was requested. */
   boolean isDone(long nowNanos) {
     if (state instanceof State.Measuring(long since, long cpu) && nowNanos - since >= periodNanos) {
       double share = (double) (cpuNanos() - cpu) / (nowNanos - since);
@@ -45,7 +47,7 @@ final class IdleMeter {
     return state instanceof State.Done;
   }
 
-  /** The result; unknown unless the measurement is finished. */
+  /** Returns the result, which is unknown until the measurement has finished. */
   IdleCost cost() {
     return state instanceof State.Done(IdleCost cost) ? cost : new IdleCost.Unknown();
   }

@@ -18,9 +18,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Parses the lines typed at the prompt. A node is given by its name or its row. */
+/** Parses the lines typed at the prompt. A node can be specified by name or by row number. */
 public final class Prompt {
-  /** The commands, one line each. */
+  /** The help text, with one line per command. */
   public static final List<String> HELP =
       List.of(
           "kill NAME    stops a node without notifying the others; 'start NAME' starts it",
@@ -38,9 +38,9 @@ public final class Prompt {
   private final List<String> nodes;
 
   /**
-   * A prompt for the nodes of a network.
+   * Creates a prompt for a network's nodes.
    *
-   * @param nodes the names of all nodes, in the order of their rows; at least one
+   * @param nodes the names of all nodes in row order, at least one
    */
   public Prompt(List<String> nodes) {
     this.nodes = List.copyOf(nodes);
@@ -69,7 +69,7 @@ public final class Prompt {
       return "say what to do with %s, for example 'kill %s'".formatted(node.get(), word);
     }
     String nearest = Nearest.to(word, WORDS);
-    // others are no typing mistakes
+    // Suggest a command only if the first letter matches. Anything else is probably not a typo.
     return nearest.regionMatches(true, 0, word, 0, 1)
         ? "unknown command '%s', did you mean '%s'? 'help' lists all".formatted(word, nearest)
         : "unknown command '%s'; type one of %s".formatted(word, String.join(", ", WORDS));

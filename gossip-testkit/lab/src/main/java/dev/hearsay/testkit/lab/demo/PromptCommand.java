@@ -2,7 +2,7 @@
 
 package dev.hearsay.testkit.lab.demo;
 
-/** A command typed at the prompt of the demo. */
+/** A command typed at the demo's prompt. */
 public sealed interface PromptCommand {
   /** Stops a node without notifying other nodes. */
   record Kill(String node) implements PromptCommand {}
@@ -13,16 +13,16 @@ public sealed interface PromptCommand {
   /** Pauses a node, as if its process hung. */
   record Pause(String node) implements PromptCommand {}
 
-  /** Ends the pause of a node. */
+  /** Resumes a paused node. */
   record Resume(String node) implements PromptCommand {}
 
-  /** Publishes blocks at once. */
+  /** Publishes blocks immediately. */
   record Publish(int blocks) implements PromptCommand {}
 
   /** Shows which members a node knows. */
   record Peers(String node) implements PromptCommand {}
 
-  /** Explains the commands and what is shown. */
+  /** Explains the commands and the display. */
   record Help() implements PromptCommand {}
 
   /** Ends the demo. */
@@ -32,7 +32,7 @@ public sealed interface PromptCommand {
   record Empty() implements PromptCommand {}
 
   /**
-   * A line that is no valid command.
+   * A line that is not a valid command.
    *
    * @param message what is wrong and what to type instead
    */

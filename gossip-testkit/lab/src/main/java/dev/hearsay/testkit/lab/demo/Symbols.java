@@ -5,11 +5,11 @@ package dev.hearsay.testkit.lab.demo;
 import dev.hearsay.http.report.NodeSummary.Opinion;
 import java.nio.charset.Charset;
 
-/** The characters for the states of peers. */
+/** The characters that represent the states of peers. */
 public enum Symbols {
-  /** For Unicode terminals. */
+  /** The symbols for terminals that support Unicode. */
   UNICODE('●', '✗', '·'),
-  /** For other terminals. */
+  /** The symbols for all other terminals. */
   ASCII('o', 'X', '.');
 
   private final char alive;
@@ -22,7 +22,7 @@ public enum Symbols {
     this.unknown = unknown;
   }
 
-  /** The symbols for terminals with this charset. */
+  /** Returns the symbols for a terminal with the given charset. */
   public static Symbols in(Charset charset) {
     boolean supported =
         charset.canEncode()
@@ -30,7 +30,7 @@ public enum Symbols {
     return supported ? UNICODE : ASCII;
   }
 
-  /** The symbol for what a node thinks of another one, or of itself. */
+  /** Returns the symbol for a node's opinion of another node or of itself. */
   char of(Opinion opinion) {
     return switch (opinion) {
       case SELF -> '-';
@@ -40,7 +40,7 @@ public enum Symbols {
     };
   }
 
-  /** Explains them. */
+  /** Returns a legend that explains the symbols. */
   String legend() {
     return "%c alive   %c dead   %c unknown".formatted(alive, dead, unknown);
   }

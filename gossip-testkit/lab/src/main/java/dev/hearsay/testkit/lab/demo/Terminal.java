@@ -15,12 +15,15 @@ import java.util.function.Consumer;
 final class Terminal {
   private Terminal() {}
 
-  /** Whether standard input and output are a terminal. */
+  /** Returns whether standard input and output are connected to a terminal. */
   static boolean isPresent() {
     return console().filter(Terminal::isTerminal).isPresent();
   }
 
-  /** Before Java 22, which has added the method, there is only a console if it is a terminal. */
+  /**
+   * Calls {@code Console.isTerminal}, which was added in Java 22. In earlier versions, a console
+   * exists only if it is a terminal.
+   */
   private static boolean isTerminal(Console console) {
     try {
       return (boolean) Console.class.getMethod("isTerminal").invoke(console);
@@ -29,16 +32,16 @@ final class Terminal {
     }
   }
 
-  /** Null without a terminal in some versions of the JDK, and not null in others. */
+  /** Returns the console. Without a terminal, some JDK versions return null and others do not. */
   @SuppressWarnings("SystemConsoleNull")
   private static Optional<Console> console() {
     return Optional.ofNullable(System.console());
   }
 
   /**
-   * Creates a table for the terminal behind an open file.
+   * Creates a table for the terminal that a file descriptor refers to.
    *
-   * @param out writes to that file
+   * @param out a writer for that file descriptor
    */
   static Display table(PrintWriter out, int fileDescriptor) {
     return new TerminalTable(
@@ -50,8 +53,8 @@ final class Terminal {
   }
 
   /**
-   * Passes typed commands on, and {@link PromptCommand.Quit} at the end of the input. Runs in a
-   * daemon thread.
+   * Starts a daemon thread that passes typed commands to {@code commands}, followed by {@link
+   * PromptCommand.Quit} at the end of the input.
    */
   static void readLines(Prompt prompt, Consumer<PromptCommand> commands) {
     Thread.ofPlatform().daemon().name("hearsay-prompt").start(() -> read(prompt, commands));

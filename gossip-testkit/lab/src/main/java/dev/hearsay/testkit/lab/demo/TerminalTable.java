@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Redraws a table in place on a terminal, above the prompt. What the user is typing is not
- * overwritten, unless the window changes its size: then everything is drawn again. Uses control
- * sequences of ECMA-48, and those of DEC for the cursor.
+ * Redraws a table in place on a terminal, above the prompt. Text that the user is typing is
+ * preserved, unless the window is resized, which redraws everything. The table uses ECMA-48 control
+ * sequences, plus DEC sequences for the cursor.
  */
 final class TerminalTable implements Display {
   private static final String CLEAR = "\033[H\033[2J";
@@ -27,13 +27,15 @@ final class TerminalTable implements Display {
   private final List<String> kept = new ArrayList<>();
   private List<String> response = List.of();
 
-  /** The lines above the prompt; -1 if they are to be drawn anew, with the prompt. */
+  /**
+   * The number of lines above the prompt, or -1 to force a full redraw that includes the prompt.
+   */
   private int height = -1;
 
   /**
-   * A table on a terminal.
+   * Creates a table on a terminal.
    *
-   * @param window the present size of its window; asked before each drawing
+   * @param window supplies the current window size; queried before each redraw
    */
   TerminalTable(PrintWriter out, Supplier<WindowSize> window, Symbols symbols) {
     this.out = out;
@@ -54,7 +56,8 @@ final class TerminalTable implements Display {
   }
 
   /**
-   * Clears each line before its text: behind a line as wide as the window it would lose its end.
+   * Clears each line before writing its text. Clearing afterward would erase the end of a line that
+   * fills the window.
    */
   private static String render(List<String> lines) {
     StringBuilder text = new StringBuilder();

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The size of a terminal's window in characters. */
+/** The size of a terminal window in characters. */
 record WindowSize(int columns, int rows) {
-  /** That of the first video terminals, if the size is unknown. */
+  /** The fallback if the size is unknown, which is the size of a classic video terminal. */
   static final WindowSize USUAL = new WindowSize(80, 24);
 
   static final int STANDARD_OUTPUT = 1;
@@ -21,10 +21,10 @@ record WindowSize(int columns, int rows) {
       Pattern.compile("([1-9]\\d{0,3}) ([1-9]\\d{0,3})\\s*");
 
   /**
-   * Asks the terminal behind an open file for its present size. Java has no API for it, so this
-   * runs {@code stty}.
+   * Returns the current size of the terminal that a file descriptor refers to. Java has no API for
+   * this, so the method runs {@code stty}.
    *
-   * @return empty if the file is no terminal, or its size is unknown
+   * @return the size, or empty if the file is not a terminal or its size is unknown
    */
   static Optional<WindowSize> of(int fileDescriptor) {
     try {

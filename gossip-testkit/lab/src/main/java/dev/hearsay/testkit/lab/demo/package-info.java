@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * {@code hearsay demo}: {@link dev.hearsay.testkit.lab.demo.DemoRun} runs a network and executes
- * the commands of the user. {@link dev.hearsay.testkit.lab.demo.DemoTable} renders the state of the
- * nodes, and {@link dev.hearsay.testkit.lab.demo.Prompt} parses commands.
+ * The {@code hearsay demo} command. {@link dev.hearsay.testkit.lab.demo.DemoRun} runs a network and
+ * executes the user's commands, {@link dev.hearsay.testkit.lab.demo.DemoTable} renders the state of
+ * the nodes, and {@link dev.hearsay.testkit.lab.demo.Prompt} parses commands.
  */
 @InternalApi
 @NullMarked

@@ -11,10 +11,11 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * Publishes the blocks of a {@link Workload} at its rate. While the nodes cannot take a block it
- * waits, and then catches up.
+ * Publishes the blocks of a {@link Workload} at the workload's rate. If the nodes cannot accept a
+ * block, the publisher waits and catches up later.
  *
- * <p>It has no thread: the caller calls {@link #publishDue} repeatedly. Not thread-safe.
+ * <p>The publisher has no thread of its own, so the caller must call {@link #publishDue}
+ * repeatedly. This class is not thread-safe.
  */
 public final class BlockPublisher {
   private static final long POLL_INTERVAL_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
@@ -26,18 +27,19 @@ public final class BlockPublisher {
   private CompletableFuture<?> lastAccepted = CompletableFuture.completedFuture(null);
   private int published;
 
-  /** How many of the workload's blocks are published. */
+  /** The number of the workload's blocks that have been published. */
   private int scheduled;
 
-  /** Further blocks that are due at once. */
+  /** The number of extra blocks that are due immediately. */
   private int further;
 
   /**
-   * A publisher whose first block is due at once.
+   * Creates a publisher whose first block is due immediately.
    *
-   * @param maker creates the next block with a payload of this many bytes
-   * @param nodes publish a block; the stage completes when they can take another one
-   * @param beginNanos the time now, by {@link System#nanoTime}
+   * @param maker creates the next block, given its payload size in bytes
+   * @param nodes publishes a block and returns a stage that completes when the nodes can accept
+   *     another
+   * @param beginNanos the current time, from {@link System#nanoTime}
    */
   public BlockPublisher(
       Workload workload,
@@ -50,15 +52,15 @@ public final class BlockPublisher {
     this.beginNanos = beginNanos;
   }
 
-  /** Makes some blocks due at once, in addition to the workload. */
+  /** Makes extra blocks due immediately, in addition to the workload. */
   public void publishNow(int blocks) {
     further += blocks;
   }
 
   /**
-   * Publishes the next block if it is due and the nodes can take it.
+   * Publishes the next block if it is due and the nodes can accept it.
    *
-   * @return the time in nanoseconds until the next call makes sense; 0 for at once
+   * @return the nanoseconds to wait before calling again, or 0 to call again immediately
    * @throws java.util.concurrent.CompletionException if a node rejected the previous block
    */
   public long publishDue(long nowNanos) {
@@ -82,12 +84,12 @@ public final class BlockPublisher {
     return 0;
   }
 
-  /** The number of blocks published so far. */
+  /** Returns the number of blocks published so far. */
   public int published() {
     return published;
   }
 
-  /** Whether all blocks are published and accepted. */
+  /** Returns whether all blocks have been published and accepted. */
   public boolean isDone() {
     return scheduled == workload.blocks() && further == 0 && lastAccepted.isDone();
   }

@@ -7,15 +7,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deliveries of blocks in a network.
+ * A summary of the block deliveries in a network.
  *
- * @param published the number of different blocks
- * @param expected the number of deliveries if each node receives each block that it has not
- *     published itself
- * @param deliveries how many of these have happened
- * @param duplicates how often a node received a block again
- * @param pulled how many deliveries were pulled
- * @param latencies how long they took
+ * @param published the number of distinct blocks
+ * @param expected the number of deliveries needed for each node to receive every block that it did
+ *     not publish itself
+ * @param deliveries how many of the expected deliveries have happened
+ * @param duplicates the number of times that a node received a block again
+ * @param pulled the number of deliveries by pull
+ * @param latencies how long the deliveries took
  */
 public record DeliveryReport(
     long published,
@@ -26,12 +26,12 @@ public record DeliveryReport(
     Latencies latencies) {
 
   /**
-   * Times since the publication.
+   * Latencies measured from a block's publication.
    *
-   * @param all of all deliveries
-   * @param pushed of deliveries that were pushed
-   * @param lastNode of blocks that reached every node, until they reached the last one
-   * @param lastNodePushOnly the same for blocks that no node had to pull
+   * @param all the latencies of all deliveries
+   * @param pushed the latencies of deliveries by push
+   * @param lastNode the time to reach the last node, for blocks that reached every node
+   * @param lastNodePushOnly like {@code lastNode}, but only for blocks that no node had to pull
    */
   public record Latencies(
       LatencyPercentiles all,
@@ -39,12 +39,12 @@ public record DeliveryReport(
       LatencyPercentiles lastNode,
       LatencyPercentiles lastNodePushOnly) {}
 
-  /** Whether every node has received every block exactly once. */
+  /** Returns whether every node has received every block exactly once. */
   public boolean isExact() {
     return deliveries == expected && duplicates == 0;
   }
 
-  /** The JSON fields, in their order. Scripts depend on their names. */
+  /** Returns the JSON fields in output order. Scripts depend on the field names. */
   public Map<String, @Nullable Object> toJson() {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("blocksPublished", published);

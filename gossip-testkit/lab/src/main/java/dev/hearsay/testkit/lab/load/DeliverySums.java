@@ -8,8 +8,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Adds up the deliveries of blocks. Its memory does not depend on their number: times are counted
- * by microseconds, and from one second on by milliseconds. Not thread-safe.
+ * Aggregates block deliveries. Memory use does not depend on the number of deliveries, because
+ * latencies are bucketed by microsecond, or by millisecond from one second upward. This class is
+ * not thread-safe.
  */
 final class DeliverySums {
   private static final long MICRO = TimeUnit.MICROSECONDS.toNanos(1);
@@ -26,7 +27,6 @@ final class DeliverySums {
   private long duplicates;
   private long pulled;
 
-  /** No blocks. */
   DeliverySums() {
     all = new TreeMap<>();
     pushed = new TreeMap<>();
@@ -34,7 +34,7 @@ final class DeliverySums {
     lastNodePushOnly = new TreeMap<>();
   }
 
-  /** A copy. */
+  /** Creates a copy of {@code other}. */
   DeliverySums(DeliverySums other) {
     all = new TreeMap<>(other.all);
     pushed = new TreeMap<>(other.pushed);
@@ -53,17 +53,17 @@ final class DeliverySums {
     private boolean everywhere = true;
     private boolean pushOnly = true;
 
-    /** A node should receive it, and has not. */
+    /** Records that a node should have received the block but has not. */
     void missing() {
       expected++;
       everywhere = false;
     }
 
     /**
-     * A node has received it.
+     * Records that a node has received the block.
      *
-     * @param nanos the time since its publication
-     * @param count how often it was delivered
+     * @param nanos the time since the block was published
+     * @param count the number of times that the block was delivered
      */
     void delivered(long nanos, boolean wasPulled, int count) {
       expected++;
@@ -78,7 +78,7 @@ final class DeliverySums {
       pushOnly &= !wasPulled;
     }
 
-    /** All its deliveries are added. */
+    /** Finishes the block after all of its deliveries have been recorded. */
     void end() {
       if (everywhere && slowest >= 0) {
         count(slowest, lastNode);
@@ -89,21 +89,22 @@ final class DeliverySums {
     }
   }
 
-  /** Begins with the next block. */
+  /** Starts recording the next block. */
   Block next() {
     published++;
     return new Block();
   }
 
   /**
-   * A node has pulled a block after that was added as missing. The time that it took is not known.
+   * Records that a node pulled a block that had already been recorded as missing. Its latency is
+   * unknown.
    */
   void pulledLate() {
     deliveries++;
     pulled++;
   }
 
-  /** Whether each node has received what it should. */
+  /** Returns whether every expected delivery has happened. */
   boolean isComplete() {
     return deliveries == expected;
   }

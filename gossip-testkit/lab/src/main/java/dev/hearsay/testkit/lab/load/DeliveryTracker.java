@@ -15,37 +15,39 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks which node of a network has published and received which block, and when. Each node should
- * receive all blocks that it does not publish itself. Times are those of {@link System#nanoTime}.
+ * Tracks when each node in a network publishes or receives each block. Every node should receive
+ * all the blocks that it does not publish itself. Timestamps come from {@link System#nanoTime}.
  *
- * <p>Thread-safe. Its memory grows with each block and node, unless {@link #settle} is called from
- * time to time.
+ * <p>This class is thread-safe. Its memory use grows with the number of blocks and nodes unless
+ * {@link #settle} is called periodically.
  */
 public final class DeliveryTracker {
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /** The latest blocks are not settled, since they may still be delivered again. */
+  /**
+   * The number of recent blocks that are never settled, because they may still be delivered again.
+   */
   private static final int MIN_UNSETTLED = 100;
 
-  /** If there are more, blocks are settled that a node lacks. */
+  /** Above this many unsettled blocks, blocks are settled even if a node is still missing them. */
   private static final int MAX_UNSETTLED = 1_000;
 
   private final Map<String, NodeBlocks> nodes = new LinkedHashMap<>();
 
-  /** The blocks that are not settled, with the times of their publication. */
+  /** The publication time of each unsettled block. */
   private final Map<Long, Long> blocks = new ConcurrentHashMap<>();
 
-  /** The blocks that are settled. */
+  /** The totals for the settled blocks. */
   private final DeliverySums settled = new DeliverySums();
 
-  /** All blocks with lower numbers are settled. */
+  /** The lowest unsettled block number. All earlier blocks are settled. */
   private volatile long firstUnsettled;
 
-  /** The blocks of one node that are not settled. */
+  /** One node's unsettled blocks. */
   private static final class NodeBlocks {
     private final Set<Long> published = ConcurrentHashMap.newKeySet();
 
-    /** The times at which blocks came first. */
+    /** The time at which each block first arrived. */
     private final Map<Long, Long> received = new ConcurrentHashMap<>();
 
     private final Map<Long, Integer> deliveries = new ConcurrentHashMap<>();
@@ -81,7 +83,7 @@ public final class DeliveryTracker {
     }
   }
 
-  /** Tracks the nodes with these names. */
+  /** Creates a tracker for the nodes with the given names. */
   public DeliveryTracker(Collection<String> nodes) {
     nodes.forEach(name -> this.nodes.put(name, new NodeBlocks()));
   }
@@ -94,12 +96,12 @@ public final class DeliveryTracker {
     return found;
   }
 
-  /** A block is about to be published. */
+  /** Records that a block is about to be published. */
   public void published(long number, long atNanos) {
     blocks.put(number, atNanos);
   }
 
-  /** A node publishes a block itself, so it does not receive it. */
+  /** Records that a node publishes a block itself and is therefore not expected to receive it. */
   public synchronized void publishedBy(String node, long number) {
     NodeBlocks publisher = find(node);
     if (number >= firstUnsettled && !publisher.received.containsKey(number)) {
@@ -107,7 +109,10 @@ public final class DeliveryTracker {
     }
   }
 
-  /** The ledger of a node has got a block. Ignored for those that the node has published. */
+  /**
+   * Records that a node's ledger has received a block. Blocks that the node published itself are
+   * ignored.
+   */
   public synchronized void received(String node, long number, long atNanos) {
     NodeBlocks receiver = find(node);
     if (number < firstUnsettled) {
@@ -119,8 +124,8 @@ public final class DeliveryTracker {
   }
 
   /**
-   * A listener to the events of a node, which say how often a block was delivered, and whether it
-   * was pushed or pulled.
+   * Returns a listener for a node's events, which records how often each block was delivered and
+   * whether it was pushed or pulled.
    */
   public GossipMetrics listenerOf(String node) {
     NodeBlocks receiver = find(node);
@@ -136,7 +141,7 @@ public final class DeliveryTracker {
     };
   }
 
-  /** How long the block took that a node received last; empty if there is none. */
+  /** Returns the latency of the last block that a node received, or empty if there is none. */
   public OptionalDouble latestMillis(String node) {
     NodeBlocks receiver = find(node);
     long number = receiver.latest;
@@ -147,7 +152,7 @@ public final class DeliveryTracker {
         : OptionalDouble.of((arrival - since) / NANOS_PER_MILLI);
   }
 
-  /** Whether every node has every block. */
+  /** Returns whether every node has every block. */
   public boolean isComplete() {
     return isComplete(nodes.keySet()) && isSettledComplete();
   }
@@ -156,14 +161,14 @@ public final class DeliveryTracker {
     return settled.isComplete();
   }
 
-  /** Whether these nodes have all blocks that are not settled. */
+  /** Returns whether the given nodes have all unsettled blocks. */
   public boolean isComplete(Collection<String> names) {
     return names.stream().map(this::find).allMatch(node -> node.held() >= blocks.size());
   }
 
   /**
-   * Replaces what is known of the oldest blocks by its sums, so that memory does not grow with the
-   * number of blocks. Blocks that a node lacks are kept for long, but not forever.
+   * Folds the details of the oldest blocks into totals, so that memory use does not grow with the
+   * number of blocks. Blocks that a node is still missing are kept longer, but not forever.
    */
   public synchronized void settle() {
     int left = blocks.size();

@@ -9,14 +9,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Percentiles of measured times. */
+/** The percentiles of a set of measured latencies. */
 public final class LatencyPercentiles {
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /** Different times in ascending order. */
+  /** The distinct latencies in ascending order. */
   private final long[] nanos;
 
-  /** How many measured times do not exceed each of them. */
+  /** For each distinct latency, the number of measurements less than or equal to it. */
   private final long[] ranks;
 
   private LatencyPercentiles(long[] nanos, long[] ranks) {
@@ -24,7 +24,7 @@ public final class LatencyPercentiles {
     this.ranks = ranks;
   }
 
-  /** The percentiles of times in nanoseconds, in any order. */
+  /** Computes the percentiles of latencies given in nanoseconds, in any order. */
   public static LatencyPercentiles of(long[] nanos) {
     SortedMap<Long, Long> counts = new TreeMap<>();
     for (long time : nanos) {
@@ -33,7 +33,7 @@ public final class LatencyPercentiles {
     return of(counts);
   }
 
-  /** The percentiles of times in nanoseconds, each with the number of its occurrences. */
+  /** Computes the percentiles from a map of latencies in nanoseconds to their counts. */
   static LatencyPercentiles of(SortedMap<Long, Long> counts) {
     long[] ranks = counts.values().stream().mapToLong(Long::longValue).toArray();
     Arrays.parallelPrefix(ranks, Long::sum);
@@ -41,16 +41,16 @@ public final class LatencyPercentiles {
         counts.keySet().stream().mapToLong(Long::longValue).toArray(), ranks);
   }
 
-  /** The number of measured times. */
+  /** Returns the number of measurements. */
   public long count() {
     return ranks.length == 0 ? 0 : ranks[ranks.length - 1];
   }
 
   /**
-   * The smallest measured time that {@code percent} of all times do not exceed, in milliseconds
-   * with three decimal places.
+   * Returns the smallest measured latency that {@code percent} percent of all measurements do not
+   * exceed, in milliseconds rounded to three decimal places.
    *
-   * @param percent more than 0, at most 100
+   * @param percent the percentile, greater than 0 and at most 100
    * @throws IllegalStateException if nothing was measured
    */
   public double millis(double percent) {
@@ -59,12 +59,15 @@ public final class LatencyPercentiles {
     }
     long rank = Math.max((long) Math.ceil(percent / 100 * count()), 1);
     int found = Arrays.binarySearch(ranks, rank);
-    // between two ranks, the time with the higher one
+    // If the rank falls between two entries, use the higher one.
     long time = nanos[found < 0 ? -found - 1 : found];
     return Math.round(time / NANOS_PER_MILLI * 1e3) / 1e3;
   }
 
-  /** p50, p90, p99 and the maximum in milliseconds; null if nothing was measured. */
+  /**
+   * Returns p50, p90, p99 and the maximum in milliseconds. The values are null if nothing was
+   * measured.
+   */
   public Map<String, @Nullable Double> toJson() {
     Map<String, @Nullable Double> json = new LinkedHashMap<>();
     json.put("p50", orNull(50));

@@ -8,8 +8,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options of commands that publish blocks at a steady rate in a network of their own. What the
- * number of blocks means differs, so each command declares that itself.
+ * The options shared by commands that start their own network and publish blocks at a steady rate.
+ * The block count means something different in each command, so each declares that option itself.
  */
 public final class WorkloadOptions {
 
@@ -21,15 +21,15 @@ public final class WorkloadOptions {
       description = "blocks per second (default: ${DEFAULT-VALUE})")
   private double rate;
 
-  /** Options with a default of {@code rate} blocks per second. */
+  /** Creates the options with a default of {@code rate} blocks per second. */
   public WorkloadOptions(double rate) {
     this.rate = rate;
   }
 
   /**
-   * So many blocks of this size, at this rate.
+   * Returns a workload with the given number of blocks, at the configured size and rate.
    *
-   * @throws IllegalArgumentException with one line that names the option
+   * @throws IllegalArgumentException with a one-line message that identifies the invalid option
    */
   public Workload of(int blocks) {
     return new Workload(blocks, blockSize.bytes(), rate);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Load for a network of nodes: {@link dev.hearsay.testkit.lab.load.BlockPublisher} publishes blocks
- * at a steady rate, and {@link dev.hearsay.testkit.lab.load.DeliveryTracker} notes when each node
- * receives them.
+ * Load generation for a network of nodes. {@link dev.hearsay.testkit.lab.load.BlockPublisher}
+ * publishes blocks at a steady rate, and {@link dev.hearsay.testkit.lab.load.DeliveryTracker}
+ * records when each node receives them.
  */
 @InternalApi
 @NullMarked

@@ -34,14 +34,17 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Generated keys and certificates of a network, in a temporary folder that is deleted on close. */
+/**
+ * A network's generated keys and certificates, stored in a temporary directory that is deleted on
+ * close.
+ */
 final class CryptoMaterial implements AutoCloseable {
   private static final String ORDERERS = "OrdererMSP";
 
   private static final long BLOCK_SEED = 20_150_717;
   private static final long GENESIS = 0;
 
-  /** Permits all kinds of keys. */
+  /** The capability level that permits all key types. */
   private static final ChannelLevel LEVEL = ChannelLevel.V3_0;
 
   private final TemporaryDirectory folder;
@@ -56,10 +59,10 @@ final class CryptoMaterial implements AutoCloseable {
   }
 
   /**
-   * Generates authorities, nodes and administrators for all organizations, and an orderer.
+   * Generates the CAs, nodes and administrators of all organizations, plus an orderer.
    *
-   * @param keys the algorithm of identity keys
-   * @throws UncheckedIOException if the folder cannot be created
+   * @param keys the algorithm for identity keys
+   * @throws UncheckedIOException if the directory cannot be created
    */
   static CryptoMaterial generate(NetworkPlan plan, SignatureAlgorithm keys) {
     TemporaryDirectory folder = TemporaryDirectory.create();
@@ -86,21 +89,21 @@ final class CryptoMaterial implements AutoCloseable {
     }
   }
 
-  /** The folder that is deleted on close. */
+  /** Returns the temporary directory. */
   Path folder() {
     return folder.path();
   }
 
-  /** The nodes of the organization with this index in the plan. */
+  /** Returns the nodes of the organization at the given index in the plan. */
   List<Member> members(int organization) {
     return network.peerOrganizations().get(organization).nodes();
   }
 
   /**
-   * Writes the genesis block of a channel with all organizations, like {@code hearsay channel
-   * create}.
+   * Writes the genesis block of a channel that contains all organizations, as {@code hearsay
+   * channel create} does.
    *
-   * @param anchors the anchor peers of each organization
+   * @param anchors returns the anchor peers of each organization
    */
   ChannelFile channel(ChannelId channel, Function<OrgId, List<Endpoint>> anchors) {
     NewChannel created =
@@ -125,7 +128,9 @@ final class CryptoMaterial implements AutoCloseable {
     return new OrgId(organization.plan().mspId());
   }
 
-  /** Creates blocks of a channel after its genesis block, signed by the orderer. */
+  /**
+   * Returns a factory for the blocks that follow a channel's genesis block, signed by the orderer.
+   */
   IntFunction<Content.Payload> blockMaker(ChannelFile channel) {
     Member orderer = network.ordererOrganizations().getFirst().nodes().getFirst();
     SigningIdentity identity =
@@ -140,7 +145,7 @@ final class CryptoMaterial implements AutoCloseable {
     return new Content.Payload(block.number(), block.serialized(), List.of());
   }
 
-  /** Deletes the folder with its content. */
+  /** Deletes the directory and its contents. */
   @Override
   public void close() {
     folder.close();

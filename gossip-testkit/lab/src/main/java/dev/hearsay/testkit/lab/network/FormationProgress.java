@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How many pairs of nodes in a network know each other.
+ * The number of node pairs in a network that have discovered each other.
  *
- * @param known pairs of which the first node sees the second one alive
- * @param expected pairs of which the first node should see the second one
+ * @param known the number of ordered pairs in which the first node considers the second alive
+ * @param expected the number of ordered pairs in which the first node should see the second
  */
 public record FormationProgress(int known, int expected) {
 
-  /** Counts the pairs of these running nodes. */
+  /** Counts the pairs among the given running nodes. */
   static FormationProgress ofMembership(List<LocalNode> nodes) {
     int known = 0;
     int expected = 0;
@@ -40,7 +40,7 @@ public record FormationProgress(int known, int expected) {
     return alive;
   }
 
-  /** Whether each node sees all nodes that it should. */
+  /** Returns whether each node sees all the nodes that it should. */
   public boolean isComplete() {
     return known == expected;
   }

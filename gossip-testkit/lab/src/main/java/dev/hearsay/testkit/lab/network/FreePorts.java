@@ -13,13 +13,14 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds free TCP ports for servers that start soon, and reserves them until it is closed. They are
- * below the ephemeral ports, so that no outgoing connection takes the port of a stopped node before
- * it restarts.
+ * Finds free TCP ports for servers that are about to start, and reserves them until it is closed.
+ * The ports are below the ephemeral range, so an outgoing connection cannot take a stopped node's
+ * port before the node restarts.
  *
- * <p>A port is reserved by the UDP port of the same number. So no other network of this machine
- * gets it, whichever process runs it, and the operating system ends the reservation with the
- * process. Programs that ask no {@code FreePorts} may still take the port.
+ * <p>A port is reserved by binding the UDP port with the same number. This keeps other Hearsay
+ * networks on the machine from choosing it, even in other processes, and the operating system
+ * releases the reservation when the process exits. Programs that do not use {@code FreePorts} can
+ * still take the port.
  */
 public final class FreePorts implements AutoCloseable {
   private static final int LOWEST = 20_000;
@@ -34,7 +35,10 @@ public final class FreePorts implements AutoCloseable {
     this(host, LOWEST, HIGHEST);
   }
 
-  /** Finds ports from {@code lowest} on, below {@code highest}. */
+  /**
+   * Creates an instance that finds ports from {@code lowest} (inclusive) to {@code highest}
+   * (exclusive).
+   */
   FreePorts(String host, int lowest, int highest) {
     this.host = host;
     this.lowest = lowest;
@@ -42,9 +46,9 @@ public final class FreePorts implements AutoCloseable {
   }
 
   /**
-   * Reserves different free ports, starting at a random one.
+   * Reserves {@code count} distinct free ports, starting the search at a random port.
    *
-   * @throws CommException if there are not enough
+   * @throws CommException if there are not enough free ports
    */
   public synchronized List<Integer> take(int count) {
     List<Integer> found = new ArrayList<>();
@@ -90,7 +94,7 @@ public final class FreePorts implements AutoCloseable {
     }
   }
 
-  /** Ends the reservations. */
+  /** Releases all reservations. */
   @Override
   public synchronized void close() {
     reservations.forEach(DatagramSocket::close);

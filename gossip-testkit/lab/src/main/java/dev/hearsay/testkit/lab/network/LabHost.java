@@ -9,16 +9,19 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 
-/** What the lab's commands need from the composition root: adapters by name, and wired nodes. */
+/**
+ * The services that the lab's commands need from the composition root: looking up adapters by name
+ * and wiring nodes.
+ */
 public interface LabHost {
 
-  /** The name of gRPC with mutual TLS. */
+  /** The name of the transport that uses gRPC with mutual TLS. */
   String GRPC = "grpc";
 
-  /** The name of the transport within the process. */
+  /** The name of the in-process transport. */
   String MEMORY = "memory";
 
-  /** The name of Fabric's crypto, with Bouncy Castle. */
+  /** The name of the Fabric-compatible crypto adapter, which uses Bouncy Castle. */
   String BC = "bc";
 
   /** A kind of adapter that an option selects. */
@@ -29,42 +32,46 @@ public interface LabHost {
     METRICS
   }
 
-  /** The names of the built-in adapters of a kind, followed by those of plugins. */
+  /**
+   * Returns the names of the built-in adapters of a kind, followed by the names of plugin adapters.
+   */
   List<String> names(Kind kind);
 
   /**
-   * Checks a name that the user typed, and returns it as the adapter spells it.
+   * Validates a name that the user typed, and returns its canonical spelling.
    *
-   * @throws SetupException if there is no such adapter; so do the following methods
+   * @throws SetupException if there is no such adapter; the other lookup methods throw it for the
+   *     same reason
    */
   String resolve(Kind kind, String name);
 
-  /** Prepares the wiring of one network. The caller closes it. */
+  /** Prepares the wiring for one network. The caller must close it. */
   NodeWiring wiring(String transport, String crypto);
 
   /** Finds a dissemination strategy. */
   StrategyProvider strategy(String name);
 
-  /** Finds the plugin with the dissemination strategy that a recording needs. */
+  /** Finds the plugin that provides the dissemination strategy used in a recording. */
   StrategyProvider recordedStrategy(Path recording, String name);
 
-  /** Creates the metrics of a plugin for one node, and registers them with {@code closer}. */
+  /** Creates a plugin's metrics listener for one node, and registers it with {@code closer}. */
   GossipMetrics openMetrics(String name, NodeSlot node, Closer closer);
 
-  /** The command line that runs Hearsay with these arguments in another process. */
+  /** Returns the command line that runs Hearsay with the given arguments in another process. */
   List<String> command(List<String> arguments);
 
-  /** Waits briefly for log lines that are not written yet, before the process halts. */
+  /** Waits briefly for pending log lines to be written before the process halts. */
   void flushLog();
 
   /**
-   * The names of one kind of adapter, for the help of an option. Picocli needs a class for each.
+   * The names of one kind of adapter, as listed in an option's help text. Picocli needs a separate
+   * class for each kind.
    */
   abstract class Names implements Iterable<String> {
     private final LabHost host;
     private final Kind kind;
 
-    /** Lists the adapters of this kind. */
+    /** Creates the list of names for the given kind of adapter. */
     protected Names(LabHost host, Kind kind) {
       this.host = host;
       this.kind = kind;

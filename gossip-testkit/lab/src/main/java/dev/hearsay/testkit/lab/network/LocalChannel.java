@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The channel of all nodes of a {@link LocalNetwork}. In each organization the first running node
- * publishes the blocks, as an elected leader does.
+ * The channel that all nodes in a {@link LocalNetwork} join. The first running node of each
+ * organization publishes the blocks, as an elected leader would.
  */
 final class LocalChannel {
   static final ChannelId NAME = ChannelId.of("mychannel");
@@ -34,15 +34,15 @@ final class LocalChannel {
   private final RecentBlocks blocks = new RecentBlocks();
 
   /**
-   * A channel that no node has joined yet.
+   * Creates a channel that no node has joined yet.
    *
-   * @param deliveries is notified of each published and each received block
+   * @param deliveries the tracker to notify of each published and received block
    */
   LocalChannel(DeliveryTracker deliveries) {
     this.deliveries = deliveries;
   }
 
-  /** A listener that records when a node commits each block. */
+  /** Returns a listener that records when a node commits each block. */
   GossipMetrics listenerOf(String node) {
     return new Commits(node, deliveries);
   }
@@ -59,10 +59,11 @@ final class LocalChannel {
   }
 
   /**
-   * Publishes a block through several nodes. A node that lacks blocks before it gets these too, as
-   * from an orderer: no other node of its organization may have run when they were published.
+   * Publishes a block through several nodes. A node that is missing earlier blocks receives those
+   * too, as it would from an orderer, because its whole organization may have been down when they
+   * were published.
    *
-   * @return completes when all of them can take another one
+   * @return a stage that completes when all of the nodes can accept another block
    */
   CompletionStage<?> publish(Content.Payload block, List<LocalNode> publishers) {
     deliveries.published(block.number(), System.nanoTime());
@@ -91,7 +92,7 @@ final class LocalChannel {
         .exceptionallyCompose(LocalChannel::ignoreStopped);
   }
 
-  /** Ignores that a node was stopped while it published. */
+  /** Ignores the failure that occurs when a node is stopped while it is publishing. */
   private static CompletionStage<Void> ignoreStopped(Throwable thrown) {
     return thrown.getCause() instanceof IllegalStateException
         ? CompletableFuture.completedFuture(null)
@@ -99,7 +100,8 @@ final class LocalChannel {
   }
 
   /**
-   * Counts pairs of nodes in one organization of which the first sees the second in the channel.
+   * Counts the ordered pairs of nodes within an organization in which the first sees the second in
+   * the channel.
    */
   static FormationProgress progress(List<LocalNode> running) {
     int known = 0;
@@ -120,7 +122,7 @@ final class LocalChannel {
     return membersSeenBy(observer).map(NetworkMember::pkiId).collect(Collectors.toSet());
   }
 
-  /** Whether a node sees another one of its organization in the channel. */
+  /** Returns whether a node sees another node from its organization in the channel. */
   static boolean sees(LocalNode observer, NodeSlot other) {
     return membersSeenBy(observer)
         .anyMatch(member -> member.internalEndpoint().equals(other.internalEndpoint()));
@@ -132,7 +134,7 @@ final class LocalChannel {
         .map(ChannelPeer::member);
   }
 
-  /** The ledger height that a node publishes; 0 if it is not in the channel. */
+  /** Returns the ledger height that a node advertises, or 0 if it is not in the channel. */
   static long height(NodeView view) {
     return view.channel(NAME).map(ChannelView::ledgerHeight).orElse(0L);
   }

@@ -44,11 +44,12 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes of several organizations in one process. The first node of each organization is the
- * bootstrap peer of the others and its anchor peer in the channel that all nodes join.
+ * A network of nodes from several organizations, all in one process. All nodes join one channel.
+ * The first node of each organization is its anchor peer and the bootstrap peer for its other
+ * nodes.
  *
- * <p>The constructor generates keys and creates the nodes, and {@link #start} starts them. {@link
- * #close} stops them and deletes the keys. Not thread-safe.
+ * <p>The constructor generates keys and creates the nodes, {@link #start} starts them, and {@link
+ * #close} stops them and deletes the keys. This class is not thread-safe.
  */
 public final class LocalNetwork implements AutoCloseable {
   /** The channel that all nodes join. */
@@ -70,15 +71,17 @@ public final class LocalNetwork implements AutoCloseable {
   /** Completes when the nodes have accepted the last block. */
   private CompletionStage<?> published = CompletableFuture.completedStage(null);
 
-  /** Of the member that runs in a process of its own; null if there is none in the plan. */
+  /**
+   * The slot of the member that runs in a separate process, or null if the plan has no such member.
+   */
   private final @Nullable NodeSlot separateSlot;
 
   /**
-   * A network of nodes that are not started.
+   * Creates a network without starting its nodes.
    *
-   * @param wiring closed with the network
-   * @param listeners further listeners to the events of each node
-   * @param feed gets what the live map shows; null if there is none
+   * @param wiring the node wiring, which is closed together with the network
+   * @param listeners creates additional event listeners for each node
+   * @param feed receives the events for the live map, or null if there is no map
    */
   public LocalNetwork(
       NetworkPlan plan,
@@ -115,12 +118,18 @@ public final class LocalNetwork implements AutoCloseable {
     return slots;
   }
 
-  /** The last one of the first organization. */
+  /**
+   * Removes and returns the slot for the separate process, which is the last slot of the first
+   * organization.
+   */
   private NodeSlot removeSeparate(List<NodeSlot> slots) {
     return slots.remove(plan.members(0) - 1);
   }
 
-  /** The two endpoints differ, so that tests can see which of them another node knows. */
+  /**
+   * Creates a slot whose two endpoints differ, so that tests can tell which one another node has
+   * learned.
+   */
   private static NodeSlot slot(NetworkPlan.Organization organization, Member member, int port) {
     return new NodeSlot(
         new OrgId(organization.mspId()),
@@ -129,7 +138,10 @@ public final class LocalNetwork implements AutoCloseable {
         organization.visibleToOthers() ? Endpoint.of("127.0.0.1", port) : Endpoint.NONE);
   }
 
-  /** The first node of an organization; none if it has no external endpoint. */
+  /**
+   * Returns an organization's first node as its anchor peer, or no anchor peers if that node has no
+   * external endpoint.
+   */
   private static List<Endpoint> anchors(List<NodeSlot> slots, OrgId org) {
     return slots.stream()
         .filter(slot -> slot.org().equals(org))
@@ -165,8 +177,8 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * The plan's settings, adapted to many nodes in one process: they share one limit of concurrent
-   * dials, so a dial may have to wait before it begins.
+   * Returns the plan's settings with a longer dial timeout. The nodes in one process share a limit
+   * on concurrent dials, so a dial may have to wait before it starts.
    */
   private NodeSettings nodeSettings() {
     ConnectionSettings connections = plan.settings().connections();
@@ -176,36 +188,36 @@ public final class LocalNetwork implements AutoCloseable {
                 connections.dialling().with(dialling -> dialling.timeout = DIAL_TIMEOUT)));
   }
 
-  /** All nodes, by organization and number. */
+  /** Returns all nodes, ordered by organization and number. */
   public List<LocalNode> nodes() {
     return List.copyOf(nodes.values());
   }
 
-  /** The state of the running nodes for the live map. Thread-safe. */
+  /** Returns the state of the running nodes for the live map. This method is thread-safe. */
   public List<ObservedNode> observed() {
     return nodes.values().stream().flatMap(node -> node.observed().stream()).toList();
   }
 
-  /** The names of all nodes, in the same order. */
+  /** Returns the names of all nodes, ordered by organization and number. */
   public List<String> names() {
     return List.copyOf(nodes.keySet());
   }
 
-  /** The node called {@code name}. */
+  /** Returns the node called {@code name}, or empty if there is none. */
   public Optional<LocalNode> node(String name) {
     return Optional.ofNullable(nodes.get(name));
   }
 
-  /** The name of the transport. */
+  /** Returns the name of the transport. */
   public String transport() {
     return wiring.transport();
   }
 
   /**
-   * Starts all nodes one after the other; then all of them join the channel.
+   * Starts all nodes one after another, then joins them all to the channel.
    *
-   * @return when the start of the last node began, by {@link System#nanoTime}
-   * @throws dev.hearsay.domain.port.CommException if a node cannot serve
+   * @return the time at which the last node began starting, from {@link System#nanoTime}
+   * @throws dev.hearsay.domain.port.CommException if a node cannot listen on its endpoint
    */
   public long start() {
     long lastStart = System.nanoTime();
@@ -220,17 +232,20 @@ public final class LocalNetwork implements AutoCloseable {
     return lastStart;
   }
 
-  /** The block log of a node, if the plan has block logs. It is deleted with the network. */
+  /**
+   * Returns the path of a node's block log, if the plan uses block logs. The file is deleted when
+   * the network is closed.
+   */
   public Path blockLogOf(String node) {
     return material.folder().resolve(node + ".blocks");
   }
 
   /**
-   * Starts the node called {@code name}. Its bootstrap peer is the first running node of its
-   * organization. Has no effect if it is running or does not exist.
+   * Starts the node called {@code name}, using the first running node of its organization as its
+   * bootstrap peer. Has no effect if the node is already running or does not exist.
    *
-   * @throws dev.hearsay.domain.port.CommException if it cannot serve, for example because its port
-   *     is in use
+   * @throws dev.hearsay.domain.port.CommException if the node cannot listen on its endpoint, for
+   *     example because the port is in use
    */
   public void start(String name) {
     node(name)
@@ -242,12 +257,12 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Starts the member of the plan that runs in a process of its own, with the same strategy and
-   * transport as the nodes. The process ends with the network.
+   * Starts the member that runs in a separate process, with the same strategy and transport as the
+   * other nodes. The process is killed when the network is closed.
    *
-   * @throws IllegalStateException if the plan has none
-   * @throws dev.hearsay.application.base.SetupException if this system has no shell as on Linux and
-   *     macOS
+   * @throws IllegalStateException if the plan has no such member
+   * @throws dev.hearsay.application.base.SetupException if this system has no Unix shell like the
+   *     ones on Linux and macOS
    */
   public MemberProcess startMemberProcess(LabHost host) {
     NodeSlot slot = separateSlot;
@@ -264,7 +279,7 @@ public final class LocalNetwork implements AutoCloseable {
             Map.of("transport", wiring.transport(), "dissemination", plan.strategies().name())));
   }
 
-  /** Whether all running nodes of its organization see {@code member} in the channel. */
+  /** Returns whether all running nodes in its organization see {@code member} in the channel. */
   public boolean isSeen(MemberProcess member) {
     return running().stream()
         .filter(node -> node.slot().org().equals(member.slot().org()))
@@ -277,9 +292,9 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Pauses the node called {@code name}, as if its process hung: its links stay open, but it
-   * neither sends nor answers. If it is publishing a block, it is paused afterwards. Has no effect
-   * if it is not running.
+   * Pauses the node called {@code name}, as if its process had hung. Its links stay open, but it
+   * neither sends nor responds. If the node is publishing a block, it is paused afterward. Has no
+   * effect if the node is not running.
    */
   public void pause(String name) {
     published
@@ -289,7 +304,7 @@ public final class LocalNetwork implements AutoCloseable {
     node(name).ifPresent(LocalNode::pause);
   }
 
-  /** Ends the pause of the node called {@code name}, if there is one. */
+  /** Resumes the node called {@code name} if it is paused. */
   public void resume(String name) {
     node(name).ifPresent(LocalNode::resume);
   }
@@ -318,37 +333,39 @@ public final class LocalNetwork implements AutoCloseable {
         .findFirst();
   }
 
-  /** After this time without an alive message, nodes consider another one dead. */
+  /** Returns how long a node can go without a heartbeat before it is declared dead. */
   public Duration deadAfter() {
     return plan.settings().discovery().aliveExpirationTimeout();
   }
 
-  /** How many pairs of running nodes know each other, apart from those that are paused. */
+  /** Returns how many pairs of running, unpaused nodes have discovered each other. */
   public FormationProgress membershipProgress() {
     return FormationProgress.ofMembership(running());
   }
 
-  /** The running nodes, apart from those that are paused. */
+  /** Returns the nodes that are running and not paused. */
   public List<LocalNode> running() {
     return nodes.values().stream().filter(node -> node.isRunning() && !node.isPaused()).toList();
   }
 
-  /** How many pairs of running nodes in one organization know each other in the channel. */
+  /**
+   * Returns how many pairs of running nodes within an organization see each other in the channel.
+   */
   public FormationProgress channelProgress() {
     return LocalChannel.progress(running());
   }
 
-  /** The deliveries of all blocks. */
+  /** Returns the tracker for all block deliveries. */
   public DeliveryTracker deliveries() {
     return deliveries;
   }
 
-  /** The sum of a count of all nodes. */
+  /** Returns the sum of a counter across all nodes. */
   public long sum(ToLongFunction<NodeStatistics> count) {
     return nodes.values().stream().map(LocalNode::statistics).mapToLong(count).sum();
   }
 
-  /** What all nodes have rejected, by reason. */
+  /** Returns the number of rejections across all nodes, by reason. */
   public Map<Rejection, Long> rejections() {
     Map<Rejection, Long> sum = new EnumMap<>(Rejection.class);
     for (LocalNode node : nodes.values()) {
@@ -359,15 +376,18 @@ public final class LocalNetwork implements AutoCloseable {
     return sum;
   }
 
-  /** Creates signed blocks of the channel with a payload of this many bytes, from number 1 on. */
+  /**
+   * Returns a function that creates the channel's next signed block, given its payload size in
+   * bytes. Numbering starts at 1.
+   */
   public IntFunction<Content.Payload> blockMaker() {
     return material.blockMaker(genesis);
   }
 
   /**
-   * Publishes a block through the first running node of each organization that is not paused.
+   * Publishes a block through the first running, unpaused node of each organization.
    *
-   * @return completes when these nodes can take another one
+   * @return a stage that completes when these nodes can accept another block
    */
   public CompletionStage<?> publish(Content.Payload block) {
     published =

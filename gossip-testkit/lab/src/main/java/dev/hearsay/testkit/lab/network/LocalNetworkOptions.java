@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of commands that start a {@link LocalNetwork}: its organizations and adapters. */
+/**
+ * The options that select the organizations and adapters for commands that start a {@link
+ * LocalNetwork}.
+ */
 public final class LocalNetworkOptions {
   private final LabHost host;
 
@@ -40,38 +43,38 @@ public final class LocalNetworkOptions {
 
   @Mixin private StrategyOption strategy;
 
-  /** Options with a default of {@code orgs} organizations. */
+  /** Creates the options with a default of {@code orgs} organizations. */
   public LocalNetworkOptions(LabHost host, int orgs) {
     this.host = host;
     this.strategy = new StrategyOption(host);
     this.orgs = orgs;
   }
 
-  /** The number of organizations as it was typed; each command has its own limits. */
+  /** Returns the number of organizations as typed. Each command enforces its own limits. */
   public int orgs() {
     return orgs;
   }
 
   /**
-   * The name of the transport.
+   * Returns the name of the transport.
    *
-   * @throws dev.hearsay.application.base.SetupException if there is none with this name
+   * @throws dev.hearsay.application.base.SetupException if there is no such transport
    */
   public String transport() {
     return host.resolve(LabHost.Kind.TRANSPORT, transport);
   }
 
   /**
-   * The name of the crypto adapter.
+   * Returns the name of the crypto adapter.
    *
-   * @throws dev.hearsay.application.base.SetupException if there is none with this name
+   * @throws dev.hearsay.application.base.SetupException if there is no such adapter
    */
   public String crypto() {
     return host.resolve(LabHost.Kind.CRYPTO, crypto);
   }
 
   /**
-   * How the nodes push blocks.
+   * Returns the strategy that the nodes use to push blocks.
    *
    * @throws dev.hearsay.application.base.SetupException if there is no such strategy
    */
@@ -79,16 +82,16 @@ public final class LocalNetworkOptions {
     return strategy.provider();
   }
 
-  /** The plan of a network with so many nodes in each organization. */
+  /** Returns the plan for a network with {@code peers} nodes per organization. */
   public NetworkPlan plan(int peers, NodeSettings settings) {
     return NetworkPlan.uniform(orgs, peers, settings).withStrategy(strategy());
   }
 
   /**
-   * Creates a network whose nodes are not started. The caller closes it.
+   * Creates a network without starting its nodes. The caller must close it.
    *
-   * @param listeners further listeners to the events of each node
-   * @param feed gets what the live map shows; null if there is none
+   * @param listeners creates additional event listeners for each node
+   * @param feed receives the events for the live map, or null if there is no map
    */
   public LocalNetwork open(
       NetworkPlan plan,
@@ -97,17 +100,17 @@ public final class LocalNetworkOptions {
     return new LocalNetwork(plan, host.wiring(transport, crypto), listeners, feed);
   }
 
-  /** The candidates in the help. */
+  /** The transport names listed in the help text. */
   public static final class Transports extends LabHost.Names {
-    /** Called by picocli. */
+    /** Creates the list of names. Called by picocli. */
     public Transports(LabHost host) {
       super(host, LabHost.Kind.TRANSPORT);
     }
   }
 
-  /** The candidates in the help. */
+  /** The crypto adapter names listed in the help text. */
   public static final class Cryptos extends LabHost.Names {
-    /** Called by picocli. */
+    /** Creates the list of names. Called by picocli. */
     public Cryptos(LabHost host) {
       super(host, LabHost.Kind.CRYPTO);
     }

@@ -25,8 +25,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a {@link LocalNetwork}. It can be stopped and started again, with the same keys and
- * endpoints and a new incarnation. Not thread-safe.
+ * A node in a {@link LocalNetwork}. It can be stopped and restarted, keeping its keys and endpoints
+ * but getting a new incarnation number. This class is not thread-safe.
  */
 public final class LocalNode {
   private final NodeSlot slot;
@@ -38,24 +38,26 @@ public final class LocalNode {
   private final PkiId pkiId;
   private final @Nullable NodeObserver observer;
 
-  /** Without a block log, it outlives restarts, so that the node continues at its height. */
+  /**
+   * The node's channels. Without a block log, the same instance is kept across restarts, so that
+   * the node resumes at its previous height.
+   */
   private volatile ChannelManager channels;
 
-  /** Also read by the threads of the live map. */
+  /** The node's state, which the live map's threads also read. */
   private volatile State state;
 
   private sealed interface State {
-    /** It is created, but not started. */
+    /** The node has been created but not started. */
     record Ready(NodeStartup node) implements State {}
 
-    /** It is running, and may be paused. */
+    /** The node is running, and may be paused. */
     record Running(FullNode full, PausableNode node, long sinceNanos) implements State {
       GossipService service() {
         return full.service();
       }
     }
 
-    /** It is stopped. */
     record Stopped() implements State {}
   }
 
@@ -80,42 +82,42 @@ public final class LocalNode {
     this.state = new State.Ready(first);
   }
 
-  /** Its name, organization and endpoints. */
+  /** Returns the node's name, organization and endpoints. */
   public NodeSlot slot() {
     return slot;
   }
 
-  /** What it has done, including restarts. */
+  /** Returns the node's statistics, accumulated across restarts. */
   public NodeStatistics statistics() {
     return statistics;
   }
 
-  /** Its PKI-ID. */
+  /** Returns the node's PKI-ID. */
   public PkiId pkiId() {
     return pkiId;
   }
 
-  /** Whether it is running; also while it is paused. */
+  /** Returns whether the node is running. A paused node counts as running. */
   public boolean isRunning() {
     return state instanceof State.Running;
   }
 
-  /** Whether it is paused. */
+  /** Returns whether the node is paused. */
   public boolean isPaused() {
     return state instanceof State.Running running && running.node().isPaused();
   }
 
-  /** Its view of the network; empty if it is not running. */
+  /** Returns the node's view of the network, or empty if it is not running. */
   public Optional<NodeView> view() {
     return service().map(GossipService::view);
   }
 
-  /** The ledger height that it publishes; 0 if it is not in the channel. */
+  /** Returns the ledger height that the node advertises, or 0 if it is not in the channel. */
   public long height() {
     return view().map(LocalChannel::height).orElse(0L);
   }
 
-  /** Nanoseconds since its last start; 0 if it is not running. */
+  /** Returns the nanoseconds since the node was last started, or 0 if it is not running. */
   public long uptimeNanos() {
     return state instanceof State.Running running ? System.nanoTime() - running.sinceNanos() : 0;
   }
@@ -126,7 +128,7 @@ public final class LocalNode {
         : Optional.empty();
   }
 
-  /** Starts it. Has no effect if it is running. */
+  /** Starts the node. Has no effect if it is already running. */
   GossipService start() {
     return switch (state) {
       case State.Running running -> running.service();
@@ -164,28 +166,31 @@ public final class LocalNode {
     }
   }
 
-  /** What passes blocks to its ledger; empty if it is not running, or has not joined yet. */
+  /**
+   * Returns the component that passes blocks to the ledger, or empty if the node is not running or
+   * has not joined yet.
+   */
   Optional<LedgerFollower> ledger() {
     return isRunning()
         ? channels.find(genesis.channel()).map(JoinedChannel::follower)
         : Optional.empty();
   }
 
-  /** Pauses it. Has no effect if it is not running. */
+  /** Pauses the node. Has no effect if it is not running. */
   void pause() {
     if (state instanceof State.Running running) {
       running.node().pause();
     }
   }
 
-  /** Ends its pause, if there is one. */
+  /** Resumes the node if it is paused. */
   void resume() {
     if (state instanceof State.Running running) {
       running.node().resume();
     }
   }
 
-  /** Stops it without notifying other nodes. Has no effect if it is not running. */
+  /** Stops the node without notifying other nodes. Has no effect if it is not running. */
   void kill() {
     if (state instanceof State.Running running) {
       running.node().kill();
@@ -201,7 +206,9 @@ public final class LocalNode {
     state = new State.Stopped();
   }
 
-  /** Its state for the live map; empty if it is not running, or not observed. */
+  /**
+   * Returns the node's state for the live map, or empty if the node is not running or not observed.
+   */
   Optional<ObservedNode> observed() {
     NodeObserver reported = observer;
     return reported == null

@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A member of a {@link LocalNetwork} that {@code hearsay node} runs in a process of its own. It can
- * be {@linkplain #suspend suspended} like a program that hangs: its connections stay open, but
- * nothing answers.
+ * A member of a {@link LocalNetwork} that runs as {@code hearsay node} in a separate process. It
+ * can be {@linkplain #suspend suspended} to simulate a hang, in which its connections stay open but
+ * it never responds.
  *
- * <p>It ends with this process, however that ends, and even if it is suspended: a shell waits for
- * the end of the pipe from this process, and then kills it.
+ * <p>The member always exits together with this process, whatever the cause and even if it is
+ * suspended. A shell waits for the pipe from this process to close, and then kills the member.
  */
 public final class MemberProcess implements AutoCloseable {
   /**
-   * The first line of the input suspends the member, and the end of the input ends it. The member
-   * takes the place of the shell, and the part in braces waits beside it.
+   * The wrapper script. The first line of input suspends the member, and the end of input kills it.
+   * The member replaces the shell process, while the block in braces waits in the background.
    */
   private static final String SCRIPT =
       """
@@ -52,10 +52,11 @@ public final class MemberProcess implements AutoCloseable {
   /**
    * Starts a member.
    *
-   * @param slot its keys and address; the configuration and the log are written beside the keys
-   * @param bootstrap a member of its organization that is running
-   * @param own further settings of the program, from the section {@code hearsay}
-   * @throws SetupException if this system has no shell as on Linux and macOS
+   * @param slot the member's keys and address; its configuration and log are written next to the
+   *     keys
+   * @param bootstrap a running member of the same organization
+   * @param own additional settings for the {@code hearsay} section of the configuration
+   * @throws SetupException if this system has no Unix shell like the ones on Linux and macOS
    */
   static MemberProcess start(
       LabHost host,
@@ -76,10 +77,10 @@ public final class MemberProcess implements AutoCloseable {
                 "--channel",
                 channel.channel() + "=" + channel.file())));
     ProcessBuilder builder = new ProcessBuilder(words).redirectError(log.toFile());
-    // they would override the configuration
+    // These environment variables would override the configuration.
     builder.environment().keySet().removeIf(name -> name.startsWith("CORE_"));
     try {
-      // JSON is YAML
+      // JSON is valid YAML.
       Files.writeString(
           config, JSON.std.asString(Map.of("peer", peer(slot, bootstrap, folder), "hearsay", own)));
       return new MemberProcess(slot, log, builder.start());
@@ -122,22 +123,22 @@ public final class MemberProcess implements AutoCloseable {
             slot.externalEndpoint().toString()));
   }
 
-  /** Its name, organization and endpoints. */
+  /** Returns the member's name, organization and endpoints. */
   public NodeSlot slot() {
     return slot;
   }
 
-  /** The number of its process. */
+  /** Returns the process ID. */
   public long pid() {
     return process.pid();
   }
 
-  /** Whether its process exists, suspended or not. */
+  /** Returns whether the process is still alive, even if it is suspended. */
   public boolean isAlive() {
     return process.isAlive();
   }
 
-  /** The last line that it has logged; empty if there is none. */
+  /** Returns the last line that the member logged, or an empty string if there is none. */
   public String lastWords() {
     try {
       return Files.readString(log).lines().reduce("", (before, line) -> line);
@@ -147,9 +148,9 @@ public final class MemberProcess implements AutoCloseable {
   }
 
   /**
-   * Sends it SIGSTOP, which suspends it within moments.
+   * Sends SIGSTOP to the process, which suspends it shortly afterward.
    *
-   * @return false if it has ended
+   * @return false if the process has already exited
    */
   public boolean suspend() {
     try {
@@ -161,10 +162,10 @@ public final class MemberProcess implements AutoCloseable {
     }
   }
 
-  /** Kills it, and waits for its end. */
+  /** Kills the process and waits for it to exit. */
   @Override
   public void close() {
-    // unlike SIGTERM, this ends a suspended process as well
+    // Unlike SIGTERM, SIGKILL also terminates a suspended process.
     process.destroyForcibly().onExit().join();
   }
 }

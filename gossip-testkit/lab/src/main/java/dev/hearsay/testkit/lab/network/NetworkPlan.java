@@ -10,12 +10,12 @@ import java.util.stream.IntStream;
 /**
  * The organizations and settings of a network.
  *
- * @param organizations at least one; all join one channel
- * @param settings the settings of all nodes
- * @param strategies creates the strategy by which each node pushes blocks
- * @param hasMemberProcess whether the first organization has one more member, for {@link
+ * @param organizations the organizations, at least one, which all join one channel
+ * @param settings the settings that every node uses
+ * @param strategies creates the strategy that each node uses to push blocks
+ * @param hasMemberProcess whether the first organization has an extra member for {@link
  *     LocalNetwork#startMemberProcess}
- * @param storesBlocks whether each node has a block log; otherwise it only remembers its height
+ * @param storesBlocks whether each node has a block log; otherwise, it remembers only its height
  */
 public record NetworkPlan(
     List<Organization> organizations,
@@ -23,10 +23,10 @@ public record NetworkPlan(
     StrategyProvider strategies,
     boolean hasMemberProcess,
     boolean storesBlocks) {
-  /** The most nodes in one process. */
+  /** The maximum number of nodes in one process. */
   public static final int MAX_NODES = 500;
 
-  /** Keeps an unmodifiable copy. */
+  /** Checks that there is at least one organization, and makes an unmodifiable copy of the list. */
   public NetworkPlan {
     organizations = List.copyOf(organizations);
     if (organizations.isEmpty()) {
@@ -34,47 +34,56 @@ public record NetworkPlan(
     }
   }
 
-  /** Nodes of this process that push blocks as their settings say. */
+  /**
+   * Creates a plan in which all nodes run in this process and the node settings select the strategy
+   * for pushing blocks.
+   */
   public NetworkPlan(List<Organization> organizations, NodeSettings settings) {
     this(organizations, settings, settings.push().strategyProvider(), false, false);
   }
 
-  /** The same network with another strategy for blocks. */
+  /** Returns a copy with a different strategy for pushing blocks. */
   public NetworkPlan withStrategy(StrategyProvider other) {
     return new NetworkPlan(organizations, settings, other, hasMemberProcess, storesBlocks);
   }
 
   /**
-   * An organization.
+   * An organization in the plan.
    *
-   * @param mspId its identifier
-   * @param peers the number of its nodes
-   * @param visibleToOthers whether its nodes have external endpoints
+   * @param mspId the organization's MSP ID
+   * @param peers the number of nodes
+   * @param visibleToOthers whether the nodes have external endpoints
    */
   public record Organization(String mspId, int peers, boolean visibleToOthers) {}
 
-  /** The number of all members, in whichever process. */
+  /** Returns the total number of members, including any in a separate process. */
   int members() {
     return IntStream.range(0, organizations.size()).map(this::members).sum();
   }
 
-  /** The number of members of the organization with this index, in whichever process. */
+  /**
+   * Returns the number of members in the organization at the given index, including any in a
+   * separate process.
+   */
   int members(int organization) {
     int further = hasMemberProcess && organization == 0 ? 1 : 0;
     return organizations.get(organization).peers() + further;
   }
 
-  /** The same plan with one more member, for {@link LocalNetwork#startMemberProcess}. */
+  /** Returns a copy with an extra member for {@link LocalNetwork#startMemberProcess}. */
   public NetworkPlan withMemberProcess() {
     return new NetworkPlan(organizations, settings, strategies, true, storesBlocks);
   }
 
-  /** The same plan with a block log for each node. */
+  /** Returns a copy in which each node has a block log. */
   public NetworkPlan withBlockLogs() {
     return new NetworkPlan(organizations, settings, strategies, hasMemberProcess, true);
   }
 
-  /** Organizations {@code Org1MSP} and so on, of equal size and visible to each other. */
+  /**
+   * Creates a plan with equally sized organizations that are visible to each other, named {@code
+   * Org1MSP} and so on.
+   */
   public static NetworkPlan uniform(int orgs, int peers, NodeSettings settings) {
     return new NetworkPlan(
         IntStream.rangeClosed(1, orgs)

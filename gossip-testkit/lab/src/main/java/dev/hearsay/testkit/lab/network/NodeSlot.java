@@ -7,26 +7,26 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 
 /**
- * What a node keeps when it is restarted: identity and endpoints.
+ * The identity and endpoints that a node keeps across restarts.
  *
- * @param org its organization
- * @param member its name, keys and certificates
- * @param internalEndpoint where its own organization reaches it
- * @param externalEndpoint where other organizations reach it; {@link Endpoint#NONE} hides it from
- *     them
+ * @param org the node's organization
+ * @param member the node's name, keys and certificates
+ * @param internalEndpoint the endpoint used within the node's organization
+ * @param externalEndpoint the endpoint used by other organizations, or {@link Endpoint#NONE} to
+ *     hide the node from them
  */
 public record NodeSlot(
     OrgId org, Member member, Endpoint internalEndpoint, Endpoint externalEndpoint) {
 
-  /** Where nodes with sockets serve. */
+  /** The address that socket-based nodes listen on. */
   public static final String LOOPBACK = "127.0.0.1";
 
-  /** The name of the node, unique in its network. */
+  /** Returns the node's name, which is unique within its network. */
   public String name() {
     return member.name();
   }
 
-  /** Whether this node should learn of the other one (discovery §9). */
+  /** Returns whether this node should discover {@code other} (discovery §9). */
   boolean shouldSee(NodeSlot other) {
     return org.equals(other.org)
         || (!externalEndpoint.isNone() && !other.externalEndpoint.isNone());

@@ -9,7 +9,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts what one node does, including restarts. Thread-safe. */
+/** Counts one node's activity across restarts. This class is thread-safe. */
 public final class NodeStatistics implements GossipMetrics {
   private final LongAdder messages = new LongAdder();
   private final LongAdder dials = new LongAdder();
@@ -19,7 +19,7 @@ public final class NodeStatistics implements GossipMetrics {
   private final RateMeter messageRate = new RateMeter();
   private final Map<Rejection, LongAdder> rejections = new EnumMap<>(Rejection.class);
 
-  /** All counts are 0. */
+  /** Creates statistics with all counts at zero. */
   public NodeStatistics() {
     for (Rejection reason : Rejection.values()) {
       rejections.put(reason, new LongAdder());
@@ -42,7 +42,10 @@ public final class NodeStatistics implements GossipMetrics {
     }
   }
 
-  /** Demos and benchmarks print results, and log only what they add a listener for. */
+  /**
+   * Returns true, because demos and benchmarks print their results and log events only if they add
+   * a listener to do so.
+   */
   @Override
   public boolean replacesLog() {
     return true;
@@ -55,41 +58,42 @@ public final class NodeStatistics implements GossipMetrics {
     }
   }
 
-  /** Messages that it has sent and received. */
+  /** Returns the number of messages sent and received. */
   public long messages() {
     return messages.sum();
   }
 
   /**
-   * Messages per second, averaged over the last three seconds in which this was asked.
+   * Returns the messages per second, averaged over the samples taken by calls to this method in the
+   * last three seconds.
    *
-   * @param nowNanos the time now, by {@link System#nanoTime}
+   * @param nowNanos the current time, from {@link System#nanoTime}
    */
   public synchronized double messagesPerSecond(long nowNanos) {
     return messageRate.perSecond(messages(), nowNanos);
   }
 
-  /** Dials that it has started. */
+  /** Returns the number of dials started. */
   public long dials() {
     return dials.sum();
   }
 
-  /** Bytes of the messages that it has sent. */
+  /** Returns the total size of the messages sent, in bytes. */
   public long bytesSent() {
     return bytesSent.sum();
   }
 
-  /** Copies of blocks that it has pushed. */
+  /** Returns the number of block copies pushed. */
   public long blockCopies() {
     return blockCopies.sum();
   }
 
-  /** Signatures that it has verified. */
+  /** Returns the number of signatures verified. */
   public long signatures() {
     return signatures.sum();
   }
 
-  /** Rejections by reason; without reasons that have not occurred. */
+  /** Returns the number of rejections by reason, omitting reasons that have not occurred. */
   public Map<Rejection, Long> rejections() {
     Map<Rejection, Long> counted = new EnumMap<>(Rejection.class);
     rejections.forEach((reason, counter) -> {

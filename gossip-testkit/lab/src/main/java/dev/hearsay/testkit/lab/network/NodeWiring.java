@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
 /** Wires the nodes of one network, all with the same transport and crypto. */
 public interface NodeWiring extends AutoCloseable {
 
-  /** The name of the transport. */
+  /** Returns the name of the transport. */
   String transport();
 
-  /** The algorithm of the identity keys that the crypto adapter expects. */
+  /** Returns the identity key algorithm that the crypto adapter expects. */
   SignatureAlgorithm keys();
 
   /** Finds ports for {@code count} nodes. */
   List<Integer> ports(int count);
 
   /**
-   * Creates a node and its adapters, without starting it.
+   * Creates a node and its adapters without starting it.
    *
-   * @param blockLog the file for the blocks of its channel; null to store none
-   * @param listeners receive its events; those that implement {@link
+   * @param blockLog the file in which to store the channel's blocks, or null to not store them
+   * @param listeners the listeners for the node's events; those that implement {@link
    *     dev.hearsay.application.commit.CommitListener} also observe its commits
    */
   NodeStartup wire(
@@ -36,7 +36,7 @@ public interface NodeWiring extends AutoCloseable {
       @Nullable Path blockLog,
       List<GossipMetrics> listeners);
 
-  /** Closes what the nodes share. Call this after the nodes are closed. */
+  /** Closes the resources that the nodes share. Call this method after closing the nodes. */
   @Override
   void close();
 }

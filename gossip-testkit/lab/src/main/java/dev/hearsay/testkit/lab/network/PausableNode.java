@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * A node that can be paused, like a process that hangs: its links stay open, and what arrives
- * waits. Then it handles all waiting inputs at once.
+ * A node that can be paused to simulate a hung process. Its links stay open and inputs queue up.
+ * When it resumes, it handles all queued inputs in a burst.
  */
 final class PausableNode implements DrivenNode {
   private final DrivenNode node;
@@ -24,24 +24,23 @@ final class PausableNode implements DrivenNode {
     this.node = node;
   }
 
-  /** Whether it is paused. */
   boolean isPaused() {
     return !resumed.isDone();
   }
 
-  /** It handles no further input until it is resumed. Has no effect if it is paused. */
+  /** Stops handling inputs until the node is resumed. Has no effect if it is already paused. */
   void pause() {
     if (!isPaused()) {
       resumed = new CompletableFuture<>();
     }
   }
 
-  /** Ends the pause, if there is one. */
+  /** Resumes the node if it is paused. */
   void resume() {
     resumed.complete(null);
   }
 
-  /** It handles no further input, paused or not, except for the one that stops it. */
+  /** Discards all further inputs except the stop command, whether or not the node is paused. */
   void kill() {
     killed = true;
     resume();

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The memory of this process, as reported by the operating system. */
+/** The memory usage of this process, as reported by the operating system. */
 public final class ProcessMemory {
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final Pattern PEAK = Pattern.compile("(?m)^VmHWM:\\s*(\\d+) kB$");
@@ -16,7 +16,7 @@ public final class ProcessMemory {
 
   private ProcessMemory() {}
 
-  /** The peak of its resident memory in bytes; 0 if the system does not report it. */
+  /** Returns the peak resident memory in bytes, or 0 if the system does not report it. */
   public static long peakBytes() {
     try {
       Matcher peak = PEAK.matcher(Files.readString(STATUS));

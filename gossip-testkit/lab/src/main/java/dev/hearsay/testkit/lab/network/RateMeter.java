@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Measures how fast a count grows, over the last three seconds. */
+/** Measures the rate at which a counter has grown over the last three seconds. */
 final class RateMeter {
   private static final long WINDOW_NANOS = Duration.ofSeconds(3).toNanos();
 

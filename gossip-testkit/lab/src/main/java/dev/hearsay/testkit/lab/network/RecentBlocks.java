@@ -6,19 +6,22 @@ import dev.hearsay.application.base.LastBlocks;
 import dev.hearsay.domain.message.Content.Payload;
 import java.util.List;
 
-/** The latest blocks of a channel, as an orderer has them for peers that lack some. */
+/** A channel's latest blocks, kept as an orderer would keep them for peers that are behind. */
 final class RecentBlocks {
   private static final long MAX_BYTES = 4 << 20;
 
   private final LastBlocks<Payload> blocks =
       new LastBlocks<>(Integer.MAX_VALUE, MAX_BYTES, payload -> payload.block().length());
 
-  /** Adds the next block, and removes the oldest ones if all together are too large. */
+  /** Adds the next block, evicting the oldest blocks if the total size exceeds the limit. */
   void add(Payload block) {
     blocks.add(block);
   }
 
-  /** The blocks from this number on that are left; at least the last one. */
+  /**
+   * Returns the retained blocks from the given number onward. The result always includes the last
+   * block.
+   */
   List<Payload> from(long number) {
     List<Payload> left =
         blocks.all().reversed().stream().takeWhile(block -> block.number() >= number).toList();

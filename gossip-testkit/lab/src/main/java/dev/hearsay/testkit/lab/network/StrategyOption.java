@@ -5,7 +5,7 @@ import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.domain.routing.StrategyProvider;
 import picocli.CommandLine.Option;
 
-/** The option {@code --strategy} of commands that start a network. */
+/** The {@code --strategy} option of commands that start a network. */
 public final class StrategyOption {
   private final LabHost host;
 
@@ -24,7 +24,7 @@ public final class StrategyOption {
   }
 
   /**
-   * How the nodes push blocks.
+   * Returns the strategy that the nodes use to push blocks.
    *
    * @throws dev.hearsay.application.base.SetupException if there is no such strategy
    */
@@ -32,9 +32,9 @@ public final class StrategyOption {
     return host.strategy(name);
   }
 
-  /** The candidates in the help. */
+  /** The strategy names listed in the help text. */
   public static final class Strategies extends LabHost.Names {
-    /** Called by picocli. */
+    /** Creates the list of names. Called by picocli. */
     public Strategies(LabHost host) {
       super(host, LabHost.Kind.STRATEGY);
     }

@@ -21,7 +21,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code hearsay replay}: gives a recorded node its inputs again, on one thread. */
+/**
+ * The {@code hearsay replay} command, which feeds a node's recorded inputs back to it on a single
+ * thread.
+ */
 @Command(
     name = "replay",
     description =

@@ -45,7 +45,7 @@ final class ReplayText {
     return lines;
   }
 
-  /** Counts by name, the largest first. */
+  /** Formats the counts by name, largest first. */
   private static String kinds(Map<String, Long> kinds) {
     return kinds.entrySet().stream()
         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))

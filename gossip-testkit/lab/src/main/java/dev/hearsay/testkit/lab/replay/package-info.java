@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * A node's recording gone through again: {@link dev.hearsay.testkit.lab.replay.ReplayCommand} is
+ * Replay of a node's recording. {@link dev.hearsay.testkit.lab.replay.ReplayCommand} implements
  * {@code hearsay replay}.
  */
 @InternalApi

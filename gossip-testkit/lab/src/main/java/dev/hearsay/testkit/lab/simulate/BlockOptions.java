@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The blocks of a simulation: how many, how large, how fast, and from how many publishers. */
+/**
+ * The options for a simulation's blocks: their number, size and rate, and the number of publishers.
+ */
 final class BlockOptions {
   private static final int MAX_BLOCKS = 100_000;
   private static final long MAX_BLOCK_BYTES = 256L << 20;
@@ -60,9 +62,9 @@ final class BlockOptions {
   private int warmupBlocks;
 
   /**
-   * Checks that the blocks are not too many for a simulation.
+   * Checks that the number and total size of the blocks are within the simulator's limits.
    *
-   * @throws IllegalArgumentException with one line that names the option
+   * @throws IllegalArgumentException with a one-line message that identifies the option
    */
   void checkLimits() {
     if (blocks > MAX_BLOCKS) {
@@ -76,9 +78,9 @@ final class BlockOptions {
   }
 
   /**
-   * The blocks for a network of this size with these links.
+   * Returns the block settings for a network with the given size and links.
    *
-   * @throws IllegalArgumentException with one line that names the option
+   * @throws IllegalArgumentException with a one-line message that identifies the invalid option
    */
   Blocks blocks(Size size, Links links) {
     if (blocks < 0 || blockSize.bytes() < 0) {

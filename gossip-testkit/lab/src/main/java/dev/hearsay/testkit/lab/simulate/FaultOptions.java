@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 
-/** The faults of a simulation. */
+/** The options for a simulation's faults. */
 final class FaultOptions {
   @Option(
       names = "--faults",
@@ -38,9 +38,9 @@ final class FaultOptions {
   private boolean steady;
 
   /**
-   * The faults to draw.
+   * Returns the faults to generate.
    *
-   * @throws IllegalArgumentException with one line that names the option
+   * @throws IllegalArgumentException with a one-line message that identifies the invalid option
    */
   Faults faults(boolean commits) {
     UsageCheck.requireRange("--fault-count", count, 0, FaultSchedule.MAX_FAULTS);

@@ -8,7 +8,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How often simulated nodes send heartbeats, and when a silent one is dead. */
+/**
+ * The options for how often simulated nodes send heartbeats and when a silent node is declared
+ * dead.
+ */
 final class HeartbeatOptions {
   private static final Duration SHORTEST = Duration.ofMillis(100);
   private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -30,10 +33,10 @@ final class HeartbeatOptions {
   private @Nullable Duration timeout;
 
   /**
-   * The heartbeats of all nodes.
+   * Returns the heartbeat settings for all nodes.
    *
-   * @param faster divides the time between heartbeats if none is given
-   * @throws IllegalArgumentException with one line that names the option
+   * @param faster the factor by which the default interval is divided if no interval is given
+   * @throws IllegalArgumentException with a one-line message that identifies the invalid option
    */
   Heartbeats heartbeats(int faster) {
     Heartbeats usual =

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The latency, loss and bandwidth of simulated links. */
+/** The options for the latency, loss and bandwidth of simulated links. */
 final class LinkOptions {
   private static final Duration LONGEST_LATENCY = Duration.ofMinutes(1);
   private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})(?:\\.(\\d))?%");
@@ -41,9 +41,9 @@ final class LinkOptions {
   private @Nullable String uplink;
 
   /**
-   * The settings of all links.
+   * Returns the settings for all links.
    *
-   * @throws IllegalArgumentException with one line that names the option
+   * @throws IllegalArgumentException with a one-line message that identifies the invalid option
    */
   Links links() {
     String[] ends = latency.split("\\.\\.", -1);

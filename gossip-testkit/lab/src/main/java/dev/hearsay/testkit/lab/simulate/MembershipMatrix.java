@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * A text matrix of the nodes that know each other: a row for each observer, a column for each
- * member, grouped by organization. With more than {@value #MOST_COLUMNS} nodes only sums are shown.
+ * A text matrix that shows which nodes know each other, with a row for each observer and a column
+ * for each member, grouped by organization. With more than {@value #MOST_COLUMNS} nodes, only
+ * totals are shown.
  */
 final class MembershipMatrix {
   static final int MOST_COLUMNS = 80;
@@ -55,7 +56,9 @@ final class MembershipMatrix {
     return lines;
   }
 
-  /** A row with a cell for each organization between two others. */
+  /**
+   * Returns a row with one cell per organization, between the cells {@code first} and {@code last}.
+   */
   private List<String> cells(
       String first, BiFunction<OrgId, List<Integer>, String> cell, String last) {
     List<String> cells = new ArrayList<>(List.of(first));
@@ -64,12 +67,12 @@ final class MembershipMatrix {
     return cells;
   }
 
-  /** The name of an organization, truncated to the columns of its members. */
+  /** Returns an organization's name, truncated to the width of its members' columns. */
   private static String name(OrgId org, List<Integer> members) {
     return org.mspId().substring(0, Math.min(org.mspId().length(), members.size()));
   }
 
-  /** The last digit of the index of each member within its organization. */
+  /** Returns the column headers: the last digit of each member's index within its organization. */
   private static String numbers(int members) {
     StringBuilder digits = new StringBuilder();
     for (int i = 0; i < members; i++) {

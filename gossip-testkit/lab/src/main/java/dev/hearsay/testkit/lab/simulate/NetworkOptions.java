@@ -10,7 +10,7 @@ import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The nodes of a simulation. */
+/** The options for a simulation's nodes. */
 final class NetworkOptions {
   private static final int MAX_NODES = 2_000;
 
@@ -70,9 +70,9 @@ final class NetworkOptions {
   }
 
   /**
-   * Checks that the network is not too large for a simulation.
+   * Checks that the network is not too large to simulate.
    *
-   * @throws IllegalArgumentException with one line that names the option
+   * @throws IllegalArgumentException with a one-line message that identifies the option
    */
   void checkLimits() {
     if (nodes > MAX_NODES) {

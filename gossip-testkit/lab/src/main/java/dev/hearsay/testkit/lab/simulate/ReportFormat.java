@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Formats numbers, times and lines of simulation reports. */
+/** Formats the numbers, durations and lines in simulation reports. */
 final class ReportFormat {
   private static final double NANOS_PER_MILLI = 1e6;
   private static final double MILLION = 1e6;
 
   private ReportFormat() {}
 
-  /** Such as {@code 81.2 ms}, {@code 4.2 s} or {@code 9 min 3 s}. */
+  /** Formats a duration, for example as {@code 81.2 ms}, {@code 4.2 s} or {@code 9 min 3 s}. */
   static String time(Duration time) {
     if (time.compareTo(Duration.ofSeconds(1)) < 0) {
       return number(time.toNanos() / NANOS_PER_MILLI) + " ms";
@@ -30,13 +30,13 @@ final class ReportFormat {
     return minutes + " min" + rest;
   }
 
-  /** With one decimal place, unless that is 0. */
+  /** Formats a number with one decimal place, omitting it if it is 0. */
   static String number(double value) {
     String text = String.format(Locale.ROOT, "%,.1f", value);
     return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
   }
 
-  /** With two decimal places. */
+  /** Formats a ratio with two decimal places. */
   static String ratio(double value) {
     return String.format(Locale.ROOT, "%,.2f", value);
   }
@@ -45,7 +45,7 @@ final class ReportFormat {
     return String.format(Locale.ROOT, "%,d", value);
   }
 
-  /** The number with a noun in the singular or plural. */
+  /** Formats a count followed by a singular or plural noun. */
   static String count(long value, String thing) {
     return count(value) + " " + thing + (value == 1 ? "" : "s");
   }
@@ -55,9 +55,9 @@ final class ReportFormat {
   }
 
   /**
-   * Formats counts by name, one line each, the largest first.
+   * Formats counts by name, one per line and largest first.
    *
-   * @param label is put before the first line
+   * @param label the prefix for the first line
    */
   static List<String> counts(String label, Map<String, Long> counts) {
     List<Map.Entry<String, Long>> sorted =
@@ -73,7 +73,7 @@ final class ReportFormat {
     return lines;
   }
 
-  /** One line with a label. */
+  /** Formats a labeled line. */
   static String line(String label, String text) {
     return "  %-12s%s".formatted(label, text);
   }

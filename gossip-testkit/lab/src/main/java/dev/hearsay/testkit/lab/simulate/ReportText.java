@@ -163,7 +163,7 @@ final class ReportText {
     lines.add("repeat with: " + report.settings().command());
   }
 
-  /** The line that says how long a run took, and which one it was. */
+  /** Returns the line that reports how long a run took and identifies it by its trace hash. */
   static String end(ScenarioReport.Run run, double wallSeconds) {
     double simulated = run.simulated().toMillis() / THOUSAND;
     return "%s in %s s, %s times as fast as real time; %s, trace %s"

@@ -22,9 +22,9 @@ final class RunJson {
   private RunJson() {}
 
   /**
-   * The JSON fields, in their order.
+   * Returns the JSON fields in output order.
    *
-   * @param cpuSeconds the processor time of all threads in {@code wallSeconds}
+   * @param cpuSeconds the CPU time that all threads used during {@code wallSeconds}
    */
   static Map<String, @Nullable Object> of(
       ScenarioReport report, double wallSeconds, double cpuSeconds) {
@@ -106,14 +106,16 @@ final class RunJson {
     json.put("rejections", byName(counts.rejections()));
   }
 
-  /** The number of effects of all requested kinds of faults, including 0. */
+  /**
+   * Returns the number of effects for each requested kind of fault, including kinds that had none.
+   */
   static Map<String, Long> faults(Collection<FaultKind> asked, Map<FaultKind, Long> injected) {
     Map<String, Long> json = new LinkedHashMap<>();
     asked.stream().sorted().forEach(kind -> json.put(kind.name(), injected.getOrDefault(kind, 0L)));
     return json;
   }
 
-  /** Counts by the names of their constants. */
+  /** Returns the counts keyed by enum constant name. */
   static Map<String, Long> byName(Map<? extends Enum<?>, Long> counts) {
     Map<String, Long> json = new LinkedHashMap<>();
     counts.forEach((kind, count) -> json.put(kind.name(), count));
@@ -124,7 +126,7 @@ final class RunJson {
     return Math.round(time.toNanos() / NANOS_PER_MILLI * 1e3) / 1e3;
   }
 
-  /** Rounded to two decimal places. */
+  /** Rounds a value to two decimal places. */
   static double hundredths(double value) {
     return Math.round(value * 100) / 100.0;
   }

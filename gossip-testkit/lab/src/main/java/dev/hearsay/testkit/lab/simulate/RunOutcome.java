@@ -6,10 +6,10 @@ import dev.hearsay.testkit.scenario.ScenarioReport;
 
 /** The outcome of one run among many. */
 sealed interface RunOutcome {
-  /** The seed of the run. */
+  /** Returns the seed of the run. */
   long seed();
 
-  /** The run has finished. */
+  /** The run finished. */
   record Finished(ScenarioReport report) implements RunOutcome {
     @Override
     public long seed() {
@@ -18,9 +18,9 @@ sealed interface RunOutcome {
   }
 
   /**
-   * The run has thrown an exception, which is a bug.
+   * The run threw an exception, which indicates a bug.
    *
-   * @param command reproduces the run
+   * @param command the command that reproduces the run
    * @param cause the exception
    */
   record Crashed(long seed, String command, RuntimeException cause) implements RunOutcome {}

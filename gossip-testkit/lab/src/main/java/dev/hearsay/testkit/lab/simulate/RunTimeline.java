@@ -22,9 +22,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
-/** Records what the live map shows of a simulation. */
+/** Records a simulation's events for the live map. */
 final class RunTimeline {
-  /** Each takes about 200 bytes in the browser. */
+  /** The maximum number of recorded events. Each takes about 200 bytes in the browser. */
   static final int MAX_EVENTS = 500_000;
 
   private final Simulation simulation;
@@ -35,7 +35,10 @@ final class RunTimeline {
     this.simulation = simulation;
   }
 
-  /** Begins to record, before the nodes start. Of heartbeats, those of the first node count. */
+  /**
+   * Starts recording. Must be called before the nodes start. Only the first node's heartbeats are
+   * recorded.
+   */
   void listen() {
     SimulationObserver observer = new SimulationObserver(simulation, this::add);
     simulation.listen(observer);
@@ -50,12 +53,12 @@ final class RunTimeline {
     }
   }
 
-  /** The observations in the order of time. */
+  /** Returns the observations in chronological order. */
   List<Observation> observations() {
     return observations;
   }
 
-  /** The observations in the order of time, with the faults of the run. */
+  /** Returns the observations merged with the run's faults, in chronological order. */
   List<Observation> withFaults(ScenarioReport report) {
     List<Observation> all = new ArrayList<>(observations);
     Duration begin = report.members().formed();
@@ -79,7 +82,7 @@ final class RunTimeline {
     return numbered;
   }
 
-  /** Serves a map of the run until the thread is interrupted, and prints its address. */
+  /** Serves a map of the run and prints its URL, then blocks until the thread is interrupted. */
   void serve(int port, long seed, Duration length, List<Observation> shown, PrintWriter text)
       throws InterruptedException {
     Map<String, HttpHandler> routes = TimelineRoutes.of("simulation, seed " + seed, length, shown);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats what somebody has done in the page {@code hearsay.html}. */
+/** Replays the actions that a user performed on the {@code hearsay.html} page. */
 final class ScriptRun {
   private static final double NANOS = 1e9;
 
@@ -24,10 +24,10 @@ final class ScriptRun {
   private final PrintWriter out;
 
   /**
-   * A run.
+   * Prepares a run.
    *
-   * @param text gets the report
-   * @param out gets the results for programs that go to standard output
+   * @param text receives the human-readable report
+   * @param out receives machine-readable results that are directed to standard output
    */
   ScriptRun(SimulateOptions options, Script script, PrintWriter text, PrintWriter out) {
     this.options = options;
@@ -37,9 +37,10 @@ final class ScriptRun {
   }
 
   /**
-   * With a live map it returns when the thread is interrupted.
+   * Runs the script. If the live map is enabled, this method blocks until the thread is
+   * interrupted.
    *
-   * @throws IllegalArgumentException with one line, if a step of the script is impossible
+   * @throws IllegalArgumentException with a one-line message if a step cannot be performed
    */
   void run() throws InterruptedException {
     Duration duration = options.duration();

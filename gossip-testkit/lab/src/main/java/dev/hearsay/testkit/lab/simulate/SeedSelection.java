@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** The seeds to simulate. */
 sealed interface SeedSelection {
-  /** The longest range. */
+  /** The maximum number of seeds in a range. */
   long MOST = 1_000_000;
 
   /** One seed, with a full report. */
@@ -22,7 +22,7 @@ sealed interface SeedSelection {
   record Range(long first, long last) implements SeedSelection {
     private static final Pattern FORM = Pattern.compile("(\\d{1,18})\\.\\.(\\d{1,18})");
 
-    /** Checks the order and the length. */
+    /** Checks that the range is neither empty nor too long. */
     public Range {
       if (last < first || last - first >= MOST) {
         throw new IllegalArgumentException(
@@ -30,7 +30,7 @@ sealed interface SeedSelection {
       }
     }
 
-    /** Parses {@code 1..200}. */
+    /** Parses a range such as {@code 1..200}. */
     static Range parse(String text) {
       Matcher form = FORM.matcher(text);
       if (!form.matches()) {
@@ -39,7 +39,7 @@ sealed interface SeedSelection {
       return new Range(Long.parseLong(form.group(1)), Long.parseLong(form.group(2)));
     }
 
-    /** The number of seeds. */
+    /** Returns the number of seeds in the range. */
     long count() {
       return last - first + 1;
     }

@@ -19,8 +19,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Simulates many seeds, each on one thread, as many at a time as there are processors, and prints a
- * summary.
+ * Simulates many seeds in parallel and prints a summary. Each seed runs on a single thread, with
+ * one thread per processor.
  */
 final class SeedSweep {
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
@@ -37,10 +37,10 @@ final class SeedSweep {
   private long lastProgressNanos = begin;
 
   /**
-   * Runs of a range of seeds.
+   * Prepares the runs for a range of seeds.
    *
-   * @param text gets the summary
-   * @param out gets the results for programs that go to standard output
+   * @param text receives the human-readable summary
+   * @param out receives machine-readable results that are directed to standard output
    */
   SeedSweep(SimulateOptions options, SeedSelection.Range range, PrintWriter text, PrintWriter out) {
     this.options = options;
@@ -51,7 +51,7 @@ final class SeedSweep {
     this.out = out;
   }
 
-  /** Returns whether all seeds succeeded. */
+  /** Runs all seeds and returns whether they all succeeded. */
   boolean run() throws InterruptedException {
     String seeds = "seeds %s to %s".formatted(range.first(), range.last());
     print(

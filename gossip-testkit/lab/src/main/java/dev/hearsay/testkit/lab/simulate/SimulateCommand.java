@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code hearsay simulate}: simulates a network with faults in virtual time. */
+/** The {@code hearsay simulate} command, which simulates a network with faults in virtual time. */
 @Command(
     name = "simulate",
     description =

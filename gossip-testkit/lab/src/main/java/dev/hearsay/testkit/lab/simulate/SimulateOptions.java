@@ -22,17 +22,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The options of {@code hearsay simulate}. A field has the value that was typed; what depends on
- * several options has a method.
+ * The options of {@code hearsay simulate}. Fields hold the values as typed, and methods provide the
+ * values that depend on several options.
  */
 final class SimulateOptions {
   private static final Duration SHORTEST = Duration.ofSeconds(1);
   private static final Duration LONGEST = Duration.ofDays(10);
 
-  /** The default for a measurement on limited uplinks, which long idle times would distort. */
+  /**
+   * The default duration for measurements on limited uplinks, which long idle periods would
+   * distort.
+   */
   private static final Duration MEASUREMENT = Duration.ofMinutes(1);
 
-  /** The endings of formats that a plot is not written in. */
+  /** The file extensions of image formats that plots do not support. */
   private static final Pattern OTHER_FORMAT =
       Pattern.compile("(?i).*\\.(png|jpe?g|gif|webp|bmp|tiff?|pdf|e?ps)");
 
@@ -118,10 +121,11 @@ final class SimulateOptions {
   }
 
   /**
-   * Checks the values.
+   * Validates the options.
    *
-   * @throws IllegalArgumentException with one line that names the option
-   * @throws dev.hearsay.application.base.SetupException likewise, for a strategy that is not there
+   * @throws IllegalArgumentException with a one-line message that identifies the option
+   * @throws dev.hearsay.application.base.SetupException with a one-line message if the strategy is
+   *     not available
    */
   void check() {
     if (script().isPresent()) {
@@ -159,7 +163,7 @@ final class SimulateOptions {
         !plot().isSameAs(json()), "--plot and --json name the same place; each replaces the other");
   }
 
-  /** The network and its faults; its seed is used for a single run only. */
+  /** Returns the network and its faults. The seed in the result is used only for a single run. */
   ScenarioSettings scenario() {
     boolean isMeasurement = links.links().areLimited() && faults.faults(commit).count() == 0;
     return new ScenarioSettings(
@@ -174,9 +178,9 @@ final class SimulateOptions {
   }
 
   /**
-   * What is done with the network, if that is given.
+   * Returns the script of actions, if one was given.
    *
-   * @throws IllegalArgumentException with one line that names the option
+   * @throws IllegalArgumentException with a one-line message that identifies the invalid option
    */
   Optional<Script> script() {
     try {
@@ -186,7 +190,7 @@ final class SimulateOptions {
     }
   }
 
-  /** The simulated time. */
+  /** Returns the amount of time to simulate. */
   Duration duration() {
     if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
       throw new IllegalArgumentException(
@@ -195,7 +199,7 @@ final class SimulateOptions {
     return duration;
   }
 
-  /** The seeds to run. */
+  /** Returns the seeds to run. */
   SeedSelection seeds() {
     if (seed != null && seeds != null) {
       throw new IllegalArgumentException("--seed and --seeds exclude each other");
@@ -208,8 +212,9 @@ final class SimulateOptions {
   }
 
   /**
-   * Whether each of many seeds determines a network of its own, as in {@link
-   * dev.hearsay.testkit.scenario.RandomScenarios}, since nothing else is said about the network.
+   * Returns whether each seed in a range generates its own network, as in {@link
+   * dev.hearsay.testkit.scenario.RandomScenarios}. This is the case if no other option describes
+   * the network.
    */
   boolean areVaried() {
     return seeds != null && has(List.of("--seeds", "--large-blocks", "--commit", "--json"));
@@ -219,18 +224,18 @@ final class SimulateOptions {
     return spec.commandLine().getParseResult().hasMatchedOption(option);
   }
 
-  /** Whether no other options are given than these. */
+  /** Returns whether all options on the command line are among the given ones. */
   private boolean has(List<String> only) {
     return spec.commandLine().getParseResult().matchedOptions().stream()
         .allMatch(option -> only.contains(option.longestName()));
   }
 
-  /** Where the plot of a single run is written. */
+  /** Returns the destination of a single run's plot. */
   OutputTarget plot() {
     return OutputTarget.fileOrStandardOutput("--plot", plot);
   }
 
-  /** Where the result is written. */
+  /** Returns the destination of the JSON result. */
   OutputTarget json() {
     return json.target();
   }

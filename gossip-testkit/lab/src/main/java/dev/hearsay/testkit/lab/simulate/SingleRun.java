@@ -24,10 +24,10 @@ final class SingleRun {
   private final PrintWriter out;
 
   /**
-   * A run.
+   * Prepares a run.
    *
-   * @param text gets the report
-   * @param out gets the results for programs that go to standard output
+   * @param text receives the human-readable report
+   * @param out receives machine-readable results that are directed to standard output
    */
   SingleRun(SimulateOptions options, PrintWriter text, PrintWriter out) {
     this.options = options;
@@ -37,7 +37,8 @@ final class SingleRun {
   }
 
   /**
-   * Returns whether all invariants held. With a live map it returns when the thread is interrupted.
+   * Runs the simulation and returns whether all invariants held. If the live map is enabled, this
+   * method blocks until the thread is interrupted.
    */
   boolean run() throws InterruptedException {
     print(SettingsText.lines(settings));

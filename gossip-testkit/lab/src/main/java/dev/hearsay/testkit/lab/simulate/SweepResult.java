@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Sums over many runs, with at most {@value #MOST_FAILED} seeds that failed. Not thread-safe. */
+/**
+ * The totals across many runs, including a list of up to {@value #MOST_FAILED} failed seeds. This
+ * class is not thread-safe.
+ */
 final class SweepResult {
   static final int MOST_FAILED = 10_000;
 
@@ -30,7 +33,9 @@ final class SweepResult {
   private long events;
   private Duration simulated = Duration.ZERO;
 
-  /** Adds an outcome. Returns lines that describe its failure; none if it succeeded. */
+  /**
+   * Adds an outcome. Returns the lines that describe its failure, or an empty list if it succeeded.
+   */
   List<String> add(RunOutcome outcome) {
     seeds++;
     List<String> failure =
@@ -84,7 +89,7 @@ final class SweepResult {
     return failures;
   }
 
-  /** The lines of the summary. */
+  /** Returns the lines of the summary. */
   List<String> summary(Collection<FaultKind> asked, double wallSeconds) {
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -104,7 +109,7 @@ final class SweepResult {
     return lines;
   }
 
-  /** The JSON fields, in their order. */
+  /** Returns the JSON fields in output order. */
   Map<String, @Nullable Object> toJson(Collection<FaultKind> asked, double wallSeconds) {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("seeds", seeds);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * {@code hearsay simulate}: simulations of whole networks in virtual time, which the test kit runs.
- * {@link dev.hearsay.testkit.lab.simulate.SingleRun} reports one seed in full, and {@link
- * dev.hearsay.testkit.lab.simulate.SeedSweep} summarizes many.
+ * The {@code hearsay simulate} command, which uses the test kit to simulate whole networks in
+ * virtual time. {@link dev.hearsay.testkit.lab.simulate.SingleRun} reports on one seed in full, and
+ * {@link dev.hearsay.testkit.lab.simulate.SeedSweep} summarizes many.
  */
 @InternalApi
 @NullMarked

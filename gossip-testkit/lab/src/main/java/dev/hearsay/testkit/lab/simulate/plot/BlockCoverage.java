@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The share of nodes that blocks have reached by a time. Uses a sample if there are very many
- * blocks.
+ * The fraction of nodes that each block has reached over time. If there are very many blocks, only
+ * a sample is used.
  */
 final class BlockCoverage {
   private static final int MOST = 2_000;
@@ -39,17 +39,22 @@ final class BlockCoverage {
     return arrivals.size();
   }
 
-  /** The times in milliseconds at which a block reached the nodes, in order. */
+  /**
+   * Returns the times at which a block reached the nodes, in milliseconds and in ascending order.
+   */
   double[] arrivals(int block) {
     return arrivals.get(block).clone();
   }
 
-  /** The share of nodes after this number of arrivals. */
+  /** Returns the fraction of nodes reached after the given number of arrivals. */
   double share(int block, int arrived) {
     return (double) arrived / others.get(block);
   }
 
-  /** The shares that all blocks have reached by a time, in ascending order. */
+  /**
+   * Returns the fraction of nodes that each block has reached by the given time, in ascending
+   * order.
+   */
   double[] at(double millis) {
     double[] shares = new double[count()];
     for (int block = 0; block < shares.length; block++) {
@@ -68,12 +73,16 @@ final class BlockCoverage {
     return count;
   }
 
-  /** The shortest time in which a block reached a node; 1 if there is none. */
+  /**
+   * Returns the shortest time that any block took to reach a node, or 1 if there were no arrivals.
+   */
   double shortest() {
     return arrivals.stream().flatMapToDouble(Arrays::stream).min().orElse(1);
   }
 
-  /** The longest time in which a block reached a node; 1 if there is none. */
+  /**
+   * Returns the longest time that any block took to reach a node, or 1 if there were no arrivals.
+   */
   double longest() {
     return arrivals.stream().flatMapToDouble(Arrays::stream).max().orElse(1);
   }

@@ -8,9 +8,9 @@ import dev.hearsay.testkit.scenario.ScenarioReport.Propagation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plots the share of nodes that have a block over the time since its publication. */
+/** Plots the fraction of nodes that have a block against the time since its publication. */
 final class DisseminationPanel {
-  /** The height including heading and labels. */
+  /** The height, including the heading and labels. */
   static final double HEIGHT = 50 + Panel.HEIGHT + 60;
 
   private static final int MOST_LINES = 300;

@@ -25,12 +25,12 @@ final class FaultLanes {
   private final List<Double> ends = new ArrayList<>();
 
   /**
-   * A fault with its position.
+   * A fault and its position in the plot.
    *
-   * @param begin its beginning, in milliseconds since the start of the run
-   * @param end its end
-   * @param name its name
-   * @param lane its lane; negative if its name is omitted
+   * @param begin the start time, in milliseconds since the start of the run
+   * @param end the end time
+   * @param name the fault's label
+   * @param lane the lane index, or a negative value if the label is omitted
    */
   record Named(double begin, double end, String name, int lane) {
     boolean hasLane() {
@@ -39,9 +39,9 @@ final class FaultLanes {
   }
 
   /**
-   * Arranges the faults of a schedule.
+   * Lays out the faults in a schedule.
    *
-   * @param begin when the schedule begins
+   * @param begin the start time of the schedule
    */
   FaultLanes(FaultSchedule schedule, Duration begin, TimeScale time) {
     for (Fault fault : schedule.faults()) {
@@ -89,7 +89,9 @@ final class FaultLanes {
     return ends.size() * LANE_HEIGHT;
   }
 
-  /** Whether a name that begins there would exceed the panel. */
+  /**
+   * Returns whether a label that starts at {@code left} would extend past the panel's right edge.
+   */
   static boolean mustEndAtTheRight(double left, String name) {
     return left + LETTER * name.length() > Panel.LEFT + Panel.WIDTH;
   }

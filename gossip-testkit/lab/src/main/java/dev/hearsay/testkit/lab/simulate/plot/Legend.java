@@ -5,7 +5,7 @@ package dev.hearsay.testkit.lab.simulate.plot;
 import dev.hearsay.testkit.lab.simulate.plot.Svg.Anchor;
 import dev.hearsay.testkit.lab.simulate.plot.Svg.Point;
 
-/** Explains the styles of a panel in one row. */
+/** A single-row legend that explains a panel's styles. */
 final class Legend {
   private static final double SAMPLE = 26;
   private static final double LETTER = 6.6;
@@ -15,7 +15,7 @@ final class Legend {
   private final double y;
   private double x = Panel.LEFT;
 
-  /** A legend at this height. */
+  /** Creates a legend at the given vertical position. */
   Legend(Svg svg, double y) {
     this.svg = svg;
     this.y = y;

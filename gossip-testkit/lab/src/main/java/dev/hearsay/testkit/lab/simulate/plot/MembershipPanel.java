@@ -10,7 +10,7 @@ import dev.hearsay.testkit.scenario.ScenarioReport.MembershipSample;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plots the share of pairs of nodes that know each other over time, with the faults. */
+/** Plots the fraction of node pairs that know each other over time, along with the faults. */
 final class MembershipPanel {
   private static final double HEAD = 50;
   private static final double FOOT = 60;
@@ -32,7 +32,7 @@ final class MembershipPanel {
     this.panel = new Panel(svg, top + HEAD + lanes.height(), time);
   }
 
-  /** The height including heading and labels. */
+  /** Returns the height, including the heading and labels. */
   double height() {
     return HEAD + lanes.height() + Panel.HEIGHT + FOOT;
   }

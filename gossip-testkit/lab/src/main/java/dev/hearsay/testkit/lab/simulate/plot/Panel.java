@@ -6,10 +6,10 @@ import dev.hearsay.testkit.lab.simulate.plot.Svg.Anchor;
 import dev.hearsay.testkit.lab.simulate.plot.Svg.Point;
 
 /**
- * A plot area for shares from 0 to 100% over time.
+ * A plot area for values from 0 to 100% over time.
  *
- * @param svg the document
- * @param top its upper edge
+ * @param svg the document to draw in
+ * @param top the position of the top edge
  * @param time the scale of the horizontal axis
  */
 record Panel(Svg svg, double top, TimeScale time) {
@@ -20,7 +20,7 @@ record Panel(Svg svg, double top, TimeScale time) {
   private static final int STEP_PERCENT = 25;
   private static final double FULL_PERCENT = 100;
 
-  /** The point for a share at a time. */
+  /** Returns the point for a fraction at a given time. */
   Point at(double millis, double share) {
     return new Point(x(millis), top + HEIGHT * (1 - Math.clamp(share, 0, 1)));
   }
@@ -33,7 +33,7 @@ record Panel(Svg svg, double top, TimeScale time) {
     return top + HEIGHT;
   }
 
-  /** Draws grid, axes and labels. */
+  /** Draws the grid, axes and labels. */
   void drawAxes(String timeName) {
     for (int percent = 0; percent <= FULL_PERCENT; percent += STEP_PERCENT) {
       double y = top + HEIGHT * (1 - percent / FULL_PERCENT);

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Records which nodes of a simulation got a block by push. */
+/** Records which nodes in a simulation received each block by push. */
 public final class PushedDeliveries implements SimulationListener {
   private final Simulation simulation;
   private final Map<Block, Map<String, Arrival>> arrivals = new HashMap<>();
@@ -24,7 +24,7 @@ public final class PushedDeliveries implements SimulationListener {
 
   private record Arrival(Duration at, BlockRoute route) {}
 
-  /** Nothing is recorded yet. */
+  /** Creates an empty recorder. */
   public PushedDeliveries(Simulation simulation) {
     this.simulation = simulation;
   }
@@ -40,7 +40,9 @@ public final class PushedDeliveries implements SimulationListener {
     }
   }
 
-  /** The same propagation without the nodes that got the block in another way. */
+  /**
+   * Returns a copy of a propagation that includes only the nodes that received the block by push.
+   */
   Propagation only(Propagation all) {
     return new Propagation(
         all.channel(),

@@ -19,9 +19,9 @@ public final class RunPlot {
   private RunPlot() {}
 
   /**
-   * Returns an SVG document. Equal runs give equal documents.
+   * Returns the plot as an SVG document. Identical runs produce identical documents.
    *
-   * @param pushed has listened to the run
+   * @param pushed a recorder that was listening during the run
    */
   public static String of(ScenarioReport report, PushedDeliveries pushed) {
     Svg svg = new Svg();
@@ -45,7 +45,7 @@ public final class RunPlot {
     return svg.document(title, WIDTH, top + DisseminationPanel.HEIGHT + GAP + membership.height());
   }
 
-  /** Breaks a long command between words and between names of faults. */
+  /** Wraps a long command at spaces and at the commas between fault names. */
   private static List<String> lines(String command) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Writes an SVG document with a few shapes. Their styles are classes of its style sheet, which has
- * colours for light and dark backgrounds.
+ * Writes an SVG document made of a few basic shapes. Shapes are styled with classes from the
+ * document's style sheet, which has colors for both light and dark backgrounds.
  */
 final class Svg {
   private static final String STYLE =
@@ -44,10 +44,10 @@ final class Svg {
 
   private final StringBuilder body = new StringBuilder();
 
-  /** A point of the document. */
+  /** A point in the document. */
   record Point(double x, double y) {}
 
-  /** The alignment of a text at its point. */
+  /** The alignment of text relative to its anchor point. */
   enum Anchor {
     START,
     MIDDLE,
@@ -65,7 +65,7 @@ final class Svg {
     path(style, List.of(from, to), false);
   }
 
-  /** Draws a line through all points; nothing if there are none. */
+  /** Draws a line through all points. Does nothing if there are no points. */
   void path(String style, List<Point> points, boolean closed) {
     if (points.isEmpty()) {
       return;
@@ -94,7 +94,7 @@ final class Svg {
   /**
    * Returns the document.
    *
-   * @param title its title, for screen readers
+   * @param title the title for screen readers
    */
   String document(String title, double width, double height) {
     return """

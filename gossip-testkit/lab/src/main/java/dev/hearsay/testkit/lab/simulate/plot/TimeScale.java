@@ -6,28 +6,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Maps times to places on an axis. */
+/** Maps times to positions on an axis. */
 sealed interface TimeScale {
-  /** How many times the shortest time the longest one may be, for a linear scale. */
+  /** The maximum ratio of the longest to the shortest time for which a linear scale is used. */
   double MOST_LINEAR = 100;
 
-  /** A scale that shows both times: linear if they are not too far apart. */
+  /** Returns a scale that includes both times. It is linear if they are not too far apart. */
   static TimeScale between(double shortest, double longest) {
     return longest <= shortest * MOST_LINEAR
         ? new Even(longest * 1.05)
         : Logarithmic.around(shortest, longest);
   }
 
-  /** The time at a place from 0 to 1. */
+  /** Returns the time at a position from 0 to 1. */
   double millisAt(double place);
 
-  /** The place of a time, from 0 to 1; times outside the axis are at its ends. */
+  /**
+   * Returns the position of a time, from 0 to 1. Times outside the axis are clamped to its ends.
+   */
   double place(double millis);
 
-  /** The labelled times. */
+  /** Returns the labeled tick marks. */
   List<Tick> ticks();
 
-  /** A time with its name, such as {@code 2 min}. */
+  /** A tick mark with its label, such as {@code 2 min}. */
   record Tick(double millis, String name) {
     private static final double SECOND = 1e3;
     private static final double MINUTE = 60e3;
@@ -95,13 +97,13 @@ sealed interface TimeScale {
   /**
    * A logarithmic scale.
    *
-   * @param begin more than 0
-   * @param end more than {@code begin}
+   * @param begin the lower bound, greater than 0
+   * @param end the upper bound, greater than {@code begin}
    */
   record Logarithmic(double begin, double end) implements TimeScale {
     private static final int TEN = 10;
 
-    /** A scale between powers of ten that includes both times. */
+    /** Returns a scale that includes both times and starts and ends at powers of ten. */
     static Logarithmic around(double shortest, double longest) {
       double begin = Math.pow(TEN, Math.floor(Math.log10(Math.max(shortest, 1e-3))));
       double end = Math.pow(TEN, Math.ceil(Math.log10(Math.max(longest, begin))));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Plots of simulation runs as SVG. {@link dev.hearsay.testkit.lab.simulate.plot.RunPlot} shows the
- * dissemination of blocks and the membership over time.
+ * SVG plots of simulation runs. {@link dev.hearsay.testkit.lab.simulate.plot.RunPlot} shows block
+ * dissemination and membership over time.
  */
 @InternalApi
 @NullMarked

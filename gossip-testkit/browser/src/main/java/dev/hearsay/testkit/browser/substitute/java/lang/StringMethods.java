@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Methods of {@link String}. The compiler's own {@code format} brings the numbers, dates and
- * currencies of all countries, and its {@code split} brings regular expressions.
+ * Substitute methods for {@link String}. TeaVM's own {@code format} pulls in the number, date and
+ * currency formats of every locale, and its {@code split} pulls in regular expressions.
  */
 public final class StringMethods {
 
@@ -15,7 +15,7 @@ public final class StringMethods {
 
   private StringMethods() {}
 
-  /** Only for {@code %s} and {@code %d}. */
+  /** Formats a string. Only {@code %s} and {@code %d} are supported. */
   public static String formatted(String self, Object... arguments) {
     StringBuilder text = new StringBuilder();
     int done = 0;
@@ -30,28 +30,30 @@ public final class StringMethods {
     return text.append(self, done, self.length()).toString();
   }
 
-  /** As {@link #formatted}. */
+  /** Formats a string in the same way as {@link #formatted}. */
   public static String format(String format, Object... arguments) {
     return formatted(format, arguments);
   }
 
-  /** As {@link #formatted}. */
+  /** Formats a string in the same way as {@link #formatted}, ignoring the locale. */
   public static String format(Locale locale, String format, Object... arguments) {
     return formatted(format, arguments);
   }
 
-  /** Only for a count that is not negative, and a text that does not end with empty lines. */
+  /**
+   * Indents each line. The count must not be negative, and the text must not end with empty lines.
+   */
   public static String indent(String self, int count) {
     String spaces = " ".repeat(count);
     return spaces + self.stripTrailing().replace("\n", "\n" + spaces) + "\n";
   }
 
-  /** As {@link #split(String, String, int)}, without empty parts at the end. */
+  /** Splits a string like {@link #split(String, String, int)}, but drops trailing empty strings. */
   public static String[] split(String self, String separator) {
     return split(self, separator, 0);
   }
 
-  /** Only for a separator without a special meaning in regular expressions. */
+  /** Splits a string. The separator must not contain regular expression metacharacters. */
   public static String[] split(String self, String separator, int limit) {
     if (separator.isEmpty() || separator.chars().anyMatch(c -> SPECIAL.indexOf(c) >= 0)) {
       throw new UnsupportedOperationException("split by the regular expression " + separator);

@@ -4,17 +4,17 @@ package dev.hearsay.testkit.browser.substitute.java.security;
 import java.nio.ByteBuffer;
 import java.security.NoSuchAlgorithmException;
 
-/** SHA-256, as FIPS 180-4 defines it. */
+/** An implementation of SHA-256, as defined in FIPS 180-4. */
 public final class MessageDigest {
 
   private static final int BLOCK_BYTES = 64;
 
-  /** The first 32 bits behind the point of the square roots of the first 8 primes. */
+  /** The first 32 bits of the fractional parts of the square roots of the first 8 primes. */
   private static final int[] INITIAL_HASH = {
     0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a, 0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19
   };
 
-  /** The first 32 bits behind the point of the cube roots of the first 64 primes. */
+  /** The first 32 bits of the fractional parts of the cube roots of the first 64 primes. */
   private static final int[] K = {
     0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5,
     0xd807aa98, 0x12835b01, 0x243185be, 0x550c7dc3, 0x72be5d74, 0x80deb1fe, 0x9bdc06a7, 0xc19bf174,
@@ -33,7 +33,7 @@ public final class MessageDigest {
 
   private MessageDigest() {}
 
-  /** A digest without input; there is only SHA-256. */
+  /** Returns a new digest. Only SHA-256 is supported. */
   public static MessageDigest getInstance(String algorithm) throws NoSuchAlgorithmException {
     if (!algorithm.equals("SHA-256")) {
       throw new NoSuchAlgorithmException(algorithm);
@@ -41,7 +41,7 @@ public final class MessageDigest {
     return new MessageDigest();
   }
 
-  /** Adds bytes. */
+  /** Updates the digest with the given bytes. */
   public void update(byte[] input) {
     int done = 0;
     while (done < input.length) {
@@ -53,20 +53,20 @@ public final class MessageDigest {
     length += input.length;
   }
 
-  /** Adds the remaining bytes. */
+  /** Updates the digest with the buffer's remaining bytes. */
   public void update(ByteBuffer input) {
     byte[] bytes = new byte[input.remaining()];
     input.get(bytes);
     update(bytes);
   }
 
-  /** Adds bytes and completes the hash. */
+  /** Updates the digest with the given bytes and completes the hash. */
   public byte[] digest(byte[] input) {
     update(input);
     return digest();
   }
 
-  /** Completes the hash; the next one begins without input. */
+  /** Completes the hash and resets the digest. */
   public byte[] digest() {
     block.put((byte) 0x80);
     addFullBlock();
@@ -90,7 +90,7 @@ public final class MessageDigest {
     }
   }
 
-  // ---- names as in the standard
+  // ---- variable names follow the standard
 
   private void addBlock() {
     int[] w = schedule();

@@ -6,8 +6,8 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
 /**
- * Methods of {@link Instant}, for years of less than ten digits. The compiler's own ones bring all
- * time zones, and the names of months in all languages.
+ * Substitute methods for {@link Instant}, limited to years with fewer than ten digits. TeaVM's own
+ * versions pull in all time zones and the month names of every language.
  */
 public final class InstantMethods {
 
@@ -15,7 +15,10 @@ public final class InstantMethods {
 
   private InstantMethods() {}
 
-  /** Such as {@code 2026-01-01T00:00:00Z}, with three, six or nine digits behind a point. */
+  /**
+   * Formats an instant like {@code 2026-01-01T00:00:00Z}. A fraction of a second has three, six or
+   * nine digits.
+   */
   public static String toString(Instant self) {
     String text =
         LocalDateTime.ofEpochSecond(self.getEpochSecond(), self.getNano(), ZoneOffset.UTC)
@@ -24,7 +27,7 @@ public final class InstantMethods {
     return text + (hasSeconds ? "Z" : ":00Z");
   }
 
-  /** Reads what {@link #toString} writes. */
+  /** Parses the format that {@link #toString} produces. */
   public static Instant parse(CharSequence instant) {
     String text = instant.toString();
     int time = text.indexOf('T') + 1;

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.browser.substitute.java.util;
 
-/** Methods of {@link java.util.Arrays}. */
+/** Substitute methods for {@link java.util.Arrays}. */
 public final class ArraysMethods {
 
   private ArraysMethods() {}
 
-  /** Compares two ranges byte by byte; of two that begin alike, the shorter one comes first. */
+  /**
+   * Compares two ranges lexicographically as unsigned bytes. If one is a prefix of the other, the
+   * shorter range comes first.
+   */
   public static int compareUnsigned(byte[] a, int aFrom, int aTo, byte[] b, int bFrom, int bTo) {
     int aLength = aTo - aFrom;
     int bLength = bTo - bFrom;

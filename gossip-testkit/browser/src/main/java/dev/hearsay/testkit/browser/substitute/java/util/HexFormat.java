@@ -3,24 +3,24 @@ package dev.hearsay.testkit.browser.substitute.java.util;
 
 import java.nio.ByteBuffer;
 
-/** Lower-case hexadecimal digits without delimiters. */
+/** A hexadecimal format with lowercase digits and no delimiters. */
 public final class HexFormat {
 
   private static final HexFormat PLAIN = new HexFormat();
 
   private HexFormat() {}
 
-  /** The only format. */
+  /** Returns the only supported format. */
   public static HexFormat of() {
     return PLAIN;
   }
 
-  /** Two digits for each byte. */
+  /** Formats each byte as two digits. */
   public String formatHex(byte[] bytes) {
     return formatHex(bytes, 0, bytes.length);
   }
 
-  /** Two digits for each byte of a range. */
+  /** Formats each byte in a range as two digits. */
   public String formatHex(byte[] bytes, int from, int to) {
     StringBuilder text = new StringBuilder(2 * (to - from));
     for (int i = from; i < to; i++) {
@@ -29,7 +29,7 @@ public final class HexFormat {
     return text.toString();
   }
 
-  /** The bytes of an even number of digits. */
+  /** Parses an even number of digits into bytes. */
   public byte[] parseHex(CharSequence text) {
     if (text.length() % 2 != 0) {
       throw new IllegalArgumentException("an odd number of digits: " + text.length());
@@ -41,12 +41,12 @@ public final class HexFormat {
     return bytes;
   }
 
-  /** Sixteen digits. */
+  /** Formats a {@code long} as sixteen digits. */
   public String toHexDigits(long value) {
     return formatHex(ByteBuffer.allocate(Long.BYTES).putLong(value).array());
   }
 
-  /** Four digits. */
+  /** Formats a {@code char} as four digits. */
   public String toHexDigits(char value) {
     return formatHex(ByteBuffer.allocate(Character.BYTES).putChar(value).array());
   }

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.browser.substitute.java.util;
 
-/** Gives the same numbers as the JDK's: SplitMix64. */
+/** A SplitMix64 generator that produces the same numbers as the JDK class. */
 public final class SplittableRandom {
 
   private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
 
   private long state;
 
-  /** The sequence of {@code seed}. */
+  /** Creates a generator with the given seed. */
   public SplittableRandom(long seed) {
     state = seed;
   }
 
-  /** The next 64 bits. */
+  /** Returns the next 64 random bits. */
   public long nextLong() {
     long z = nextState();
     z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
@@ -21,7 +21,10 @@ public final class SplittableRandom {
     return z ^ (z >>> 31);
   }
 
-  /** The next 32 bits, which are not a part of those of {@link #nextLong}. */
+  /**
+   * Returns the next 32 random bits. They are mixed separately, not taken from the result of {@link
+   * #nextLong}.
+   */
   public int nextInt() {
     long z = nextState();
     z = (z ^ (z >>> 33)) * 0x62a9d9ed799705f5L;
@@ -34,7 +37,7 @@ public final class SplittableRandom {
     return state;
   }
 
-  /** A number from zero to less than {@code bound}, all with equal probability. */
+  /** Returns a uniformly distributed number from zero (inclusive) to {@code bound} (exclusive). */
   public int nextInt(int bound) {
     if (bound <= 0) {
       throw new IllegalArgumentException("bound must be positive");
@@ -46,7 +49,7 @@ public final class SplittableRandom {
     while (true) {
       int bits = nextInt() >>> 1;
       int number = bits % bound;
-      // the last numbers below 2^31 may be fewer than the bound, and are drawn again
+      // Reject the incomplete last range below 2^31 and draw again, to avoid bias.
       if (bits - number + last >= 0) {
         return number;
       }

@@ -3,12 +3,12 @@ package dev.hearsay.testkit.browser.substitute.java.lang.invoke;
 
 import java.nio.ByteOrder;
 
-/** Methods of {@link java.lang.invoke.MethodHandles}. */
+/** Substitute methods for {@link java.lang.invoke.MethodHandles}. */
 public final class MethodHandlesMethods {
 
   private MethodHandlesMethods() {}
 
-  /** Only for {@code long[]} and little endian. */
+  /** Returns a view of a byte array. Only little-endian {@code long[]} views are supported. */
   public static VarHandle byteArrayViewVarHandle(Class<?> view, ByteOrder order) {
     if (view != long[].class || order != ByteOrder.LITTLE_ENDIAN) {
       throw new UnsupportedOperationException(view + " in " + order);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.browser.substitute.java.lang.invoke;
 
-/** A view of bytes as numbers of eight bytes, the lowest one first. */
+/** A view of a byte array as little-endian 64-bit numbers. */
 public final class VarHandle {
 
   VarHandle() {}
 
-  /** The eight bytes from {@code index}. */
+  /** Returns the eight bytes starting at {@code index} as a number. */
   public long get(byte[] array, int index) {
     return ((long) fourBytes(array, index + 4) << 32)
         | Integer.toUnsignedLong(fourBytes(array, index));

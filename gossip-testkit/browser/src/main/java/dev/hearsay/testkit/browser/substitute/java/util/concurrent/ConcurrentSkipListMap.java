@@ -4,13 +4,13 @@ package dev.hearsay.testkit.browser.substitute.java.util.concurrent;
 import java.util.Comparator;
 import java.util.TreeMap;
 
-/** A sorted map, since there is one thread. */
+/** A plain sorted map, which is sufficient because the browser runs a single thread. */
 public final class ConcurrentSkipListMap<K, V> extends TreeMap<K, V> {
 
-  /** An empty map with keys in their natural order. */
+  /** Creates an empty map that sorts keys in their natural order. */
   public ConcurrentSkipListMap() {}
 
-  /** An empty map. */
+  /** Creates an empty map that sorts keys with the given comparator. */
   public ConcurrentSkipListMap(Comparator<? super K> comparator) {
     super(comparator);
   }

@@ -3,9 +3,9 @@ package dev.hearsay.testkit.browser.substitute.java.util.concurrent;
 
 import java.util.LinkedHashSet;
 
-/** An ordered set, since there is one thread. */
+/** A plain insertion-ordered set, which is sufficient because the browser runs a single thread. */
 public final class CopyOnWriteArraySet<E> extends LinkedHashSet<E> {
 
-  /** An empty set. */
+  /** Creates an empty set. */
   public CopyOnWriteArraySet() {}
 }

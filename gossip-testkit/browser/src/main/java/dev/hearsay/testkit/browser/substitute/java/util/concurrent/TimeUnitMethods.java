@@ -4,12 +4,12 @@ package dev.hearsay.testkit.browser.substitute.java.util.concurrent;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Methods of {@link TimeUnit}. */
+/** Substitute methods for {@link TimeUnit}. */
 public final class TimeUnitMethods {
 
   private TimeUnitMethods() {}
 
-  /** Only for durations of less than 292 years. */
+  /** Converts a duration to the given unit. The duration must be under 292 years. */
   public static long convert(TimeUnit self, Duration duration) {
     return self.convert(duration.toNanos(), TimeUnit.NANOSECONDS);
   }

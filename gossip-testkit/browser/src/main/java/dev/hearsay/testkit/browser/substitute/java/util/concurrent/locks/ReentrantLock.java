@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.browser.substitute.java.util.concurrent.locks;
 
-/** Does nothing, since there is one thread. */
+/** A no-op lock, which is sufficient because the browser runs a single thread. */
 public final class ReentrantLock {
 
-  /** A lock. */
+  /** Creates a lock. */
   public ReentrantLock() {}
 
   /** Does nothing. */

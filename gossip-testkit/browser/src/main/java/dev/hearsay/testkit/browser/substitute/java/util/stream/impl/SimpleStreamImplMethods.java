@@ -5,12 +5,15 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Methods of the compiler's streams. */
+/** Substitute methods for TeaVM's stream implementation. */
 public final class SimpleStreamImplMethods {
 
   private SimpleStreamImplMethods() {}
 
-  /** The compiler's own one keeps duplicates from different parts of a {@code flatMap}. */
+  /**
+   * Removes duplicates. TeaVM's own version keeps duplicates that come from different parts of a
+   * {@code flatMap}.
+   */
   public static <T> Stream<T> distinct(Stream<T> self) {
     Set<T> seen = new HashSet<>();
     return self.filter(seen::add);

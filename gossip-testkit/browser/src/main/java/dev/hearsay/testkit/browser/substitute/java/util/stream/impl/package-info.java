@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the compiler lacks of {@code java.util.stream.impl}. */
+/** Substitutes for the parts of {@code java.util.stream.impl} that TeaVM does not provide. */
 @NullMarked
 package dev.hearsay.testkit.browser.substitute.java.util.stream.impl;
 
