@@ -8,13 +8,14 @@ import dev.hearsay.domain.id.OrgId;
 import java.util.List;
 
 /**
- * The complete configuration of a channel at one sequence number. Immutable.
+ * The complete, immutable configuration of a channel at one sequence number.
  *
  * @param channel the channel
- * @param sequence grows with every configuration; unsigned
+ * @param sequence an unsigned number that increases with every configuration
  * @param applicationOrgs the organizations that share the ledger
  * @param ordererOrgs the organizations that order transactions into blocks
- * @param rules which members may read, and which sign blocks
+ * @param rules the policies that determine which members may read the channel and which sign its
+ *     blocks
  */
 public record ChannelConfig(
     ChannelId channel,
@@ -23,15 +24,15 @@ public record ChannelConfig(
     List<Organization> ordererOrgs,
     ChannelRules rules) {
 
-  /** Keeps unmodifiable copies. */
+  /** Makes unmodifiable copies of the lists. */
   public ChannelConfig {
     applicationOrgs = List.copyOf(applicationOrgs);
     ordererOrgs = List.copyOf(ordererOrgs);
   }
 
   /**
-   * A configuration with default rules: every valid member of an application organization may read,
-   * and any member of an orderer organization signs blocks.
+   * Creates a configuration with the default rules: every valid member of an application
+   * organization may read the channel, and any member of an orderer organization may sign blocks.
    */
   public ChannelConfig(
       ChannelId channel,
@@ -47,17 +48,17 @@ public record ChannelConfig(
   }
 
   /**
-   * An organization in the configuration of a channel.
+   * An organization in a channel's configuration.
    *
-   * @param org its MSP identifier
-   * @param msp its serialized MSP configuration
-   * @param anchors its anchor peers, the first contacts for peers of other organizations
-   * @param tlsCertificates TLS roots and intermediates, PEM
+   * @param org the MSP ID
+   * @param msp the serialized MSP configuration
+   * @param anchors the anchor peers, which peers from other organizations contact first
+   * @param tlsCertificates the TLS root and intermediate certificates, in PEM format
    */
   public record Organization(
       OrgId org, Bytes msp, List<Endpoint> anchors, List<Bytes> tlsCertificates) {
 
-    /** Keeps unmodifiable copies. */
+    /** Makes unmodifiable copies of the lists. */
     public Organization {
       anchors = List.copyOf(anchors);
       tlsCertificates = List.copyOf(tlsCertificates);

@@ -3,8 +3,8 @@ package dev.hearsay.domain.config;
 
 /** The features that a channel's capabilities enable. */
 public enum ChannelLevel {
-  /** Members have ECDSA keys; block signatures name their signers in full. */
+  /** Members have ECDSA keys, and block signatures include the signer's full identity. */
   V1_4_3,
-  /** Members may have Ed25519 keys; block signatures may name consenters by number. */
+  /** Members may have Ed25519 keys, and block signatures may identify consenters by number. */
   V3_0
 }

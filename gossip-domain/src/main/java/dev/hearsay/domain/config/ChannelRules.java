@@ -13,32 +13,33 @@ import dev.hearsay.domain.policy.Signers;
 import java.util.List;
 
 /**
- * The policies that decide who may read a channel and who signs its blocks.
+ * The policies that determine who may read a channel and who signs its blocks.
  *
  * @param policies the policies of the channel's root group
- * @param level the features that its capabilities enable
- * @param consenters the orderers that sign blocks by number; empty if the channel has none
+ * @param level the features that the channel's capabilities enable
+ * @param consenters the orderers that block signatures identify by number; empty if the channel has
+ *     none
  */
 public record ChannelRules(PolicyGroup policies, ChannelLevel level, List<Consenter> consenters) {
 
-  /** The group of the organizations that share the ledger. */
+  /** The name of the group of organizations that share the ledger. */
   public static final String APPLICATION = "Application";
 
-  /** The group of the organizations that order transactions into blocks. */
+  /** The name of the group of organizations that order transactions into blocks. */
   public static final String ORDERER = "Orderer";
 
   private static final String READERS = "Readers";
   private static final String WRITERS = "Writers";
   private static final String BLOCK_VALIDATION = "BlockValidation";
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the list of consenters. */
   public ChannelRules {
     consenters = List.copyOf(consenters);
   }
 
   /**
-   * The default rules: each valid member of an application organization may read, and any member of
-   * an orderer organization signs blocks.
+   * Returns the default rules: every valid member of an application organization may read the
+   * channel, and any member of an orderer organization may sign blocks.
    */
   public static ChannelRules ofMembers(
       List<Organization> applicationOrgs, List<Organization> ordererOrgs) {
@@ -53,7 +54,10 @@ public record ChannelRules(PolicyGroup policies, ChannelLevel level, List<Consen
     return new ChannelRules(root, ChannelLevel.V3_0, List.of());
   }
 
-  /** A group of organizations in which {@code policy} is fulfilled by any member. */
+  /**
+   * Returns a group with one subgroup per organization, in which any member of that organization
+   * satisfies {@code policy}.
+   */
   private static PolicyGroup members(String policy, List<Organization> organizations) {
     PolicyGroup group = PolicyGroup.EMPTY;
     for (Organization organization : organizations) {
@@ -65,12 +69,12 @@ public record ChannelRules(PolicyGroup policies, ChannelLevel level, List<Consen
     return group;
   }
 
-  /** Whether these signers may read the channel. */
+  /** Returns whether the given signers may read the channel. */
   public boolean mayRead(Signers signers) {
     return policies.group(APPLICATION).isFulfilled(READERS, signers);
   }
 
-  /** Whether signatures of these signers make a block valid. */
+  /** Returns whether signatures from the given signers make a block valid. */
   public boolean mayOrder(Signers signers) {
     return policies.group(ORDERER).isFulfilled(BLOCK_VALIDATION, signers);
   }

@@ -6,18 +6,18 @@ import dev.hearsay.domain.policy.PolicyGroup;
 import dev.hearsay.domain.policy.Signers;
 
 /**
- * A collection of private data, as its chaincode defines it.
+ * A private data collection, as defined by its chaincode.
  *
- * @param name its name within the chaincode
- * @param members who may have the data
- * @param blockToLive how many blocks after that of their transaction the data may be read; 0 for
- *     any number; unsigned
+ * @param name the collection's name within the chaincode
+ * @param members the policy that determines who may have the data
+ * @param blockToLive the unsigned number of blocks for which the data remains readable after the
+ *     block that contains its transaction; 0 for no limit
  */
 public record CollectionConfig(String name, Policy.OfSigners members, long blockToLive) {
 
   private static final String MEMBERS = "Members";
 
-  /** Whether the data may be given to this signer. */
+  /** Returns whether the given signer is authorized to receive the data. */
   public boolean admits(Signers signer) {
     return PolicyGroup.EMPTY.withPolicy(MEMBERS, members).isFulfilled(MEMBERS, signer);
   }

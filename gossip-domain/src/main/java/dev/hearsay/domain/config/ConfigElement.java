@@ -4,15 +4,15 @@ package dev.hearsay.domain.config;
 import java.util.List;
 
 /**
- * A group, value or policy in the configuration tree of a channel.
+ * A group, value or policy in a channel's configuration tree.
  *
- * @param name its kind and path, for example {@code value /Channel/Orderer/BatchSize}
+ * @param name the element's kind and path, for example {@code value /Channel/Orderer/BatchSize}
  * @param group the path against which a relative {@code modPolicy} is resolved: the element's own
  *     path if it is a group, and otherwise the path of its group
- * @param version how often it was changed; unsigned
- * @param modPolicy the path of the policy that must be satisfied to change it
- * @param members the names of the elements in a group, sorted; empty for values and policies
- * @param data everything else that the block format stores in it
+ * @param version the number of times the element has been changed, unsigned
+ * @param modPolicy the path of the policy that must be satisfied to change the element
+ * @param members the sorted names of the elements in a group; empty for values and policies
+ * @param data everything else that the block format stores in the element
  */
 public record ConfigElement(
     String name, String group, long version, String modPolicy, List<String> members, Data data) {
@@ -25,22 +25,22 @@ public record ConfigElement(
     members = members.stream().sorted().toList();
   }
 
-  /** The name of the group at a path. */
+  /** Returns the element name of the group at the given path. */
   public static String groupName(String path) {
     return "group " + path;
   }
 
-  /** The name of a value in the group at a path. */
+  /** Returns the element name of a value in the group at the given path. */
   public static String valueName(String group, String name) {
     return "value " + group + "/" + name;
   }
 
-  /** The name of a policy in the group at a path. */
+  /** Returns the element name of a policy in the group at the given path. */
   public static String policyName(String group, String name) {
     return "policy " + group + "/" + name;
   }
 
-  /** Whether this element is a group. */
+  /** Returns whether this element is a group. */
   public boolean isGroup() {
     return name.equals(groupName(group));
   }

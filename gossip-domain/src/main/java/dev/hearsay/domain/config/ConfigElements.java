@@ -10,17 +10,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The elements of a configuration, or of the read set or write set of an update, by name
- * (configuration updates §3). Immutable.
+ * An immutable set of elements, indexed by name, that makes up a configuration or an update's read
+ * set or write set (configuration updates §3).
  */
 public final class ConfigElements {
 
-  /** The path of the outermost group. */
+  /** The path of the root group. */
   public static final String ROOT = "/Channel";
 
   private static final int MAX_NAME_LENGTH = 249;
 
-  /** If this value exists, elements without a modification policy get {@link #ADMINS}. */
+  /** If this value exists, a missing modification policy defaults to {@link #ADMINS}. */
   private static final String ORDERER_CAPABILITIES =
       ConfigElement.valueName(ROOT + "/Orderer", "Capabilities");
 
@@ -28,12 +28,12 @@ public final class ConfigElements {
 
   private final SortedMap<String, ConfigElement> elements = new TreeMap<>();
 
-  /** Creates a set of elements. Of several elements with the same name, the last one is kept. */
+  /** Creates a set of elements. If several elements have the same name, the last one is kept. */
   public ConfigElements(Collection<ConfigElement> all) {
     all.forEach(element -> elements.put(element.name(), element));
   }
 
-  /** Whether a group, value or policy may have this name within its group. */
+  /** Returns whether the name is legal for a group, value or policy within its parent group. */
   public static boolean isLegalName(String name) {
     return !name.isEmpty()
         && name.length() <= MAX_NAME_LENGTH
@@ -43,17 +43,20 @@ public final class ConfigElements {
             .allMatch(c -> c == '.' || c == '-' || (c < 128 && Character.isLetterOrDigit(c)));
   }
 
-  /** All elements, sorted by name. */
+  /** Returns all elements, sorted by name. */
   public List<ConfigElement> all() {
     return List.copyOf(elements.values());
   }
 
-  /** The element with a name; empty if there is none. */
+  /** Returns the element with the given name, or empty if there is none. */
   public Optional<ConfigElement> find(String name) {
     return Optional.ofNullable(elements.get(name));
   }
 
-  /** The name of an element that differs, or that only one side has; empty if there is none. */
+  /**
+   * Returns the name of the first element that differs between the two sets or exists in only one
+   * of them. Returns empty if the sets are equal.
+   */
   public Optional<String> firstDifference(ConfigElements other) {
     TreeSet<String> names = new TreeSet<>(elements.keySet());
     names.addAll(other.elements.keySet());
@@ -61,8 +64,8 @@ public final class ConfigElements {
   }
 
   /**
-   * The configuration after elements were added or replaced. It has only the elements that can be
-   * reached from the root (configuration updates §4).
+   * Returns the configuration that results from adding or replacing the given elements. The result
+   * contains only the elements that are reachable from the root (configuration updates §4).
    *
    * @throws InvalidConfigException if a group lists a member that does not exist
    */
@@ -82,7 +85,7 @@ public final class ConfigElements {
     if (element == null) {
       throw new InvalidConfigException(name + " is listed by its group, but does not exist");
     }
-    // Fabric 1.0 created channels whose elements have no modification policy
+    // Fabric 1.0 created channels whose elements have no modification policy.
     return element.modPolicy().isEmpty() && elements.containsKey(ORDERER_CAPABILITIES)
         ? element.withModPolicy(ADMINS)
         : element;

@@ -4,9 +4,9 @@ package dev.hearsay.domain.config;
 import dev.hearsay.domain.id.PeerIdentity;
 
 /**
- * An orderer of a Byzantine fault tolerant channel. Block signatures name it by number.
+ * An orderer in a Byzantine fault tolerant (BFT) channel. Block signatures identify it by number.
  *
- * @param number as in block signatures, unsigned
- * @param identity the identity whose key signs
+ * @param number the unsigned number that appears in block signatures
+ * @param identity the identity that the orderer signs with
  */
 public record Consenter(int number, PeerIdentity identity) {}

@@ -4,8 +4,8 @@ package dev.hearsay.domain.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A channel configuration is malformed, unsupported, or not allowed. The message is one short line,
- * even if it quotes names from the configuration.
+ * Thrown when a channel configuration is malformed, unsupported or not allowed. The message is
+ * always one short line, even if it quotes names from the configuration.
  */
 public class InvalidConfigException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;

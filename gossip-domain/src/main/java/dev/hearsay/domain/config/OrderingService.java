@@ -6,17 +6,18 @@ import dev.hearsay.domain.id.Endpoint;
 import java.util.List;
 
 /**
- * The orderers of a channel, as its configuration names them. Immutable.
+ * The orderers listed in a channel's configuration. Instances are immutable.
  *
- * @param consensusType how they agree, for example {@code etcdraft} or {@code BFT}
- * @param orderers where blocks can be fetched; empty if the configuration names no address
+ * @param consensusType the consensus protocol, for example {@code etcdraft} or {@code BFT}
+ * @param orderers the orderers that blocks can be fetched from; empty if the configuration lists no
+ *     addresses
  */
 public record OrderingService(String consensusType, List<Orderer> orderers) {
 
-  /** A channel whose configuration names no orderers. */
+  /** The ordering service of a channel whose configuration lists no orderers. */
   public static final OrderingService NONE = new OrderingService("", List.of());
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the list of orderers. */
   public OrderingService {
     orderers = List.copyOf(orderers);
   }
@@ -24,13 +25,13 @@ public record OrderingService(String consensusType, List<Orderer> orderers) {
   /**
    * The address of an orderer.
    *
-   * @param endpoint as in the configuration; not checked
-   * @param tlsRoots the certificates, PEM, that the orderer's own one must lead to: roots and
-   *     intermediates
+   * @param endpoint the endpoint as it appears in the configuration, without validation
+   * @param tlsRoots the root and intermediate certificates, in PEM format, that the orderer's TLS
+   *     certificate must chain to
    */
   public record Orderer(Endpoint endpoint, List<Bytes> tlsRoots) {
 
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the list of certificates. */
     public Orderer {
       tlsRoots = List.copyOf(tlsRoots);
     }

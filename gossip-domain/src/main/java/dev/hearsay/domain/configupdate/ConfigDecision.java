@@ -4,10 +4,13 @@ package dev.hearsay.domain.configupdate;
 import dev.hearsay.domain.config.ChannelConfig;
 import java.util.Optional;
 
-/** The result of validating a new configuration. Each reason is one line. */
+/** The result of validating a new configuration. Every reason is a single line of text. */
 public sealed interface ConfigDecision {
 
-  /** The configuration that takes effect; empty if it is ignored or refused. */
+  /**
+   * Returns the configuration that takes effect, or empty if the new configuration was ignored or
+   * rejected.
+   */
   default Optional<ChannelConfig> adopted() {
     return switch (this) {
       case Accepted accepted -> Optional.of(accepted.config());
@@ -27,7 +30,10 @@ public sealed interface ConfigDecision {
    */
   record Unproven(ChannelConfig config, String reason) implements ConfigDecision {}
 
-  /** The transaction is invalid. The block is committed, and the current configuration stays. */
+  /**
+   * The transaction is invalid. The block is committed, but the current configuration remains in
+   * effect.
+   */
   record Ignored(String reason) implements ConfigDecision {}
 
   /** The update is not allowed, and the block must not be committed. */

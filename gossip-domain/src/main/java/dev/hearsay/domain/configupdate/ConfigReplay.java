@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Replays an update on the configuration that it changes (configuration updates §3). The policies
- * of that configuration decide about each element with a new version.
+ * The replay of an update against the configuration that it changes (configuration updates §3).
+ * Every element with a new version must be authorized by that configuration's policies.
  */
 final class ConfigReplay {
 
@@ -21,14 +21,14 @@ final class ConfigReplay {
   private final PolicyGroup policies;
   private final Signers signers;
 
-  /** Whether policies are fulfilled, by their paths. */
+  /** A cache of whether each policy is satisfied, keyed by policy path. */
   private final Map<String, Boolean> decisions = new HashMap<>();
 
   /**
-   * Replays updates on one configuration.
+   * Creates a replay against the given configuration.
    *
-   * @param policies those of its root group
-   * @param signers who signed the update
+   * @param policies the policies of the configuration's root group
+   * @param signers the signers of the update
    */
   ConfigReplay(ConfigElements current, PolicyGroup policies, Signers signers) {
     this.current = current;
@@ -37,10 +37,10 @@ final class ConfigReplay {
   }
 
   /**
-   * The configuration after an update.
+   * Returns the configuration that results from an update.
    *
-   * @throws InvalidConfigException if the update is not allowed; the message names the element and
-   *     the rule
+   * @throws InvalidConfigException if the update is not allowed; the message identifies the element
+   *     and the violated rule
    */
   ConfigElements apply(SignedUpdate update) {
     update.readSet().all().forEach(this::requireCurrent);
@@ -87,7 +87,9 @@ final class ConfigReplay {
     return List.of(path.split("/", -1)).stream().allMatch(ConfigElements::isLegalName);
   }
 
-  /** The policy that the element had before the update decides. */
+  /**
+   * Checks that the signers satisfy the modification policy that the element had before the update.
+   */
   private void requirePermission(ConfigElement existing) {
     String modPolicy = existing.modPolicy();
     String path = modPolicy.startsWith("/") ? modPolicy : existing.group() + "/" + modPolicy;

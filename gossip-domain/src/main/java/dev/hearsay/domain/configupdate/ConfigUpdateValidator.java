@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether a channel adopts the configuration in a block, as a Fabric peer does
- * (configuration updates §1). The orderers' signatures on the block are not enough: administrators
- * must have signed the update that led to it.
+ * A validator that decides whether a channel adopts the configuration in a block, in the same way
+ * as a Fabric peer (configuration updates §1). The orderers' signatures on the block are not
+ * enough: administrators must have signed the update that produced the configuration.
  *
- * <p>The block must have been verified, and the crypto service must know the current configuration
- * of the channel. Thread-safe.
+ * <p>The block must already have been verified, and the crypto service must have the channel's
+ * current configuration. This class is thread-safe.
  */
 public final class ConfigUpdateValidator {
   private static final String CONSORTIUMS = ConfigElements.ROOT + "/Consortiums";
@@ -34,7 +34,10 @@ public final class ConfigUpdateValidator {
   private final BlockFormat format;
   private final MessageCryptoService crypto;
 
-  /** Creates a validator that reads blocks with {@code format} and verifies with {@code crypto}. */
+  /**
+   * Creates a validator that reads blocks with {@code format} and verifies signatures with {@code
+   * crypto}.
+   */
   public ConfigUpdateValidator(BlockFormat format, MessageCryptoService crypto) {
     this.format = format;
     this.crypto = crypto;
@@ -43,10 +46,10 @@ public final class ConfigUpdateValidator {
   /**
    * Validates the configuration that follows the current one.
    *
-   * @param current the block with the current configuration
+   * @param current the block that contains the current configuration
    * @param next a later block
-   * @return empty if {@code next} contains no configuration
-   * @throws IllegalArgumentException if {@code current} contains none, or an unusable one
+   * @return the decision, or empty if {@code next} contains no configuration
+   * @throws IllegalArgumentException if {@code current} contains no usable configuration
    */
   public Optional<ConfigDecision> validate(Bytes current, Bytes next) {
     return format.configTransaction(next).map(transaction -> validate(current, next, transaction));
@@ -74,13 +77,14 @@ public final class ConfigUpdateValidator {
   }
 
   /**
-   * Validates a later configuration when blocks between it and the current one are missing. If the
-   * missing blocks contain configurations, it only has to be newer and usable.
+   * Validates a later configuration when some of the blocks since the current configuration are
+   * missing. If the missing blocks include other configurations, the later configuration only has
+   * to be newer and usable.
    *
-   * @param current the block with the current configuration
+   * @param current the block that contains the current configuration
    * @param later a later block
-   * @return empty if {@code later} contains no configuration
-   * @throws IllegalArgumentException as {@link #validate}
+   * @return the decision, or empty if {@code later} contains no configuration
+   * @throws IllegalArgumentException under the same conditions as {@link #validate}
    */
   public Optional<ConfigDecision> validateAfterGap(Bytes current, Bytes later) {
     return format
@@ -97,7 +101,8 @@ public final class ConfigUpdateValidator {
     try {
       return transaction.sequence() == before.sequence() + 1;
     } catch (InvalidConfigException malformed) {
-      // it is refused or ignored either way; this gives the same result as without a gap
+      // The transaction is rejected or ignored either way. Returning true gives the same result as
+      // if there were no gap.
       return true;
     }
   }
@@ -123,7 +128,7 @@ public final class ConfigUpdateValidator {
         .orElseThrow(() -> new IllegalArgumentException("the block contains no configuration"));
   }
 
-  // ---- the update
+  // ---- Update replay ----
 
   private static void requireNextSequence(long current, long next) {
     if (next != current + 1) {
@@ -157,9 +162,9 @@ public final class ConfigUpdateValidator {
         });
   }
 
-  // ---- comparison with the current configuration
+  // ---- Comparison with the current configuration ----
 
-  /** Checks what no update may change (configuration updates §5). */
+  /** Checks the parts of the configuration that no update may change (configuration updates §5). */
   private static void requireSameFoundations(ConfigTransaction from, ConfigTransaction to) {
     String consortiums = ConfigElement.groupName(CONSORTIUMS);
     if (from.elements().find(consortiums).isPresent()
@@ -175,7 +180,7 @@ public final class ConfigUpdateValidator {
     }
   }
 
-  /** The paths of the groups that are direct members of a group. */
+  /** Returns the paths of a group's direct subgroups. */
   private static List<String> groupsIn(ConfigElements elements, String parent) {
     return elements.find(ConfigElement.groupName(parent)).stream()
         .flatMap(group -> group.members().stream())

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Decides who may change the configuration of a channel. {@link
- * dev.hearsay.domain.configupdate.ConfigUpdateValidator} replays the signed update in a block on
+ * Authorization of changes to a channel's configuration. {@link
+ * dev.hearsay.domain.configupdate.ConfigUpdateValidator} replays a block's signed update against
  * the current configuration, and checks the modification policy of every element that changes.
  */
 @InternalApi

@@ -11,8 +11,8 @@ import dev.hearsay.domain.port.MessageCodec;
 import java.util.List;
 
 /**
- * Finds the blocks in an outgoing message: a push, a pull response, or a state response. Decoding
- * copies no block, and is needed only for messages that have to wait.
+ * A helper that finds the blocks in an outgoing push, pull response or state transfer response.
+ * Decoding does not copy the blocks, and is only needed for messages that have to wait.
  */
 final class CarriedBlocks {
 
@@ -34,7 +34,7 @@ final class CarriedBlocks {
           range.payloads().stream()
               .map(block -> new BlockId(block.number(), message.channel()))
               .toList();
-      // With an outer nonce, an update holds a part of a block.
+      // An update with a nonzero outer nonce carries a block part rather than whole blocks.
       case Content.DataUpdate pulled when message.nonce() == 0 ->
           pulled.data().stream().flatMap(block -> in(block).stream()).toList();
       default -> List.of();

@@ -10,7 +10,7 @@ import dev.hearsay.domain.port.Comm;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What the classes behind {@link Connections} share. */
+/** The state and dependencies shared by the classes that implement {@link Connections}. */
 record ConnectionContext(
     ConnectionSettings settings,
     ValidatedIdentity self,
@@ -26,7 +26,7 @@ record ConnectionContext(
     return peer.equals(self.pkiId());
   }
 
-  /** The organization of a peer whose identity is known. */
+  /** Returns a peer's organization, or empty if the peer's identity is unknown. */
   Optional<OrgId> orgOf(PkiId peer) {
     return ports.knownIdentity().apply(peer).map(ValidatedIdentity::org);
   }

@@ -7,20 +7,20 @@ import dev.hearsay.domain.handshake.HandshakeResult;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.SignedMessage;
 
-/** Result of a job that the connections run off the node loop. */
+/** The result of a job that the connection layer runs outside the node loop. */
 @InternalApi
 public sealed interface ConnectionJobResult {
 
-  /** This node's own handshake is signed. */
+  /** This node's handshake was signed. */
   record HandshakeSigned(HandshakeKey key, SignedMessage message) implements ConnectionJobResult {}
 
   /**
-   * This node's own handshake could not be signed.
+   * This node's handshake could not be signed.
    *
-   * @param detail one line for a log
+   * @param detail a one-line description for the log
    */
   record HandshakeSigningFailed(HandshakeKey key, String detail) implements ConnectionJobResult {}
 
-  /** The first message on a link was verified. */
+  /** Verification of the first message on a link has finished. */
   record HandshakeVerified(LinkId link, HandshakeResult result) implements ConnectionJobResult {}
 }

@@ -10,43 +10,44 @@ import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.time.Now;
 
 /**
- * What {@link Connections} reports to the node. Called on the node loop. {@code MessageRouter}
- * implements it.
+ * The callbacks through which {@link Connections} reports to the node. They are called on the node
+ * loop. {@code MessageRouter} implements this interface.
  */
 @InternalApi
 public interface ConnectionListener {
 
   /**
-   * An authenticated peer has sent a message. Handshakes, acknowledgements and empty messages are
-   * not reported.
+   * Reports a message from an authenticated peer. Handshakes, acknowledgments and empty messages
+   * are not reported.
    */
   void received(ReceivedMessage message, Now now);
 
-  /** A peer has proved its identity in a handshake. */
+  /** Reports that a peer has proven its identity in a handshake. */
   void proved(ValidatedIdentity identity, Now now);
 
-  /** Several dials in a row got no answer from a peer. */
+  /** Reports that a peer did not answer several consecutive dials. */
   void presumedDead(PkiId peer, Now now);
 
   /**
-   * Another identity of the same organization answered at the endpoint of {@code expected}, which
-   * it has replaced.
+   * Reports that a different identity from the same organization answered at the endpoint of {@code
+   * expected} and has replaced that peer.
    */
   void identitySwitched(PkiId expected, ValidatedIdentity actual, Now now);
 
-  /** Result of {@link Connections#probe}. */
+  /** Reports the result of {@link Connections#probe}. */
   void probed(Endpoint endpoint, boolean answered, Now now);
 
-  /** Result of {@link Connections#identify}. */
+  /** Reports that {@link Connections#identify} succeeded. */
   void identified(Endpoint endpoint, ValidatedIdentity identity, Now now);
 
-  /** {@link Connections#identify} found no peer that proves its identity. */
+  /** Reports that {@link Connections#identify} found no peer that could prove its identity. */
   void identifyFailed(Endpoint endpoint, Rejection reason, String detail, Now now);
 
   /**
-   * Result of {@link Connections#sendAcked}.
+   * Reports the result of {@link Connections#sendAcked}.
    *
-   * @param error empty for success; else the error that the peer sent, or why it sent none
+   * @param error empty on success; otherwise the error that the peer sent, or the reason why no
+   *     acknowledgment arrived
    */
   void acknowledged(long token, PkiId peer, String error, Now now);
 }

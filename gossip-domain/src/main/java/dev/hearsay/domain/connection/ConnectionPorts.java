@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What the connections depend on.
+ * The dependencies of the connection layer.
  *
- * @param comm the transport; its owner starts and closes it
- * @param codec encodes acknowledgements and messages that ask for one
- * @param crypto signs and verifies handshakes
- * @param timers calls {@link Connections#timer} when a timer is due
- * @param offload signs and verifies off the node loop, and passes the results to {@link
- *     Connections#jobDone}
- * @param randomness for nonces and the jitter of back-offs; used by nobody else
- * @param metrics gets an event for each link, dial, message and rejection
- * @param knownIdentity finds the stored identity of a peer
+ * @param comm the transport, which its owner starts and closes
+ * @param codec the codec that encodes acknowledgments and the messages that request them
+ * @param crypto the service that signs and verifies handshakes
+ * @param timers the scheduler that calls {@link Connections#timer} when a timer fires
+ * @param offload the executor that signs and verifies outside the node loop and passes the results
+ *     to {@link Connections#jobDone}
+ * @param randomness a dedicated random stream for nonces and backoff jitter
+ * @param metrics the listener that receives an event for each link, dial, message and rejection
+ * @param knownIdentity a function that looks up a peer's stored identity
  */
 @InternalApi
 public record ConnectionPorts(

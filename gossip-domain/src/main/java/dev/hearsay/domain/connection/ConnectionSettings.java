@@ -7,15 +7,16 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Limits and timeouts of connections. Where Fabric has the same setting, its name is given.
+ * The limits and timeouts for connections. Where Fabric has an equivalent setting, its name is
+ * given in parentheses.
  *
- * @param handshakeTimeout how long the peer may take to send its handshake, {@code connTimeout}
- * @param grace how long two links may exist if both peers dialled each other, and how long the peer
- *     may take to close a link that this node has closed
- * @param links limits of links
- * @param lanes limits of send queues
- * @param dialling limits of dials
- * @param maxPendingAcks how many messages may wait for an acknowledgement
+ * @param handshakeTimeout how long a peer may take to send its handshake ({@code connTimeout})
+ * @param grace how long duplicate links may coexist when two peers dial each other, and how long a
+ *     peer may take to close its side of a link that this node has closed
+ * @param links the limits on links
+ * @param lanes the limits on send queues
+ * @param dialling the limits on dials
+ * @param maxPendingAcks the maximum number of messages waiting for an acknowledgment
  */
 public record ConnectionSettings(
     Duration handshakeTimeout,
@@ -25,19 +26,25 @@ public record ConnectionSettings(
     Dialling dialling,
     int maxPendingAcks) {
 
-  /** Checks the limits. */
+  /** Validates the settings. */
   public ConnectionSettings {
     Require.positive("handshakeTimeout", handshakeTimeout);
     Require.positive("grace", grace);
     Require.positive("maxPendingAcks", maxPendingAcks);
   }
 
-  /** Fabric's values, with a send queue of 200 messages as in its sample configuration. */
+  /**
+   * Returns Fabric's default values, with a send queue of 200 messages as in Fabric's sample
+   * configuration.
+   */
   public static ConnectionSettings defaults() {
     return new Builder().build();
   }
 
-  /** These settings with changed values: {@code with(values -> values.maxPendingAcks = 100)}. */
+  /**
+   * Returns a modified copy of these settings. For example: {@code with(values ->
+   * values.maxPendingAcks = 100)}.
+   */
   public ConnectionSettings with(Consumer<Builder> change) {
     Builder values = new Builder();
     values.handshakeTimeout = handshakeTimeout;
@@ -51,17 +58,20 @@ public record ConnectionSettings(
   }
 
   /**
-   * Limits of links.
+   * The limits on links.
    *
-   * @param total number of links from which on no inbound link is accepted; this node still dials,
-   *     so that unknown peers cannot isolate it
-   * @param pendingHandshakes inbound links whose peer is not authenticated yet
-   * @param inboundPerPeer links that one peer may open; if it opens more, its oldest is closed
-   * @param handshakeBytes size of the largest handshake
-   * @param window messages that a link may deliver before earlier ones are handled
-   * @param largeMessageBytes after a larger message the window of its link is 1
-   * @param readAheadBytes bytes that all links together may deliver before earlier messages are
-   *     handled, beyond one message each; their windows shrink to stay within it
+   * @param total the number of links at which the node stops accepting inbound links. The node can
+   *     still dial, so that unknown peers cannot isolate it
+   * @param pendingHandshakes the maximum number of inbound links whose peer is not authenticated
+   *     yet
+   * @param inboundPerPeer the maximum number of links that one peer may open; if it opens more, its
+   *     oldest link is closed
+   * @param handshakeBytes the maximum size of a handshake
+   * @param window the maximum number of messages that a link may deliver before earlier ones have
+   *     been handled
+   * @param largeMessageBytes the message size above which a link's window is reset to 1
+   * @param readAheadBytes the total bytes that all links may deliver before earlier messages have
+   *     been handled, not counting one message per link. Windows shrink to stay within this limit
    */
   public record Links(
       int total,
@@ -72,7 +82,7 @@ public record ConnectionSettings(
       int largeMessageBytes,
       int readAheadBytes) {
 
-    /** Checks the limits. */
+    /** Validates the limits. */
     public Links {
       Require.positive("pendingHandshakes", pendingHandshakes);
       Require.positive("inboundPerPeer", inboundPerPeer);
@@ -84,16 +94,19 @@ public record ConnectionSettings(
     }
 
     /**
-     * The limit of {@link #pendingHandshakes()}.
+     * Returns the same value as {@link #pendingHandshakes()}.
      *
-     * @deprecated has a new name
+     * @deprecated renamed to {@link #pendingHandshakes()}
      */
     @Deprecated
     public int strangers() {
       return pendingHandshakes;
     }
 
-    /** These limits with changed values: {@code with(values -> values.window = 20)}. */
+    /**
+     * Returns a modified copy of these limits. For example: {@code with(values -> values.window =
+     * 20)}.
+     */
     public Links with(Consumer<Builder> change) {
       Builder values = new Builder();
       values.total = total;
@@ -107,7 +120,7 @@ public record ConnectionSettings(
       return values.build();
     }
 
-    /** The values of new limits, here with their defaults. */
+    /** A mutable builder for link limits, whose fields are declared with the default values. */
     public static final class Builder {
       public int total = 2_000;
       public int pendingHandshakes = 100;
@@ -133,16 +146,16 @@ public record ConnectionSettings(
   }
 
   /**
-   * Limits of the send queues of one peer, one for each lane. An empty queue accepts a message of
-   * any size.
+   * The limits on a peer's send queues. There is one queue per lane. An empty queue accepts a
+   * message of any size.
    *
-   * @param messages how many messages may wait in a lane, {@code sendBuffSize}
-   * @param lightBytes how many bytes may wait in each lane but that of blocks
-   * @param blockBytes how many bytes may wait in the lane of blocks
+   * @param messages the maximum number of messages queued in a lane ({@code sendBuffSize})
+   * @param lightBytes the maximum number of bytes queued in each lane other than the block lane
+   * @param blockBytes the maximum number of bytes queued in the block lane
    */
   public record Lanes(int messages, int lightBytes, int blockBytes) {
 
-    /** Checks the limits. */
+    /** Validates the limits. */
     public Lanes {
       Require.positive("lane messages", messages);
       Require.positive("lightBytes", lightBytes);
@@ -151,15 +164,18 @@ public record ConnectionSettings(
   }
 
   /**
-   * Limits of dials.
+   * The limits on dials.
    *
-   * @param concurrent dials that may run at a time; as many pings may run beside them
-   * @param waiting dials that may wait until others have ended
-   * @param timeout how long a dial may take before it is aborted; longer than the transport's own
-   *     timeouts of dial and ping together
-   * @param attemptsBeforeDead failed dials in a row after which a peer is presumed dead
-   * @param firstBackOff the delay after the first failure; it doubles with each further one
-   * @param longestBackOff the longest delay, {@code reconnectInterval}
+   * @param concurrent the maximum number of concurrent dials; the same number of pings may run
+   *     alongside them
+   * @param waiting the maximum number of dials queued behind the running ones
+   * @param timeout how long a dial may take before it is aborted; should exceed the sum of the
+   *     transport's own dial and ping timeouts
+   * @param attemptsBeforeDead the number of consecutive failed dials after which a peer is presumed
+   *     dead
+   * @param firstBackOff the delay after the first failure, which doubles with each additional
+   *     failure
+   * @param longestBackOff the maximum delay ({@code reconnectInterval})
    */
   public record Dialling(
       int concurrent,
@@ -169,7 +185,7 @@ public record ConnectionSettings(
       Duration firstBackOff,
       Duration longestBackOff) {
 
-    /** Checks the limits and their relations. */
+    /** Validates the limits and checks that they are consistent with each other. */
     public Dialling {
       Require.positive("concurrent dials", concurrent);
       Require.positive("waiting dials", waiting);
@@ -184,16 +200,19 @@ public record ConnectionSettings(
     }
 
     /**
-     * The limit of {@link #timeout()}.
+     * Returns the same value as {@link #timeout()}.
      *
-     * @deprecated has a new name
+     * @deprecated renamed to {@link #timeout()}
      */
     @Deprecated
     public Duration patience() {
       return timeout;
     }
 
-    /** These limits with changed values: {@code with(values -> values.concurrent = 8)}. */
+    /**
+     * Returns a modified copy of these limits. For example: {@code with(values -> values.concurrent
+     * = 8)}.
+     */
     public Dialling with(Consumer<Builder> change) {
       Builder values = new Builder();
       values.concurrent = concurrent;
@@ -206,7 +225,7 @@ public record ConnectionSettings(
       return values.build();
     }
 
-    /** The values of new limits, here with their defaults. */
+    /** A mutable builder for dial limits, whose fields are declared with the default values. */
     public static final class Builder {
       public int concurrent = 16;
       public int waiting = 1_000;
@@ -224,7 +243,10 @@ public record ConnectionSettings(
     }
   }
 
-  /** These settings with the delays between failed dials divided by {@code factor}. */
+  /**
+   * Returns a copy of these settings with the delays between failed dials divided by {@code
+   * factor}.
+   */
   public ConnectionSettings faster(int factor) {
     return withDialling(
         dialling.with(faster -> {
@@ -233,37 +255,42 @@ public record ConnectionSettings(
         }));
   }
 
-  /** These settings with another {@code connTimeout}. */
+  /**
+   * Returns a copy of these settings with the given handshake timeout (Fabric's {@code
+   * connTimeout}).
+   */
   public ConnectionSettings withHandshakeTimeout(Duration timeout) {
     return with(values -> values.handshakeTimeout = timeout);
   }
 
-  /** These settings with another grace. */
+  /** Returns a copy of these settings with the given grace period. */
   public ConnectionSettings withGrace(Duration other) {
     return with(values -> values.grace = other);
   }
 
-  /** These settings with other limits of links. */
+  /** Returns a copy of these settings with the given link limits. */
   public ConnectionSettings withLinks(Links other) {
     return with(values -> values.links = other);
   }
 
-  /** These settings with other limits of lanes. */
+  /** Returns a copy of these settings with the given lane limits. */
   public ConnectionSettings withLanes(Lanes other) {
     return with(values -> values.lanes = other);
   }
 
-  /** These settings with other limits of dials. */
+  /** Returns a copy of these settings with the given dial limits. */
   public ConnectionSettings withDialling(Dialling other) {
     return with(values -> values.dialling = other);
   }
 
-  /** These settings with another number of acknowledgements that may be awaited. */
+  /** Returns a copy of these settings with the given limit on pending acknowledgments. */
   public ConnectionSettings withMaxPendingAcks(int other) {
     return with(values -> values.maxPendingAcks = other);
   }
 
-  /** The values of new settings, here with their defaults. */
+  /**
+   * A mutable builder for connection settings, whose fields are declared with the default values.
+   */
   public static final class Builder {
     public Duration handshakeTimeout = Duration.ofSeconds(2);
     public Duration grace = Duration.ofSeconds(2);

@@ -5,29 +5,31 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.id.PkiId;
 
-/** Timers of the connections. One that no longer applies when it is due has no effect. */
+/**
+ * The timers of the connection layer. A timer that no longer applies when it fires has no effect.
+ */
 @InternalApi
 public sealed interface ConnectionTimer {
 
-  /** A dial must have ended. */
+  /** The deadline for a dial to complete. */
   record DialTimeout(LinkId link) implements ConnectionTimer {}
 
-  /** The peer must have sent its handshake. */
+  /** The deadline for the peer to send its handshake. */
   record HandshakeTimeout(LinkId link) implements ConnectionTimer {}
 
-  /** A link that this node has closed must be gone. */
+  /** The deadline for a link to go down after this node has closed its side. */
   record CloseTimeout(LinkId link) implements ConnectionTimer {}
 
-  /** One of two links that the peers dialled at the same time must be closed. */
+  /** The deadline for closing one of two links that the peers dialed simultaneously. */
   record DuplicateLinkTimeout(PkiId peer) implements ConnectionTimer {}
 
   /**
-   * The back-off before the next dial of a peer is over.
+   * The end of the backoff before a peer is dialed again.
    *
-   * @param backOff the number of the back-off, counted for each peer
+   * @param backOff the sequence number of the backoff, counted per peer
    */
   record RedialDue(PkiId peer, long backOff) implements ConnectionTimer {}
 
-  /** A message must have been acknowledged. */
+  /** The deadline for a message to be acknowledged. */
   record AckTimeout(long nonce, PkiId peer) implements ConnectionTimer {}
 }

@@ -25,21 +25,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The connections of a node to its peers. Callers address peers; which link a message is sent on,
- * and whether the peer must be dialled first, is decided here.
+ * A node's connections to its peers. Callers address peers, and this class decides which link to
+ * send a message on and whether the peer must be dialed first.
  *
- * <p>Belongs to the node loop, which makes all calls. No call blocks: the {@link
- * dev.hearsay.domain.port.Comm} does the input and output, the {@link
- * dev.hearsay.domain.port.Offload} signs and verifies handshakes. The {@link ConnectionListener} is
- * called from within these methods and may call back. The same calls have the same effects in the
- * same order.
+ * <p>Confined to the node loop. No method blocks: {@link dev.hearsay.domain.port.Comm} performs the
+ * I/O, and {@link dev.hearsay.domain.port.Offload} signs and verifies handshakes. The {@link
+ * ConnectionListener} is invoked from within these methods and may call back into this class.
+ * Behavior is deterministic: the same calls produce the same effects in the same order.
  *
- * <p>Peers of other organizations get no internal endpoints, whatever a caller sends.
+ * <p>Internal endpoints are never sent to peers in other organizations, regardless of what a caller
+ * passes in.
  *
- * <p>Limited are the links in all and of each peer, pending handshakes, running and waiting dials,
- * queued messages, messages received ahead of their handling, and pending acknowledgements.
- * Delivery is not guaranteed: a message that is dropped is counted, and {@link #sendAcked} reports
- * whether the peer got it.
+ * <p>There are limits on total links, links per peer, pending handshakes, running and queued dials,
+ * queued messages, messages received but not yet handled, and pending acknowledgments. Delivery is
+ * not guaranteed. Dropped messages are counted, and {@link #sendAcked} reports whether the peer
+ * received a message.
  */
 @InternalApi
 public final class Connections {
@@ -56,9 +56,9 @@ public final class Connections {
   private boolean stopped;
 
   /**
-   * Creates connections without any link. The transport may start before or after.
+   * Creates an instance with no links. The transport may be started before or after this call.
    *
-   * @param self the identity of this node
+   * @param self this node's identity
    */
   public Connections(
       ConnectionSettings settings,
@@ -77,44 +77,48 @@ public final class Connections {
     handshakes = new Handshakes(context, opening, closing);
   }
 
-  // ---- calls by other components ----
+  // ---- Calls from other components ----
 
   /**
-   * Sends an unsigned message to a peer on the link that was established last. If there is none,
-   * the peer is dialled and the message waits. It is dropped if the peer cannot be dialled, or
-   * could not be reached lately.
+   * Sends an unsigned message to a peer on the most recently established link. If there is no link,
+   * the peer is dialed and the message is queued. The message is dropped if the peer cannot be
+   * dialed or was recently unreachable.
    *
-   * @throws IllegalArgumentException if the target has no PKI-ID; {@link #identify} finds it
+   * @throws IllegalArgumentException if the target has no PKI-ID; use {@link #identify} to find it
    */
   public void send(PeerAddress target, GossipMessage message, Now now) {
     sender.send(target, message, now);
   }
 
-  /** As above, for a message that is encoded already. */
+  /** Sends an already encoded message to a peer, in the same way as an unsigned message. */
   public void send(PeerAddress target, Envelope envelope, Lane lane, Now now) {
     sender.send(target, envelope, lane, now);
   }
 
   /**
-   * Responds with an unsigned message on the link that the request came on, or else on another link
-   * of that peer. Never dials: without a link the response is dropped.
+   * Sends an unsigned response on the link that the request arrived on, or on another link to the
+   * same peer if necessary. This method never dials, so the response is dropped if there is no
+   * link.
    */
   public void respond(ConnectionInfo to, GossipMessage message, Now now) {
     sender.respond(to, message);
   }
 
-  /** As above, for a message that is encoded already. */
+  /**
+   * Sends an already encoded response, preferably on the link that the request arrived on. This
+   * method never dials.
+   */
   public void respond(ConnectionInfo to, Envelope envelope, Lane lane, Now now) {
     sender.respond(to, envelope, lane);
   }
 
   /**
-   * Sends a message that the peer has to acknowledge. {@link ConnectionListener#acknowledged} gets
-   * the outcome exactly once, maybe before this method returns.
+   * Sends a message that the peer must acknowledge. The outcome is reported to {@link
+   * ConnectionListener#acknowledged} exactly once, possibly before this method returns.
    *
-   * @param token identifies the message in that call
-   * @param message sent unsigned, with a random nonce instead of its own
-   * @param timeout for the acknowledgement, and for the dial before it
+   * @param token an identifier for the message, which is passed back with the outcome
+   * @param message the message, which is sent unsigned and with its nonce replaced by a random one
+   * @param timeout how long to wait for the acknowledgment, including any time spent dialing
    * @throws IllegalArgumentException if the target has no PKI-ID
    */
   public void sendAcked(
@@ -125,15 +129,15 @@ public final class Connections {
   /**
    * Acknowledges a message.
    *
-   * @param error why it failed; empty for success
+   * @param error the reason why processing the message failed; empty on success
    */
   public void acknowledge(ReceivedMessage message, String error, Now now) {
     sender.acknowledge(message, error);
   }
 
   /**
-   * Closes all links to a peer, handles no more messages from it, and drops what waits for it. The
-   * peer may connect again, and may be sent to again.
+   * Closes all links to a peer, stops handling its messages, and drops the messages queued for it.
+   * The peer may reconnect, and callers may send to it again.
    */
   public void disconnect(PkiId id, String reason, Now now) {
     context.links().findPeer(id).ifPresent(peer -> disconnect(peer, reason, now));
@@ -145,8 +149,8 @@ public final class Connections {
   }
 
   /**
-   * Checks whether a peer serves at an endpoint. {@link ConnectionListener#probed} gets the result,
-   * once for all calls while the check runs.
+   * Checks whether a peer is listening at an endpoint. The result is reported to {@link
+   * ConnectionListener#probed}. Calls made while the check is in progress share a single result.
    */
   public void probe(Endpoint endpoint, Now now) {
     if (!stopped) {
@@ -155,9 +159,9 @@ public final class Connections {
   }
 
   /**
-   * Finds out which peer serves at an endpoint. {@link ConnectionListener#identified} or {@link
-   * ConnectionListener#identifyFailed} gets the result, maybe before this method returns, and once
-   * for all calls while the attempt runs.
+   * Determines which peer is listening at an endpoint. The result is reported to {@link
+   * ConnectionListener#identified} or {@link ConnectionListener#identifyFailed}, possibly before
+   * this method returns. Calls made while the attempt is in progress share a single result.
    */
   public void identify(Endpoint endpoint, Now now) {
     if (!stopped) {
@@ -166,16 +170,16 @@ public final class Connections {
   }
 
   /**
-   * Has handshakes verified again that are being verified at this moment. To be called when an
-   * identity or a certificate authority is no longer trusted.
+   * Forces every handshake that is currently being verified to be verified again. Call this when an
+   * identity or a CA is no longer trusted.
    */
   public void invalidatePendingHandshakes() {
     handshakes.invalidatePending();
   }
 
   /**
-   * Closes all links, and neither accepts nor dials any more. Queued messages are dropped, pending
-   * acknowledgements fail, and probes get no result. Has no effect the second time.
+   * Closes all links and stops accepting and dialing new ones. Queued messages are dropped, pending
+   * acknowledgments fail, and running probes report no result. Subsequent calls have no effect.
    */
   public void stop(Now now) {
     if (stopped) {
@@ -190,19 +194,19 @@ public final class Connections {
     context.links().all().forEach(link -> closing.abortPending(link, reason));
   }
 
-  // ---- state ----
+  // ---- State ----
 
-  /** Whether there is an open link to a peer. */
+  /** Returns whether there is an open link to a peer. */
   public boolean isConnected(PkiId peer) {
     return context.links().findPeer(peer).filter(Peer::isConnected).isPresent();
   }
 
-  /** Whether there is an open link to a peer, or it is being dialled. */
+  /** Returns whether a peer has an open link or is being dialed. */
   public boolean isWithinReach(PkiId peer) {
     return context.links().findPeer(peer).filter(Peer::isWithinReach).isPresent();
   }
 
-  /** See {@link Messenger#isSending}. */
+  /** Returns whether a block is already on its way to a peer. See {@link Messenger#isSending}. */
   public boolean isSending(PkiId peer, BlockId block) {
     return context
         .links()
@@ -211,7 +215,7 @@ public final class Connections {
         .isPresent();
   }
 
-  /** Whether the queue of blocks for a peer is less than half full. */
+  /** Returns whether a peer's block queue is less than half full. */
   public boolean hasRoomForBlocks(PkiId peer) {
     return context
         .links()
@@ -220,27 +224,29 @@ public final class Connections {
         .orElse(true);
   }
 
-  /** The number of open links. */
+  /** Returns the number of open links. */
   public int links() {
     return context.links().openLinks();
   }
 
-  /** The bytes that are queued in a lane, for all peers together. Takes constant time. */
+  /** Returns the number of bytes queued in a lane across all peers. Runs in constant time. */
   public long backlog(Lane lane) {
     return context.links().queued().bytes(lane);
   }
 
-  /** The bytes of blocks that are queued, and of messages that fill up a link. */
+  /**
+   * Returns the total bytes of queued blocks and of messages that are currently saturating a link.
+   */
   public long unsentBytes() {
     return backlog(Lane.BLOCKS) + context.links().all().stream().mapToLong(Link::unsentBytes).sum();
   }
 
-  /** The number of messages that are queued in a lane, for all peers together. */
+  /** Returns the number of messages queued in a lane across all peers. */
   public int backlogCount(Lane lane) {
     return context.links().queued().messages(lane);
   }
 
-  /** The number of messages that are queued for each peer; peers without any are left out. */
+  /** Returns the number of messages queued for each peer, omitting peers that have none. */
   public Map<PkiId, Integer> queuedMessages() {
     Map<PkiId, Integer> queued = new LinkedHashMap<>();
     for (Peer peer : context.links().peers()) {
@@ -251,7 +257,7 @@ public final class Connections {
     return queued;
   }
 
-  /** How much of each limit is used. */
+  /** Returns the current usage of each limit. */
   public List<ResourceUsage> fills() {
     LinkTable links = context.links();
     ConnectionSettings settings = context.settings();
@@ -263,9 +269,9 @@ public final class Connections {
         acks.fill());
   }
 
-  // ---- inputs of the node loop: transport, offload and timers ----
+  // ---- Inputs from the node loop: transport, offload and timers ----
 
-  /** See {@link dev.hearsay.domain.port.CommListener#linkUp}. */
+  /** Handles a newly established link. See {@link dev.hearsay.domain.port.CommListener#linkUp}. */
   public void linkUp(LinkId id, LinkInfo info, Now now) {
     if (id.isInbound() && !stopped) {
       accept(id, info, now);
@@ -290,9 +296,9 @@ public final class Connections {
   }
 
   /**
-   * A message has arrived. It is rejected if this node has closed the link.
+   * Handles an incoming message. The message is rejected if this node has closed the link.
    *
-   * @param bytes its size on the wire
+   * @param bytes the size of the message on the wire
    */
   public void received(LinkId id, Decoded<SignedMessage> message, int bytes, Now now) {
     context
@@ -323,7 +329,7 @@ public final class Connections {
     context.countRejection(Rejection.LINK_ENDED, source, "");
   }
 
-  /** The transport accepts more messages on a link. */
+  /** Resumes sending on a link that has become writable again. */
   public void writable(LinkId id, Now now) {
     context
         .links()
@@ -336,17 +342,20 @@ public final class Connections {
         });
   }
 
-  /** See {@link dev.hearsay.domain.port.CommListener#linkDown}. */
+  /**
+   * Handles a closed link or a failed dial. See {@link
+   * dev.hearsay.domain.port.CommListener#linkDown}.
+   */
   public void linkDown(LinkId id, LinkEnd cause, String detail, Now now) {
     context.links().find(id).ifPresent(link -> closing.linkDown(link, cause, detail, now));
   }
 
-  /** See {@link dev.hearsay.domain.port.CommListener#pinged}. */
+  /** Handles the result of a ping. See {@link dev.hearsay.domain.port.CommListener#pinged}. */
   public void pinged(long token, boolean answered, String detail, Now now) {
     probes.pinged(token, answered, now);
   }
 
-  /** A job that was submitted to the offload is done. */
+  /** Handles the result of an offloaded job. */
   public void jobDone(ConnectionJobResult result, Now now) {
     switch (result) {
       case ConnectionJobResult.HandshakeSigned(var key, var message) ->
@@ -358,7 +367,7 @@ public final class Connections {
     }
   }
 
-  /** A timer is due. */
+  /** Handles a timer that has fired. */
   public void timer(ConnectionTimer timer, Now now) {
     LinkTable links = context.links();
     switch (timer) {

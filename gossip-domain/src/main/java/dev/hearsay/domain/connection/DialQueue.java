@@ -5,9 +5,10 @@ import java.util.LinkedHashSet;
 import java.util.function.Consumer;
 
 /**
- * Limits concurrent dials. The others wait and start in the order in which they were submitted.
+ * A queue that limits the number of concurrent dials. Excess dials wait, and start in submission
+ * order.
  *
- * @param <D> identifies a dial; equal dials never run at the same time
+ * @param <D> the type that identifies a dial; equal dials never run concurrently
  */
 final class DialQueue<D> {
 
@@ -18,9 +19,10 @@ final class DialQueue<D> {
   private boolean stopped;
 
   /**
-   * An empty queue.
+   * Creates an empty queue.
    *
-   * @param start starts a dial; {@link #ended} must follow
+   * @param start the callback that starts a dial; {@link #ended} must be called when the dial
+   *     finishes
    */
   DialQueue(ConnectionSettings.Dialling limits, Consumer<D> start) {
     this.limits = limits;
@@ -28,9 +30,10 @@ final class DialQueue<D> {
   }
 
   /**
-   * Starts a dial, now or later. Has no effect if an equal dial runs or waits.
+   * Starts a dial, or queues it to start later. Has no effect if an equal dial is already running
+   * or queued.
    *
-   * @return false if too many dials wait, or after {@link #stop}
+   * @return false if the queue is full or {@link #stop} has been called
    */
   boolean submit(D dial) {
     if (stopped) {
@@ -55,19 +58,19 @@ final class DialQueue<D> {
     }
   }
 
-  /** Removes a dial that ended or is no longer wanted. */
+  /** Removes a dial that has finished or is no longer needed. */
   void ended(D dial) {
     running.remove(dial);
     waiting.remove(dial);
     startNext();
   }
 
-  /** Removes a dial if it has not started. */
+  /** Removes a dial if it has not started yet, and returns whether it was removed. */
   boolean withdraw(D dial) {
     return waiting.remove(dial);
   }
 
-  /** Starts no more dials. */
+  /** Prevents any more dials from starting. */
   void stop() {
     stopped = true;
   }

@@ -16,13 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Dials peers: one dial at a time for each, with exponential back-off after failures.
+ * The component that dials peers. It runs one dial at a time per peer, with exponential backoff
+ * after failures.
  *
- * <p>Queued messages are kept during the first failures. After {@code attemptsBeforeDead} failures
- * in a row they are dropped, and so are new ones until the back-off is over; then the next message
- * starts a dial. The peer is presumed dead at that point, unless it answered one of the dials and
- * closed the link: a peer that has too many links is alive. An open link to the peer, whichever
- * side dialled, resets the failures.
+ * <p>Queued messages survive the first few failures. After {@code attemptsBeforeDead} consecutive
+ * failures, they are dropped and the peer is presumed dead. New messages are also dropped until the
+ * backoff ends, after which the next message triggers a dial. A peer that answered one of the dials
+ * and then closed the link is not presumed dead, because a peer that merely has too many links is
+ * still alive. Any open link to the peer resets the failure count, regardless of which side dialed.
  */
 final class Dialer {
 
@@ -44,9 +45,10 @@ final class Dialer {
   }
 
   /**
-   * Dials a peer unless there is a link, now or when its back-off is over.
+   * Dials a peer, either now or when its backoff ends, unless there is already a link.
    *
-   * @return why it is not dialled; empty if there is a link, or will be an attempt to get one
+   * @return the reason why the peer will not be dialed, or empty if a link exists or will be
+   *     attempted
    */
   Optional<String> ensureDialled(Peer peer, Now now) {
     if (peer.isConnected() || !(peer.dialState() instanceof DialState.Idle)) {
@@ -86,9 +88,12 @@ final class Dialer {
     return peer.failures() >= attemptsBeforeDead;
   }
 
-  // ---- running dials ----
+  // ---- Running dials ----
 
-  /** Dials an endpoint, now or when other dials have ended; false if too many wait. */
+  /**
+   * Dials an endpoint, either now or once other dials have finished. Returns false if too many
+   * dials are queued.
+   */
   boolean submit(Purpose.Dial dial) {
     return queue.submit(dial);
   }
@@ -101,7 +106,7 @@ final class Dialer {
     context.comm().dial(link.id(), dial.endpoint());
   }
 
-  /** A dial has ended with an authenticated peer. */
+  /** Handles a dial that reached an authenticated peer. */
   void succeeded(Purpose.Dial dial) {
     if (dial instanceof Purpose.Connect connect) {
       findDialling(connect).ifPresent(peer -> peer.setDialState(new DialState.Idle()));
@@ -110,9 +115,9 @@ final class Dialer {
   }
 
   /**
-   * A dial, or the handshake after it, has failed.
+   * Handles the failure of a dial or of the subsequent handshake.
    *
-   * @param answered whether a link was established, and the peer closed it
+   * @param answered whether a link was established and the peer then closed it
    */
   void failed(Purpose.Dial dial, boolean answered, String detail, Now now) {
     context.emit(new DialFailed(dial.endpoint(), detail));
@@ -127,7 +132,7 @@ final class Dialer {
     queue.ended(dial);
   }
 
-  /** The peer that waits for a dial; empty if it no longer does. */
+  /** Returns the peer that is waiting for this dial, or empty if the peer is no longer waiting. */
   private Optional<Peer> findDialling(Purpose.Connect dial) {
     return context
         .links()
@@ -135,7 +140,7 @@ final class Dialer {
         .filter(peer -> peer.dialState().equals(new DialState.Dialling(dial)));
   }
 
-  // ---- failures and back-off ----
+  // ---- Failures and backoff ----
 
   private void countFailure(Peer peer, boolean answered, String detail, Now now) {
     peer.setDialState(new DialState.Idle());
@@ -165,7 +170,7 @@ final class Dialer {
     context.schedule(delay, new RedialDue(peer.id(), state.number()));
   }
 
-  /** A back-off is over. */
+  /** Redials a peer whose backoff has ended. */
   void redialDue(RedialDue due, Now now) {
     context
         .links()
@@ -177,9 +182,12 @@ final class Dialer {
         });
   }
 
-  // ---- links ----
+  // ---- Links ----
 
-  /** A link to a peer is open: no dial is needed. One that runs already is not aborted. */
+  /**
+   * Cancels any backoff or queued dial, because a link to the peer has opened. A dial that is
+   * already running is not aborted.
+   */
   void onLinkOpened(Peer peer) {
     peer.dialSucceeded();
     peer.setRedialWhenClosed(false);
@@ -195,11 +203,11 @@ final class Dialer {
   }
 
   /**
-   * The last open link to a peer is gone. The peer is dialled again if messages wait for it, or if
-   * the link was lost. Links that are lost again and again soon after they opened are replaced on
-   * demand only: the peer may be closing them on purpose.
+   * Handles the closing of the last open link to a peer. The peer is redialed if messages are
+   * queued for it or if the link was lost. A link that is repeatedly lost soon after opening is
+   * replaced only on demand, because the peer may be closing it on purpose.
    *
-   * @param lost whether neither side closed the link
+   * @param lost whether the link broke without either side closing it
    * @param age how long the link was open
    */
   void onDisconnected(Peer peer, boolean lost, Duration age, Now now) {
@@ -213,7 +221,7 @@ final class Dialer {
     }
   }
 
-  /** A link that this node dialled is gone: a dial that waited for that can start. */
+  /** Starts any dial that was waiting for this node's previous outbound link to close. */
   void onOwnLinkClosed(Peer peer, Now now) {
     if (peer.redialWhenClosed() || !peer.sendQueues().isEmpty()) {
       peer.setRedialWhenClosed(false);
@@ -221,7 +229,10 @@ final class Dialer {
     }
   }
 
-  /** Stops dialling a peer, and drops what waits for it. Its failures are remembered. */
+  /**
+   * Stops dialing a peer and drops the messages queued for it. The peer's failure count is
+   * preserved.
+   */
   void abandon(Peer peer, String reason, Now now) {
     DialState state = peer.dialState();
     peer.setDialState(new DialState.Idle());
@@ -239,14 +250,14 @@ final class Dialer {
     acks.completeAll(peer.id(), reason, now);
   }
 
-  /** Starts no more dials. */
+  /** Prevents any more dials from starting. */
   void stop() {
     queue.stop();
   }
 
   /**
-   * Exponential back-off. A random part keeps the peers of a node that went away from dialling it
-   * all at once.
+   * Exponential backoff with jitter. The jitter prevents the peers of a node that went down from
+   * all redialing it simultaneously.
    */
   static final class BackOff {
 
@@ -263,8 +274,9 @@ final class Dialer {
     }
 
     /**
-     * The delay after {@code failures} failures in a row, at least one: it doubles with each, up to
-     * the longest back-off, and up to half of it is taken off at random.
+     * Returns the delay after the given number of consecutive failures, which is at least 1. The
+     * delay doubles with each failure, up to the maximum backoff, and is then reduced at random by
+     * up to half.
      */
     Duration afterFailures(int failures) {
       long full = firstMillis;
@@ -277,7 +289,8 @@ final class Dialer {
     }
 
     /**
-     * 1 to 20 ms after a link was lost: the other side has to notice the loss first (comm §2.4).
+     * Returns a delay of 1 to 20 ms to apply after a link is lost, so that the remote side has time
+     * to notice the loss (comm §2.4).
      */
     Duration afterLoss() {
       return Duration.ofMillis(1 + randomness.nextInt(MAX_AFTER_LOSS_MILLIS));

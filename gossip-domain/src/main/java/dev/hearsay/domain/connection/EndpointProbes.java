@@ -10,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Finds out whether a peer serves at an endpoint, or which one.
+ * The probes that determine whether a peer is listening at an endpoint, and which peer it is.
  *
  * <p>A ping needs no handshake. To identify the peer, this node dials it, exchanges handshakes and
- * closes the link. A request for an endpoint that is being probed already shares the result.
+ * closes the link. A request for an endpoint that is already being probed shares that probe's
+ * result.
  *
- * <p>Pings have a queue of their own, so that many dead members do not delay dials to live ones.
+ * <p>Pings have their own queue, so that a large number of dead members cannot delay dials to live
+ * ones.
  */
 final class EndpointProbes {
 
@@ -31,7 +33,7 @@ final class EndpointProbes {
     this.pings = new DialQueue<>(context.settings().dialling(), this::startPing);
   }
 
-  /** Pings an endpoint. One that cannot be pinged counts as not answering. */
+  /** Pings an endpoint. An endpoint that cannot be pinged is reported as not answering. */
   void ping(Endpoint endpoint, Now now) {
     if (!endpoint.isDialable() || !pings.submit(endpoint)) {
       context.listener().probed(endpoint, false, now);
@@ -43,7 +45,7 @@ final class EndpointProbes {
     context.comm().ping(count, endpoint);
   }
 
-  /** The transport has the result of a ping. Unknown tokens are ignored. */
+  /** Handles a ping result from the transport. Unknown tokens are ignored. */
   void pinged(long token, boolean answered, Now now) {
     Endpoint endpoint = running.remove(token);
     if (endpoint != null) {
@@ -52,7 +54,7 @@ final class EndpointProbes {
     }
   }
 
-  /** Dials an endpoint to learn the identity of the peer that serves there. */
+  /** Dials an endpoint to learn the identity of the peer listening there. */
   void identify(Endpoint endpoint, Now now) {
     if (!endpoint.isDialable()) {
       context.listener().identifyFailed(endpoint, Rejection.MALFORMED_ENDPOINT, "", now);
@@ -63,20 +65,20 @@ final class EndpointProbes {
     }
   }
 
-  /** The peer is authenticated. */
+  /** Reports the identity of the peer that a probe has authenticated. */
   void identified(Purpose.Identify dial, ValidatedIdentity identity, Now now) {
     dialer.succeeded(dial);
     context.listener().proved(identity, now);
     context.listener().identified(dial.endpoint(), identity, now);
   }
 
-  /** The dial, or the handshake after it, has failed. */
+  /** Reports that a probe's dial or the subsequent handshake has failed. */
   void identifyFailed(Purpose.Identify dial, Rejection reason, String detail, Now now) {
     dialer.failed(dial, false, reason.explained(detail), now);
     context.listener().identifyFailed(dial.endpoint(), reason, detail, now);
   }
 
-  /** Starts no more pings. */
+  /** Prevents any more pings from starting. */
   void stop() {
     pings.stop();
   }

@@ -16,11 +16,11 @@ import dev.hearsay.domain.port.MessageCodec;
 import java.util.List;
 
 /**
- * Keeps internal endpoints within this node's organization: removes the secrets, which contain
- * them, from everything that is sent to a peer of another one, whoever sends it.
+ * A filter that keeps internal endpoints within the local organization. It strips the secrets that
+ * contain them from everything sent to a peer in another organization, regardless of who sends it.
  *
- * <p>Alive messages have secrets. They are sent alone, and within membership requests and
- * responses.
+ * <p>Secrets are attached to heartbeats, which are sent both on their own and inside membership
+ * requests and responses.
  */
 final class EnvelopeFilter {
 
@@ -53,8 +53,8 @@ final class EnvelopeFilter {
   }
 
   /**
-   * Filters a message that is encoded already. Only embedders encode membership messages
-   * themselves, so these are decoded here.
+   * Filters an already encoded message. Unsigned membership messages are decoded here so that they
+   * can be filtered; only applications pass them in already encoded.
    */
   QueuedMessage apply(Envelope encoded, Lane lane, PkiId receiver) {
     if (lane == Lane.MEMBERSHIP
@@ -67,8 +67,9 @@ final class EnvelopeFilter {
   }
 
   /**
-   * Whether a peer is of another organization. That follows from its identity, so it is known
-   * before there is a link. A peer whose identity is not known counts as one.
+   * Returns whether a peer belongs to another organization. This follows from the peer's identity,
+   * so it can be determined before there is a link. A peer with an unknown identity is treated as
+   * foreign.
    */
   private boolean isForeign(PkiId peer) {
     return context.orgOf(peer).filter(context.self().org()::equals).isEmpty();

@@ -31,13 +31,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Exchanges handshakes on new links: sends this node's own, reads one message from the peer and
- * verifies it. An accepted link goes on to {@link LinkOpener}, a rejected one to {@link
- * LinkCloser}.
+ * The handshake exchange on new links. It sends this node's handshake, reads one message from the
+ * peer and verifies it. An accepted link is passed to {@link LinkOpener}, and a rejected link to
+ * {@link LinkCloser}.
  *
- * <p>Signing and verifying run off the node loop. The own handshake is signed once for each {@link
- * HandshakeKey} and then reused. Until the peer is known, a link costs one message of limited size
- * and one timer.
+ * <p>Signing and verification run outside the node loop. This node's handshake is signed once per
+ * {@link HandshakeKey} and then reused. Until the peer is authenticated, a link costs only one
+ * size-limited message and one timer.
  */
 final class Handshakes {
 
@@ -81,7 +81,7 @@ final class Handshakes {
     return new HandshakeKey(hash, link.purpose() instanceof Link.Purpose.Identify);
   }
 
-  // ---- sending the own handshake ----
+  // ---- Sending this node's handshake ----
 
   private void sendOwn(Link link, HandshakeKey key) {
     Envelope own = signed.get(key);
@@ -94,7 +94,7 @@ final class Handshakes {
     }
   }
 
-  /** Runs off the node loop. */
+  /** Signs a handshake. Runs outside the node loop. */
   private ConnectionJobResult sign(HandshakeKey key, GossipMessage draft) {
     try {
       return new HandshakeSigned(key, signer.sign(draft, Optional.empty()));
@@ -103,7 +103,7 @@ final class Handshakes {
     }
   }
 
-  /** Sends the signed handshake on all links that wait for it. */
+  /** Sends the signed handshake on every link that is waiting for it. */
   void signed(HandshakeKey key, SignedMessage own, Now now) {
     beingSigned.remove(key);
     signed.put(key, own.envelope());
@@ -117,7 +117,7 @@ final class Handshakes {
     }
   }
 
-  /** Closes all links that wait for the handshake. The next link has it signed again. */
+  /** Closes every link that is waiting for the handshake. Signing is retried for the next link. */
   void signingFailed(HandshakeKey key, String detail, Now now) {
     beingSigned.remove(key);
     context.emit(new GossipEvent.SigningFailed(detail));
@@ -133,9 +133,9 @@ final class Handshakes {
         && link.handshakeInfo().filter(info -> keyOf(link, info).equals(key)).isPresent();
   }
 
-  // ---- verifying the peer's handshake ----
+  // ---- Verifying the peer's handshake ----
 
-  /** Has the first message of the peer verified. */
+  /** Submits the peer's first message for verification. */
   void received(Link link, LinkInfo info, Decoded<SignedMessage> message, int bytes, Now now) {
     link.receiveWindow().received();
     int limit = context.settings().links().handshakeBytes();
@@ -170,8 +170,9 @@ final class Handshakes {
   }
 
   /**
-   * Takes the result of a verification. If trust has changed since it began, the message is
-   * verified again, without a stored identity, which may be the one that is no longer trusted.
+   * Handles a verification result. If trust has changed since the verification began, the message
+   * is verified again. The stored identity is not used the second time, because it may be the one
+   * that is no longer trusted.
    */
   void verified(Link link, HandshakeResult result, Now now) {
     if (link.state() instanceof Link.State.VerifyingHandshake(var info, var first, long version)) {
@@ -183,7 +184,7 @@ final class Handshakes {
     }
   }
 
-  /** Makes the results of all running verifications invalid. */
+  /** Invalidates the results of all verifications in progress. */
   void invalidatePending() {
     trustVersion++;
   }
@@ -192,11 +193,12 @@ final class Handshakes {
     decided(link, info, new HandshakeResult.Rejected(reason, detail), now);
   }
 
-  // ---- opening or closing the link ----
+  // ---- Opening or closing the link ----
 
   /**
-   * Opens or closes the link once the own handshake is sent: a rejected peer gets it, too, so that
-   * it learns who rejects it. A rejected link waits for that no longer than the handshake timeout.
+   * Opens or closes the link once this node's handshake has been sent. A rejected peer also
+   * receives the handshake, so that it learns who rejected it. A rejected link waits for the
+   * handshake to be sent for at most the handshake timeout.
    */
   private void decided(Link link, LinkInfo info, HandshakeResult result, Now now) {
     if (link.isHandshakeSent() || link.isDown()) {
@@ -217,7 +219,10 @@ final class Handshakes {
     }
   }
 
-  /** The peer has sent nothing in time, or this node's own handshake is not signed in time. */
+  /**
+   * Handles the handshake timeout: either the peer sent nothing in time, or this node's handshake
+   * was not signed in time.
+   */
   void timeout(Link link, Now now) {
     if (link.state() instanceof Link.State.AwaitingHandshake) {
       closing.reject(link, Rejection.HANDSHAKE_TIMEOUT, "", now);

@@ -13,56 +13,60 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One stream between this node and a peer.
+ * A single stream between this node and a peer.
  *
- * <p>Owned by the {@link LinkTable}. Holds state and decides nothing.
+ * <p>Owned by the {@link LinkTable}. This class only holds state and makes no decisions.
  */
 final class Link {
 
-  /** Why a link exists. */
+  /** The reason why a link exists. */
   sealed interface Purpose {
 
-    /** The peer opened it. */
+    /** The peer opened the link. */
     record Inbound() implements Purpose {}
 
-    /** This node opens it. Two dials with equal purposes never run at the same time. */
+    /** This node is opening the link. Two dials with equal purposes never run concurrently. */
     sealed interface Dial extends Purpose {
-      /** Where to. */
+      /** Returns the endpoint to dial. */
       Endpoint endpoint();
     }
 
-    /** To exchange messages with a peer. */
+    /** A dial to exchange messages with a peer. */
     record Connect(PkiId peer, Endpoint endpoint) implements Dial {}
 
-    /** To learn the identity of the peer at an endpoint; closed after the handshake. */
+    /**
+     * A dial to learn the identity of the peer at an endpoint. The link is closed after the
+     * handshake.
+     */
     record Identify(Endpoint endpoint) implements Dial {}
   }
 
-  /** The states of a link, in order. */
+  /** The states of a link, in lifecycle order. */
   sealed interface State {
 
-    /** The transport is establishing it. */
+    /** The transport is establishing the link. */
     record Dialling() implements State {}
 
-    /** Established; the peer has sent nothing yet. */
+    /** The link is established, but the peer has not sent anything yet. */
     record AwaitingHandshake(LinkInfo info) implements State {}
 
     /**
      * The peer's handshake is being verified.
      *
      * @param first the handshake
-     * @param trustVersion see {@link Handshakes#invalidatePending}
+     * @param trustVersion the trust version when verification began; see {@link
+     *     Handshakes#invalidatePending}
      */
     record VerifyingHandshake(LinkInfo info, SignedMessage first, long trustVersion)
         implements State {}
 
-    /** The peer is accepted or rejected, but this node's own handshake is not sent yet. */
+    /** The peer has been accepted or rejected, but this node's handshake has not been sent yet. */
     record HandshakeDecided(LinkInfo info, HandshakeResult result) implements State {}
 
     /**
-     * In use.
+     * The link is in use.
      *
-     * @param sinceNanos on the elapsed clock
+     * @param sinceNanos when the link opened, on the monotonic clock
      */
     record Open(ConnectionInfo connection, long sinceNanos) implements State {
       PkiId peerId() {
@@ -71,13 +75,14 @@ final class Link {
     }
 
     /**
-     * Was in use; this node has finished sending and waits for the peer to do so.
+     * This node has finished sending on a previously open link, and is waiting for the peer to do
+     * the same.
      *
      * @param reading whether messages that still arrive are handled
      */
     record Closing(ConnectionInfo connection, boolean reading) implements State {}
 
-    /** Not in use, and never to be used again. */
+    /** The link is not in use and will never be used again. */
     record Discarded() implements State {}
   }
 
@@ -121,12 +126,15 @@ final class Link {
     return state instanceof State.Open;
   }
 
-  /** Whether messages that arrive are handled. */
+  /** Returns whether incoming messages are handled. */
   boolean isReading() {
     return isOpen() || (state instanceof State.Closing closing && closing.reading());
   }
 
-  /** What the transport knows of the link; empty before and after the handshake. */
+  /**
+   * Returns the transport's information about the link during the handshake, and empty at any other
+   * time.
+   */
   Optional<LinkInfo> handshakeInfo() {
     return switch (state) {
       case State.AwaitingHandshake awaiting -> Optional.of(awaiting.info());
@@ -136,14 +144,17 @@ final class Link {
     };
   }
 
-  /** Names the peer in rejections before its identity is known: dialled endpoint or remote host. */
+  /**
+   * Returns the dialed endpoint or the remote host, which identifies the peer in rejections until
+   * its identity is known.
+   */
   String address() {
     return purpose instanceof Purpose.Dial dial
         ? dial.endpoint().text()
         : handshakeInfo().map(LinkInfo::remoteHost).orElseGet(id::toString);
   }
 
-  /** Whether this node's own handshake is sent. */
+  /** Returns whether this node's handshake has been sent. */
   boolean isHandshakeSent() {
     return handshakeSent;
   }
@@ -152,7 +163,7 @@ final class Link {
     handshakeSent = true;
   }
 
-  /** Whether the transport has closed the link while its handshake is still being verified. */
+  /** Returns whether the transport closed the link while the handshake was still being verified. */
   boolean isDown() {
     return down;
   }
@@ -161,7 +172,7 @@ final class Link {
     down = true;
   }
 
-  /** Whether the transport accepts the next message now. */
+  /** Returns whether the transport can accept another message now. */
   boolean isWritable() {
     return writable;
   }
@@ -173,7 +184,8 @@ final class Link {
   }
 
   /**
-   * The transport has taken a message and accepts no other until most of it is sent.
+   * Records that the transport has accepted a message and will not accept another until most of it
+   * has been sent.
    *
    * @param blocks the blocks in the message
    */
@@ -183,12 +195,14 @@ final class Link {
     unsentBlocks = blocks;
   }
 
-  /** Whether a block is in the message for which the link is not writable. */
+  /** Returns whether a block is part of the message that made the link unwritable. */
   boolean isSending(BlockId block) {
     return unsentBlocks.contains(block);
   }
 
-  /** The size of the message for which the link is not writable; 0 if it is. */
+  /**
+   * Returns the size of the message that made the link unwritable, or 0 if the link is writable.
+   */
   int unsentBytes() {
     return unsentBytes;
   }

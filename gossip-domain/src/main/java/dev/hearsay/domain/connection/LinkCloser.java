@@ -15,10 +15,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Closes links, and handles links that the peer or the transport has closed.
+ * The component that closes links and cleans up after links that the peer or the transport has
+ * closed.
  *
- * <p>A link is either aborted at once or closed in an orderly way: this node finishes sending and
- * waits until the peer has done so, too, for no longer than the grace period.
+ * <p>A link is either aborted immediately or closed gracefully. In a graceful close, this node
+ * finishes sending and then waits up to the grace period for the peer to do the same.
  */
 final class LinkCloser {
 
@@ -35,9 +36,12 @@ final class LinkCloser {
     this.sender = sender;
   }
 
-  // ---- links that were never open ----
+  // ---- Links that never opened ----
 
-  /** Aborts a link because of what the peer sent. The peer gets the reason without the detail. */
+  /**
+   * Aborts a link because of something the peer sent. The peer is told the reason but not the
+   * detail.
+   */
   void reject(Link link, Rejection reason, String detail, Now now) {
     context.countRejection(reason, link.address(), detail);
     if (!link.isDown()) {
@@ -52,7 +56,7 @@ final class LinkCloser {
     handshakeFailed(link, false, Rejection.UNREACHABLE, reason, now);
   }
 
-  /** Aborts a link if it is not open yet, and reports that to nobody. */
+  /** Silently aborts a link if it is not open yet. */
   void abortPending(Link link, String reason) {
     if (link.handshakeInfo().isPresent() || link.state() instanceof Link.State.Dialling) {
       context.comm().abort(link.id(), reason);
@@ -60,7 +64,7 @@ final class LinkCloser {
     }
   }
 
-  /** Closes, in an orderly way, a link that is not needed after its handshake. */
+  /** Gracefully closes a link that is not needed after its handshake. */
   void discard(Link link) {
     link.setState(new Link.State.Discarded());
     finish(link);
@@ -76,9 +80,9 @@ final class LinkCloser {
     }
   }
 
-  // ---- open links ----
+  // ---- Open links ----
 
-  /** Aborts an open link because of what the peer sent. */
+  /** Aborts an open link because of something the peer sent. */
   void rejectOpenLink(Link link, Rejection reason, String detail, Now now) {
     if (link.state() instanceof Link.State.Open open) {
       context.countRejection(reason, open.peerId().toString(), detail);
@@ -88,9 +92,9 @@ final class LinkCloser {
   }
 
   /**
-   * Closes an open link in an orderly way.
+   * Gracefully closes an open link.
    *
-   * @param reading whether messages that still arrive are handled
+   * @param reading whether to keep handling messages that still arrive
    */
   void close(Link link, boolean reading) {
     if (link.state() instanceof Link.State.Open open) {
@@ -100,7 +104,7 @@ final class LinkCloser {
     }
   }
 
-  /** Closes all links to a peer in an orderly way, and handles no more messages from it. */
+  /** Gracefully closes all links to a peer and stops handling its messages. */
   void closeAll(Peer peer) {
     peer.openLinks().forEach(link -> close(link, false));
     peer.ownLink()
@@ -116,7 +120,7 @@ final class LinkCloser {
     context.comm().finish(link.id());
   }
 
-  /** Aborts a link that this node has closed, if the peer has not done so in time. */
+  /** Aborts a link that this node has closed if the peer has not closed its side in time. */
   void closeTimeout(Link link, Now now) {
     if (link.state() instanceof Link.State.Closing
         || link.state() instanceof Link.State.Discarded) {
@@ -125,9 +129,9 @@ final class LinkCloser {
     }
   }
 
-  // ---- links that are gone ----
+  // ---- Links that are down ----
 
-  /** A link is gone, or could not be established. */
+  /** Handles a link that has gone down or could not be established. */
   void linkDown(Link link, LinkEnd cause, String detail, Now now) {
     boolean identify = link.purpose() instanceof Purpose.Identify;
     switch (link.state()) {
@@ -143,7 +147,8 @@ final class LinkCloser {
         link.down();
         reject(link, rejected.reason(), rejected.detail(), now);
       }
-      // The peer may close the link as soon as it has sent its handshake: that identifies it.
+      // The peer may close the link right after sending its handshake, which is enough to identify
+      // it.
       case Link.State.VerifyingHandshake ignored when identify -> link.down();
       case Link.State.HandshakeDecided ignored when identify -> link.down();
       case Link.State.Dialling ignored -> failed(link, false, cause, detail, now);
@@ -177,7 +182,7 @@ final class LinkCloser {
     return detail.isEmpty() ? text : text + ": " + detail;
   }
 
-  /** Removes a link that was open, and has the peer dialled again if that is needed. */
+  /** Removes a link that was open, and redials the peer if necessary. */
   private void closed(Link link, ConnectionInfo connection, boolean lost, String cause, Now now) {
     PkiId id = connection.peer().pkiId();
     Peer peer = context.links().obtainPeer(id, now);

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Opens a link after its handshake, if the authenticated peer is one that this node wants to be
- * connected to, and resolves duplicate links.
+ * The component that opens a link after its handshake, provided that this node wants to be
+ * connected to the authenticated peer. It also resolves duplicate links.
  *
- * <p>Two peers that dial each other at the same time get two links. A Fabric peer then closes one
- * of them by itself. If both are still open after the grace period, the side with the greater
- * PKI-ID closes the one that it dialled. Links that the peer dialled are never closed for this
- * reason: a Fabric peer would lose messages and presume this node dead (comm §11).
+ * <p>Two peers that dial each other simultaneously end up with two links. A Fabric peer then closes
+ * one of them automatically. If both are still open after the grace period, the side with the
+ * higher PKI-ID closes the link that it dialed. This node never closes an inbound link as a
+ * duplicate, because a Fabric peer would then lose messages and presume this node dead (comm §11).
  */
 final class LinkOpener {
 
@@ -47,7 +47,10 @@ final class LinkOpener {
     this.closing = closing;
   }
 
-  /** The peer is authenticated, and this node's own handshake is sent. */
+  /**
+   * Handles a link whose peer has been authenticated and on which this node's handshake has been
+   * sent.
+   */
   void accepted(Link link, LinkInfo info, Accepted accepted, Now now) {
     ValidatedIdentity peer = accepted.peer();
     boolean self = context.isSelf(peer.pkiId());
@@ -62,7 +65,7 @@ final class LinkOpener {
     }
   }
 
-  /** The peer only wants to know who this node is. */
+  /** Closes a link from a peer that only wanted to learn this node's identity. */
   private void identifiedBy(Link link, ValidatedIdentity peer, Now now) {
     closing.discard(link);
     if (!context.isSelf(peer.pkiId())) {
@@ -80,8 +83,8 @@ final class LinkOpener {
   }
 
   /**
-   * The peer at a dialled endpoint may have a new identity. It is accepted instead of the expected
-   * one if it is of the same organization.
+   * Completes an outbound connection. The peer at the dialed endpoint may have a new identity,
+   * which is accepted in place of the expected one if it belongs to the same organization.
    */
   private void connected(
       Link link, Purpose.Connect dial, LinkInfo info, Accepted accepted, Now now) {
@@ -104,7 +107,7 @@ final class LinkOpener {
     }
   }
 
-  /** Opens a link that this node dialled, unless it has already dialled that peer. */
+  /** Opens a link that this node dialed, unless there is already an outbound link to that peer. */
   private void openOwn(Link link, LinkInfo info, Accepted accepted, Now now) {
     PkiId id = accepted.peer().pkiId();
     if (context.links().findPeer(id).flatMap(Peer::ownLink).isPresent()) {
@@ -130,11 +133,11 @@ final class LinkOpener {
     receiver.requestMore(link);
   }
 
-  // ---- duplicate links ----
+  // ---- Duplicate links ----
 
   /**
-   * Closes the oldest inbound link of a peer that has too many: it is the most likely to be dead,
-   * since the peer has opened others after it.
+   * Closes the oldest inbound link of a peer that has too many. That link is the most likely to be
+   * dead, because the peer has opened others since.
    */
   private void limitLinks(Peer peer, Now now) {
     List<Link> inbound = peer.openInboundLinks();
@@ -147,7 +150,10 @@ final class LinkOpener {
     }
   }
 
-  /** The grace period of duplicate links is over. Links that opened later get their own. */
+  /**
+   * Resolves duplicate links when their grace period ends. Links that opened later have their own
+   * grace period.
+   */
   void closeDuplicate(PkiId id, Now now) {
     if (context.self().pkiId().compareTo(id) > 0) {
       context.links().findPeer(id).ifPresent(peer -> closeDuplicate(peer, now));

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The links of this node by ID, and its peers by PKI-ID.
+ * This node's links, indexed by link ID, and its peers, indexed by PKI-ID.
  *
- * <p>A peer is kept for as long as it has a link, a dial or queued messages, and after failed dials
- * until its longest back-off is over. So the number of peers is limited by the number of links, of
- * dials, and of members that could not be reached lately.
+ * <p>A peer is kept as long as it has a link, a dial or queued messages. After failed dials, it is
+ * also kept until the maximum backoff has elapsed. The number of peers is therefore bounded by the
+ * number of links, dials and recently unreachable members.
  */
 final class LinkTable {
 
@@ -39,9 +39,9 @@ final class LinkTable {
     this.receiveBudget = new ReceiveWindow.Budget(settings.links().readAheadBytes());
   }
 
-  // ---- links ----
+  // ---- Links ----
 
-  /** Whether one more inbound link is within the limits. */
+  /** Returns whether the limits allow another inbound link. */
   boolean acceptsInbound() {
     return pendingHandshakes.size() < settings.links().pendingHandshakes()
         && links.size() < settings.links().total();
@@ -57,25 +57,25 @@ final class LinkTable {
     return link;
   }
 
-  /** The link with an ID; empty if it is gone. */
+  /** Returns the link with the given ID, or empty if it has been removed. */
   Optional<Link> find(LinkId id) {
     return Optional.ofNullable(links.get(id));
   }
 
-  /** Changes the state of a link to open. */
+  /** Marks a link as open. */
   void open(Link link, Link.State.Open state) {
     link.setState(state);
     pendingHandshakes.remove(link.id());
     openLinks++;
   }
 
-  /** Changes the state of an open link. */
+  /** Marks an open link as closing. */
   void close(Link link, Link.State.Closing state) {
     link.setState(state);
     openLinks--;
   }
 
-  /** Removes a link that is gone, whatever its state. */
+  /** Removes a link that is down, regardless of its state. */
   void remove(Link link) {
     if (link.isOpen()) {
       openLinks--;
@@ -86,34 +86,33 @@ final class LinkTable {
     pendingHandshakes.remove(link.id());
   }
 
-  /** All links, the oldest first. */
+  /** Returns all links, oldest first. */
   List<Link> all() {
     return List.copyOf(links.values());
   }
 
-  /** The number of links in any state. */
+  /** Returns the number of links in any state. */
   int size() {
     return links.size();
   }
 
-  /** The number of open links. */
+  /** Returns the number of open links. */
   int openLinks() {
     return openLinks;
   }
 
-  /** The number of inbound links whose peer is not known yet. */
+  /** Returns the number of inbound links whose peer has not been authenticated yet. */
   int pendingHandshakes() {
     return pendingHandshakes.size();
   }
 
-  // ---- peers ----
+  // ---- Peers ----
 
-  /** The peer with a PKI-ID, if it is known here. */
   Optional<Peer> findPeer(PkiId id) {
     return Optional.ofNullable(peers.get(id));
   }
 
-  /** The peer with a PKI-ID; a new one if it is not known here. */
+  /** Returns the peer with the given PKI-ID, adding it to the table if necessary. */
   Peer obtainPeer(PkiId id, Now now) {
     Peer known = peers.get(id);
     if (known != null) {
@@ -125,7 +124,7 @@ final class LinkTable {
     return peer;
   }
 
-  /** Removes a peer if it is idle and its last dials and links did not fail. */
+  /** Removes a peer if it is idle and its most recent dials and links did not fail. */
   void removeIfIdle(Peer peer) {
     if (peer.isIdle() && peer.failures() == 0 && peer.flaps() == 0) {
       peers.remove(peer.id());
@@ -143,12 +142,12 @@ final class LinkTable {
     sweepAt = Math.max(MIN_SWEEP, 2 * peers.size());
   }
 
-  /** All peers, in the order in which they were added. */
+  /** Returns all peers in insertion order. */
   List<Peer> peers() {
     return List.copyOf(peers.values());
   }
 
-  /** The number of messages in the longest send queue of any peer. */
+  /** Returns the number of messages in the longest send queue of any peer. */
   int longestQueue() {
     int longest = 0;
     for (Peer peer : peers.values()) {
@@ -157,7 +156,7 @@ final class LinkTable {
     return longest;
   }
 
-  /** What waits in the send queues of all peers. */
+  /** Returns the totals across the send queues of all peers. */
   SendQueues.Totals queued() {
     return queued;
   }

@@ -13,9 +13,9 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
 
 /**
- * Receives messages from authenticated peers: matches acknowledgements, and passes everything else
- * to the {@link ConnectionListener}. Requests the next messages from the transport as the {@link
- * ReceiveWindow} of the link allows.
+ * The component that receives messages from authenticated peers. It matches acknowledgments to
+ * pending messages and passes everything else to the {@link ConnectionListener}. It requests more
+ * messages from the transport as the link's {@link ReceiveWindow} allows.
  */
 final class MessageReceiver {
 
@@ -68,7 +68,10 @@ final class MessageReceiver {
     }
   }
 
-  /** Requests more messages on a link, unless it is closed or enough are requested. */
+  /**
+   * Requests more messages on a link, unless the link is closed or enough have already been
+   * requested.
+   */
   void requestMore(Link link) {
     if (link.isReading()) {
       int missing = link.receiveWindow().refill();

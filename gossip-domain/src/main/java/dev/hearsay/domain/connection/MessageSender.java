@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends messages to peers: on the newest open link, and through the {@link SendQueues} of the peer
- * while that link is busy or still being dialled. All go through the {@link EnvelopeFilter} first.
+ * The component that sends messages to peers. A message is written to the newest open link, or
+ * waits in the peer's {@link SendQueues} while that link is busy or still being dialed. Every
+ * message passes through the {@link EnvelopeFilter} first.
  *
  * <p>A block that is still being sent to a peer is not queued for that peer again.
  */
@@ -46,15 +47,16 @@ final class MessageSender {
   }
 
   /**
-   * Sends an unsigned message to a peer, and dials it if there is no link.
+   * Sends an unsigned message to a peer, dialing the peer if there is no link. Dropped messages are
+   * counted.
    *
-   * @return why the message is dropped, which is counted; empty if it is sent or queued
+   * @return the reason why the message was dropped, or empty if it was sent or queued
    */
   Optional<Rejection> send(PeerAddress target, GossipMessage message, Now now) {
     return send(target, filter.encode(message, target.peer()), now);
   }
 
-  /** As above, for a message that is encoded already. */
+  /** Sends an already encoded message to a peer, in the same way as an unsigned message. */
   Optional<Rejection> send(PeerAddress target, Envelope encoded, Lane lane, Now now) {
     return send(target, filter.apply(encoded, lane, target.peer()), now);
   }
@@ -81,14 +83,14 @@ final class MessageSender {
   }
 
   /**
-   * Responds with an unsigned message: on the link that the request came on, or through the send
-   * queues if that link is busy or gone. Never dials.
+   * Sends an unsigned response on the link that the request arrived on, or through the send queues
+   * if that link is busy or closed. Never dials.
    */
   void respond(ConnectionInfo to, GossipMessage message) {
     respond(to, filter.encode(message, to.peer().pkiId()));
   }
 
-  /** As above, for a message that is encoded already. */
+  /** Sends an already encoded response, in the same way as an unsigned response. */
   void respond(ConnectionInfo to, Envelope encoded, Lane lane) {
     respond(to, filter.apply(encoded, lane, to.peer().pkiId()));
   }
@@ -128,13 +130,13 @@ final class MessageSender {
         : message.blocks();
   }
 
-  /** Whether a block is queued for a peer, or a link to the peer is busy with the block. */
+  /** Returns whether a block is queued for a peer or is being written to one of its links. */
   static boolean isSending(Peer peer, BlockId block) {
     return peer.sendQueues().holds(block)
         || peer.openLinks().stream().anyMatch(link -> link.isSending(block));
   }
 
-  /** Writes queued messages to the newest link of a peer, until the transport accepts no more. */
+  /** Writes queued messages to a peer's newest link until the transport stops accepting them. */
   void flush(Peer peer) {
     peer.newestLink()
         .ifPresent(link -> {
@@ -155,9 +157,9 @@ final class MessageSender {
     context.emit(new MessageSent(peer, message.lane(), message.envelope().weight()));
   }
 
-  // ---- acknowledgements ----
+  // ---- Acknowledgments ----
 
-  /** Sends a message under a new nonce, and waits for its acknowledgement. */
+  /** Sends a message with a fresh nonce and tracks it until it is acknowledged. */
   void sendAcked(PeerAddress target, long token, GossipMessage message, Duration timeout, Now now) {
     PkiId peer = target.peer();
     if (acks.isFull()) {
@@ -186,7 +188,7 @@ final class MessageSender {
   /**
    * Acknowledges a message.
    *
-   * @param error why it failed; empty for success
+   * @param error the reason why processing the message failed; empty on success
    */
   void acknowledge(ReceivedMessage message, String error) {
     long nonce = message.signed().message().nonce();

@@ -11,51 +11,55 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.time.Now;
 
 /**
- * Sends messages to other nodes. All calls return at once, and none promises delivery.
+ * The interface for sending messages to other nodes. Every method returns immediately, and none
+ * guarantees delivery.
  *
- * <p>Discovery, pull and channels see this interface only; {@code GossipMessenger} implements it.
+ * <p>Discovery, pull and channels depend only on this interface, which {@code GossipMessenger}
+ * implements.
  */
 @InternalApi
 public interface Messenger {
 
   /**
-   * Pushes a message to a few peers, which the routing rules select.
+   * Pushes a message to a few peers selected by the routing rules.
    *
-   * @param from who brought the message, and does not get it back; {@link PkiId#NONE} for an own
-   *     one
+   * @param from the peer that the message came from, which is excluded from the recipients; {@link
+   *     PkiId#NONE} if the message originated on this node
    */
   void gossip(SignedMessage message, PkiId from, Now now);
 
-  /** Sends an unsigned message to one peer, dialling it if necessary. */
+  /** Sends an unsigned message to one peer, dialing it if necessary. */
   void send(PeerAddress target, GossipMessage message, Now now);
 
-  /** Sends a message that is encoded already to one peer, dialing it if necessary. */
+  /** Sends an already encoded message to one peer, dialing it if necessary. */
   void send(PeerAddress target, SignedMessage encoded, Now now);
 
-  /** Sends an unsigned response on the link on which the request came. */
+  /** Sends an unsigned response on the link that the request arrived on. */
   void respond(ConnectionInfo to, GossipMessage message, Now now);
 
-  /** Sends a response that is encoded already on the link on which the request came. */
+  /** Sends an already encoded response on the link that the request arrived on. */
   void respond(ConnectionInfo to, SignedMessage encoded, Now now);
 
-  /** Whether the queue of blocks for a peer is less than half full. */
+  /** Returns whether a peer's block queue is less than half full. */
   boolean hasRoomForBlocks(PkiId peer);
 
   /**
-   * Whether a block is on its way from this node to a peer, so that another copy would only add to
-   * congestion: it is queued for the peer or being written to it, or it waits on a congested uplink
-   * for a member that will forward it.
+   * Returns whether a block is already on its way from this node to a peer, in which case another
+   * copy would only add to congestion. This is true if the block is queued for the peer, is being
+   * written to the peer, or is waiting on a congested uplink to be sent to a member that will
+   * forward it.
    */
   boolean isSending(PkiId peer, BlockId block);
 
   /**
-   * Asks whether anybody serves at an endpoint. The answer is {@link ConnectionListener#probed}.
+   * Checks whether any peer is listening at an endpoint. The result is reported to {@link
+   * ConnectionListener#probed}.
    */
   void probe(Endpoint endpoint, Now now);
 
   /**
-   * Asks who serves at an endpoint. The answer is {@link ConnectionListener#identified} or {@link
-   * ConnectionListener#identifyFailed}.
+   * Determines which peer is listening at an endpoint. The result is reported to {@link
+   * ConnectionListener#identified} or {@link ConnectionListener#identifyFailed}.
    */
   void identify(Endpoint endpoint, Now now);
 

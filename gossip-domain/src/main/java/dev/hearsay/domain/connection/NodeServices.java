@@ -9,14 +9,14 @@ import dev.hearsay.domain.port.Scheduler;
 import java.util.function.Function;
 
 /**
- * What a node gives to each component that talks to other nodes.
+ * The services that a node provides to each component that communicates with other nodes.
  *
- * @param messenger sends messages to other nodes
- * @param codec encodes and decodes messages
- * @param timers brings the timers of the component back to it
- * @param randomness a stream of its own
- * @param metrics gets the events
- * @param <T> the timers of the component
+ * @param messenger the messenger for sending to other nodes
+ * @param codec the codec for encoding and decoding messages
+ * @param timers the scheduler that delivers the component's timers back to it
+ * @param randomness the component's own random stream
+ * @param metrics the listener that receives events
+ * @param <T> the type of the component's timers
  */
 @InternalApi
 public record NodeServices<T>(
@@ -27,20 +27,20 @@ public record NodeServices<T>(
     GossipMetrics metrics) {
 
   /**
-   * The services for a part of the component that has timers of its own.
+   * Returns the services for a subcomponent that has its own timer type.
    *
-   * @param wrap the timer of the component that brings one of the part back
+   * @param wrap a function that wraps a subcomponent timer in a component timer
    */
   public <P> NodeServices<P> withTimers(Function<? super P, ? extends T> wrap) {
     return new NodeServices<>(messenger, codec, timers.mapping(wrap), randomness, metrics);
   }
 
-  /** The same services with an independent stream of random numbers. */
+  /** Returns the same services with an independent random stream. */
   public NodeServices<T> fork(String label) {
     return new NodeServices<>(messenger, codec, timers, randomness.fork(label), metrics);
   }
 
-  /** Counts what the component rejects. */
+  /** Returns a reporter for the component's rejections. */
   public Rejections rejections() {
     return new Rejections(metrics);
   }

@@ -10,26 +10,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer: its open links, the messages that wait for it, and the state of its dials.
+ * The connection state of a peer: its open links, its queued messages and its dial state.
  *
- * <p>Owned by the {@link LinkTable}. {@link LinkOpener} and {@link LinkCloser} change its links,
- * the {@link Dialer} changes the rest.
+ * <p>Owned by the {@link LinkTable}. {@link LinkOpener} and {@link LinkCloser} update the links,
+ * and the {@link Dialer} updates everything else.
  */
 final class Peer {
 
-  /** What the {@link Dialer} is doing to reach the peer. */
+  /** The state of the {@link Dialer}'s attempt to reach the peer. */
   sealed interface DialState {
 
-    /** Nothing. */
+    /** No attempt is in progress. */
     record Idle() implements DialState {}
 
-    /** A dial runs or waits in the queue. */
+    /** A dial is running or queued. */
     record Dialling(Link.Purpose.Connect dial) implements DialState {}
 
     /**
-     * The next dial waits for a timer.
+     * The next dial is waiting for a timer.
      *
-     * @param number counts the back-offs of this peer, to recognize the timer of an earlier one
+     * @param number the sequence number of this backoff, used to recognize stale timers from the
+     *     peer's earlier backoffs
      */
     record BackingOff(long number) implements DialState {}
   }
@@ -58,12 +59,15 @@ final class Peer {
     return id;
   }
 
-  /** Messages that wait for a link, or for the newest link to be writable. */
+  /**
+   * Returns the messages that are waiting for a link to open, or for the newest link to become
+   * writable.
+   */
   SendQueues sendQueues() {
     return sendQueues;
   }
 
-  /** Whether the peer can be removed without losing more than the history of its dials. */
+  /** Returns whether the peer can be removed without losing anything but its dial history. */
   boolean isIdle() {
     return open.isEmpty()
         && own == null
@@ -71,26 +75,26 @@ final class Peer {
         && sendQueues.isEmpty();
   }
 
-  // ---- links ----
+  // ---- Links ----
 
-  /** The open links, the newest last. */
+  /** Returns the open links, oldest first. */
   List<Link> openLinks() {
     return List.copyOf(open);
   }
 
-  /** The open links that the peer dialled, the newest last. */
+  /** Returns the open links that the peer dialed, oldest first. */
   List<Link> openInboundLinks() {
     return open.stream().filter(link -> link.id().isInbound()).toList();
   }
 
-  /** The open link that was established last; messages are sent on it. */
+  /** Returns the most recently established open link, which is the one used for sending. */
   Optional<Link> newestLink() {
     return open.isEmpty() ? Optional.empty() : Optional.of(open.getLast());
   }
 
   /**
-   * The link that this node dialled, open or closing. There is at most one: the next dial waits
-   * until it is gone.
+   * Returns the link that this node dialed, whether it is open or closing. There is at most one,
+   * because the next dial waits until that link is down.
    */
   Optional<Link> ownLink() {
     return Optional.ofNullable(own);
@@ -100,7 +104,7 @@ final class Peer {
     return !open.isEmpty();
   }
 
-  /** Whether a message can be sent without starting a dial. */
+  /** Returns whether a message can be sent without starting a dial. */
   boolean isWithinReach() {
     return isConnected() || dialState instanceof DialState.Dialling;
   }
@@ -113,12 +117,12 @@ final class Peer {
     }
   }
 
-  /** Stops using a link. It is closing, but not gone yet. */
+  /** Stops using a link that is closing but is not down yet. */
   void stopUsing(Link link) {
     open.remove(link);
   }
 
-  /** Removes a link that is gone. */
+  /** Removes a link that is down. */
   void remove(Link link) {
     open.remove(link);
     if (own == link) {
@@ -126,14 +130,14 @@ final class Peer {
     }
   }
 
-  // ---- dials ----
+  // ---- Dials ----
 
-  /** Where to dial the peer; {@link Endpoint#NONE} if that is unknown. */
+  /** Returns the endpoint to dial, or {@link Endpoint#NONE} if it is unknown. */
   Endpoint endpoint() {
     return endpoint;
   }
 
-  /** Sets the endpoint, unless {@code known} is none. */
+  /** Sets the endpoint, unless {@code known} is {@link Endpoint#NONE}. */
   void setEndpoint(Endpoint known) {
     if (!known.isNone()) {
       endpoint = known;
@@ -148,14 +152,14 @@ final class Peer {
     dialState = next;
   }
 
-  /** Changes the dial state to a new back-off, and returns it. */
+  /** Starts a new backoff and returns the new dial state. */
   DialState.BackingOff startBackOff() {
     DialState.BackingOff next = new DialState.BackingOff(++backOffs);
     dialState = next;
     return next;
   }
 
-  /** Whether to dial the peer as soon as the closing link is gone. */
+  /** Returns whether to dial the peer as soon as the closing link is down. */
   boolean redialWhenClosed() {
     return redialWhenClosed;
   }
@@ -164,7 +168,7 @@ final class Peer {
     redialWhenClosed = redial;
   }
 
-  /** The earliest time of the next dial, on the elapsed clock. */
+  /** Returns the earliest time for the next dial, on the monotonic clock. */
   long notBeforeNanos() {
     return notBeforeNanos;
   }
@@ -177,20 +181,20 @@ final class Peer {
     return now.elapsedNanos() - notBeforeNanos >= 0;
   }
 
-  /** Failed dials in a row. */
+  /** Returns the number of consecutive failed dials. */
   int failures() {
     return failures;
   }
 
-  /** Failed dials in a row that no peer answered. */
+  /** Returns the number of consecutive dials that went unanswered. */
   int unansweredDials() {
     return unansweredDials;
   }
 
   /**
-   * Counts a failed dial.
+   * Records a failed dial.
    *
-   * @param answered whether a link was established, and the peer closed it
+   * @param answered whether a link was established and the peer then closed it
    */
   void dialFailed(boolean answered) {
     failures++;
@@ -202,7 +206,7 @@ final class Peer {
     unansweredDials = 0;
   }
 
-  /** Links in a row that broke soon after they were opened. */
+  /** Returns the number of consecutive links that broke soon after opening. */
   int flaps() {
     return flaps;
   }

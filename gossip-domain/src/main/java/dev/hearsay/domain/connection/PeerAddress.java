@@ -5,10 +5,10 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 
 /**
- * A peer, and where to dial it if there is no link.
+ * A peer, and the endpoint to dial if there is no link to it.
  *
- * @param peer its PKI-ID
- * @param endpoint its preferred endpoint; {@link Endpoint#NONE} if it can only be reached over an
- *     open link
+ * @param peer the peer's PKI-ID
+ * @param endpoint the peer's preferred endpoint, or {@link Endpoint#NONE} if it can only be reached
+ *     over an open link
  */
 public record PeerAddress(PkiId peer, Endpoint endpoint) {}

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Messages that wait for an acknowledgement, by nonce and peer, so that no other peer can
- * acknowledge them. Each is completed exactly once. Their number is limited.
+ * A bounded set of messages that are waiting for an acknowledgment. They are keyed by nonce and
+ * peer, so that only the recipient can acknowledge a message. Each message is completed exactly
+ * once.
  */
 final class PendingAcks {
 
@@ -40,17 +41,17 @@ final class PendingAcks {
   /**
    * Adds a message.
    *
-   * @param token passed to the listener when the message is completed
+   * @param token the identifier that is passed to the listener when the message is completed
    */
   void add(long nonce, PkiId peer, long token) {
     tokens.put(new Key(nonce, peer), token);
   }
 
   /**
-   * Completes a message. Has no effect if it is unknown or completed already: a late
-   * acknowledgement is no error.
+   * Completes a message. Has no effect if the message is unknown or already completed, because a
+   * late acknowledgment is not an error.
    *
-   * @param error empty for success
+   * @param error the reason for the failure; empty on success
    */
   void complete(long nonce, PkiId peer, String error, Now now) {
     Long token = tokens.remove(new Key(nonce, peer));
@@ -59,14 +60,14 @@ final class PendingAcks {
     }
   }
 
-  /** Completes all messages to a peer. */
+  /** Completes all pending messages that were sent to a peer. */
   void completeAll(PkiId peer, String error, Now now) {
     List.copyOf(tokens.keySet()).stream()
         .filter(key -> key.peer().equals(peer))
         .forEach(key -> complete(key.nonce(), key.peer(), error, now));
   }
 
-  /** Completes all messages. */
+  /** Completes all pending messages. */
   void completeAll(String error, Now now) {
     List.copyOf(tokens.keySet()).forEach(key -> complete(key.nonce(), key.peer(), error, now));
   }

@@ -4,14 +4,14 @@ package dev.hearsay.domain.connection;
 import dev.hearsay.domain.id.PkiId;
 
 /**
- * A peer that messages can be sent to. Its address is created when a message is sent, not for each
- * peer that is considered.
+ * A peer that messages can be sent to. Its address is created only when a message is actually sent,
+ * rather than for every candidate peer.
  */
 public interface Reachable {
 
-  /** Its PKI-ID. */
+  /** Returns the peer's PKI-ID. */
   PkiId pkiId();
 
-  /** Its PKI-ID and endpoint. */
+  /** Returns the peer's PKI-ID and endpoint. */
   PeerAddress address();
 }

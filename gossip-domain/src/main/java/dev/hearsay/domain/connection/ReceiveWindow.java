@@ -2,15 +2,16 @@
 package dev.hearsay.domain.connection;
 
 /**
- * Receive window of a link: how many messages it may deliver before earlier ones are handled.
+ * A link's receive window: the number of messages that the link may deliver before earlier ones
+ * have been handled.
  *
- * <p>Starts at 1, doubles after each handled message up to {@code window} of the settings, and
- * returns to 1 after a message larger than {@code largeMessageBytes}. It is smaller while the
- * {@link Budget} of the node is used up.
+ * <p>The window starts at 1 and doubles after each handled message, up to the {@code window}
+ * setting. It resets to 1 after a message larger than {@code largeMessageBytes}. It is reduced
+ * while the node's {@link Budget} is exhausted.
  */
 final class ReceiveWindow {
 
-  /** The least that a message costs in memory, with its envelope and the objects around it. */
+  /** The minimum memory cost of a message, including its envelope and the surrounding objects. */
   private static final long MIN_BYTES = 1024;
 
   private final ConnectionSettings.Links limits;
@@ -25,21 +26,23 @@ final class ReceiveWindow {
     this.budget = budget;
   }
 
-  /** One of the requested messages has arrived. */
+  /** Records that one of the requested messages has arrived. */
   void received() {
     requested--;
   }
 
-  /** A message was handled. The next ones are expected to have at least half of its size. */
+  /**
+   * Records that a message was handled. The next messages are assumed to be at least half as large.
+   */
   void handled(int bytes) {
     expectedBytes = Math.max(MIN_BYTES, Math.max(bytes, expectedBytes / 2));
     window = bytes > limits.largeMessageBytes() ? 1 : Math.min(2 * window, limits.window());
   }
 
   /**
-   * How many more messages to request from the transport; they count as requested afterwards. 0
-   * while more than half of the window is requested, since each request costs the transport some
-   * work.
+   * Returns how many more messages to request from the transport, and counts them as requested.
+   * Returns 0 while more than half of the window is still outstanding, because each request has a
+   * cost in the transport.
    */
   int refill() {
     budget.release(reserved);
@@ -51,16 +54,16 @@ final class ReceiveWindow {
     return missing;
   }
 
-  /** Returns what the link has reserved. Has no effect the second time. */
+  /** Releases the link's reservation. Subsequent calls have no effect. */
   void close() {
     budget.release(reserved);
     reserved = 0;
   }
 
   /**
-   * Bytes that all links of a node may deliver before earlier messages are handled, beyond one
-   * message each. Links reserve them by the size of their latest messages, so a peer whose messages
-   * suddenly grow can exceed the budget by one window.
+   * The total bytes that a node's links may deliver before earlier messages have been handled, not
+   * counting one message per link. Each link reserves bytes based on the size of its recent
+   * messages, so a peer whose messages suddenly grow can exceed the budget by one window.
    */
   static final class Budget {
 

@@ -11,14 +11,14 @@ import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerificationResult;
 import java.util.function.BiConsumer;
 
-/** Counts what is rejected, with the reason and who caused it. */
+/** A reporter that counts rejections, recording the reason and the source of each. */
 @InternalApi
 public final class Rejections {
 
   private final GossipMetrics metrics;
   private final String subject;
 
-  /** Reports each rejection to {@code metrics}. */
+  /** Creates an instance that reports each rejection to {@code metrics}. */
   public Rejections(GossipMetrics metrics) {
     this(metrics, "");
   }
@@ -28,7 +28,7 @@ public final class Rejections {
     this.subject = subject;
   }
 
-  /** The same, but each detail begins with {@code subject}. */
+  /** Returns a reporter that prefixes each detail with {@code subject}. */
   public Rejections about(String subject) {
     return new Rejections(metrics, this.subject + subject);
   }
@@ -36,8 +36,8 @@ public final class Rejections {
   /**
    * Counts a rejection.
    *
-   * @param from the authenticated peer that sent what is rejected
-   * @param detail one line for a log; empty if the reason says all
+   * @param from the authenticated peer that sent the rejected item
+   * @param detail a one-line description for the log; empty if the reason is self-explanatory
    */
   public void add(Rejection reason, PkiId from, String detail) {
     add(reason, from.toString(), detail);
@@ -46,18 +46,18 @@ public final class Rejections {
   /**
    * Counts a rejection.
    *
-   * @param from the connection on which it came
-   * @param detail one line for a log; empty if the reason says all
+   * @param from the connection on which the rejected item arrived
+   * @param detail a one-line description for the log; empty if the reason is self-explanatory
    */
   public void add(Rejection reason, ConnectionInfo from, String detail) {
     add(reason, from.peer().pkiId(), detail);
   }
 
   /**
-   * Counts a rejection that no authenticated peer caused.
+   * Counts a rejection that was not caused by an authenticated peer.
    *
-   * @param source what caused it, such as an address
-   * @param detail one line for a log; empty if the reason says all
+   * @param source the origin of the rejected item, such as an address
+   * @param detail a one-line description for the log; empty if the reason is self-explanatory
    */
   public void add(Rejection reason, String source, String detail) {
     String line = subject.isEmpty() ? detail : subject.concat(detail);
@@ -65,10 +65,11 @@ public final class Rejections {
   }
 
   /**
-   * A callback for a verification: it counts a failure, and passes on only what was verified.
+   * Returns a verification callback that counts a failure as a rejection and passes a verified
+   * value to {@code onPassed}.
    *
    * @param from the peer that sent the message
-   * @param what stands before the detail of a failure; may be empty
+   * @param what a prefix for the detail of a failure; may be empty
    */
   public <V> BiConsumer<VerificationResult<V>, Now> unlessFailed(
       PkiId from, String what, BiConsumer<V, Now> onPassed) {
@@ -81,7 +82,7 @@ public final class Rejections {
     };
   }
 
-  /** Counts a message that a queue has dropped. */
+  /** Counts a message that was dropped from a queue. */
   public void drop(GossipEvent.Queue queue, Rejection reason, String source, String detail) {
     add(reason, source, detail);
     metrics.on(new GossipEvent.Dropped(queue, reason));

@@ -18,19 +18,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that wait to be written to one peer: one queue for each lane, the most urgent lane
- * first.
+ * The messages that are waiting to be written to one peer. There is one queue per lane, and the
+ * lanes are drained in priority order.
  *
- * <p>Each queue is limited in messages and bytes, so blocks never displace heartbeats. The queues
- * of blocks of all peers together hold as much as {@value #MAX_FULL_QUEUES} of them may. An empty
- * queue accepts a message of any size. A full queue drops its oldest messages, because newer ones
- * replace what they say. Only the queue of blocks rejects the new message instead: blocks are
- * needed in order, and missing ones are pulled.
+ * <p>Each queue has its own message and byte limits, so blocks never displace heartbeats. The block
+ * queues of all peers combined may hold as much as {@value #MAX_FULL_QUEUES} full queues. An empty
+ * queue accepts a message of any size. A full queue drops its oldest messages, because newer
+ * messages supersede them. The block queue is the exception and rejects the new message instead,
+ * because blocks are needed in order and missing blocks are pulled later.
  *
- * <p>Responses with blocks have a queue of their own, which is written before pushed blocks. The
- * peer's ledger waits for what it has requested, and cannot use newer blocks until then.
+ * <p>Responses that contain blocks have their own queue, which is drained before pushed blocks. The
+ * peer's ledger is waiting for the blocks it requested, and cannot use newer blocks until they
+ * arrive.
  *
- * <p>Each message that is lost is counted.
+ * <p>Every dropped message is counted.
  */
 final class SendQueues {
 
@@ -39,7 +40,7 @@ final class SendQueues {
   /**
    * A message and its lane.
    *
-   * @param blocks the blocks in the message; filled in when the message has to wait
+   * @param blocks the blocks in the message; only populated if the message has to wait
    */
   record QueuedMessage(Lane lane, Envelope envelope, List<BlockId> blocks) {
 
@@ -48,7 +49,7 @@ final class SendQueues {
     }
   }
 
-  /** The queues in the order in which they are written. */
+  /** The queues, in the order in which they are drained. */
   private enum Slot {
     CONTROL,
     MEMBERSHIP,
@@ -72,7 +73,7 @@ final class SendQueues {
   private final GossipMetrics metrics;
   private final Map<Slot, Queue> queues = new EnumMap<>(Slot.class);
 
-  /** How many queued messages contain each block. */
+  /** The number of queued messages that contain each block. */
   private final Map<BlockId, Integer> blocks = new HashMap<>();
 
   private int size;
@@ -84,7 +85,7 @@ final class SendQueues {
     this.metrics = metrics;
   }
 
-  /** Adds a message; false if it is rejected. */
+  /** Adds a message, and returns false if it was rejected. */
   boolean offer(QueuedMessage message, boolean isResponse) {
     Lane lane = message.lane();
     Envelope envelope = message.envelope();
@@ -110,13 +111,19 @@ final class SendQueues {
             && queue.bytes + envelope.weight() <= maxBytes);
   }
 
-  /** Whether the blocks for all peers permit another one; an empty queue always takes one. */
+  /**
+   * Returns whether the limit on blocks across all peers allows another block. An empty queue
+   * always accepts one.
+   */
   private boolean isWithinTotal(Queue queue) {
     return queue.messages.isEmpty()
         || totals.bytes(Lane.BLOCKS) < (long) MAX_FULL_QUEUES * limits.blockBytes();
   }
 
-  /** Whether the queue of pushed blocks is less than half full, as are all queues together. */
+  /**
+   * Returns whether both this peer's queue of pushed blocks and all block queues combined are less
+   * than half full.
+   */
   boolean hasRoomForBlocks() {
     Queue queue = queues.get(Slot.PUSHED_BLOCKS);
     return queue == null
@@ -126,21 +133,22 @@ final class SendQueues {
             && 2 * totals.bytes(Lane.BLOCKS) < (long) MAX_FULL_QUEUES * limits.blockBytes());
   }
 
-  /** Whether a block waits in one of the queues. */
+  /** Returns whether a block is waiting in one of the queues. */
   boolean holds(BlockId block) {
     return blocks.containsKey(block);
   }
 
   /**
-   * Whether pushes wait for this peer while a block waits for any peer. Then the uplink is the
-   * bottleneck, rather than one slow peer, and the block is still being pushed.
+   * Returns whether pushes are queued for this peer while the given block is queued for any peer.
+   * In that case, the bottleneck is the uplink rather than one slow peer, and the block is still
+   * being pushed.
    */
   boolean isCongestedWith(BlockId block) {
     Queue pushes = queues.get(Slot.PUSHED_BLOCKS);
     return pushes != null && !pushes.messages.isEmpty() && totals.blocks.containsKey(block);
   }
 
-  /** Removes the next message to write. */
+  /** Removes and returns the next message to write. */
   Optional<QueuedMessage> poll() {
     for (Queue queue : queues.values()) {
       if (!queue.messages.isEmpty()) {
@@ -157,7 +165,7 @@ final class SendQueues {
     return message;
   }
 
-  /** Accounts for a message that is added (1) or removed (-1). */
+  /** Updates the counters for a message that was added (1) or removed (-1). */
   private void count(QueuedMessage message, int change) {
     size += change;
     totals.add(message.lane(), change, (long) change * message.envelope().weight());
@@ -182,15 +190,15 @@ final class SendQueues {
     return size == 0;
   }
 
-  /** The number of messages in all queues. */
+  /** Returns the number of messages in all queues. */
   int size() {
     return size;
   }
 
-  /** The number of messages in the longest queue. */
+  /** Returns the number of messages in the longest queue. */
   int longest() {
     if (isEmpty()) {
-      return 0; // as nearly always, and a node may have hundreds of peers
+      return 0; // This is the common case, and a node may have hundreds of peers.
     }
     int longest = 0;
     for (Queue queue : queues.values()) {
@@ -199,7 +207,7 @@ final class SendQueues {
     return longest;
   }
 
-  /** Counts a message that is not sent. */
+  /** Counts a message that was dropped instead of being sent. */
   static void countDrop(
       GossipMetrics metrics, PkiId peer, Lane lane, Rejection reason, String detail) {
     new Rejections(metrics).drop(GossipEvent.Queue.of(lane), reason, peer.toString(), detail);
@@ -210,7 +218,7 @@ final class SendQueues {
     private long bytes;
   }
 
-  /** What waits in the queues of all peers of a node. */
+  /** The totals across the send queues of all of a node's peers. */
   static final class Totals {
     private final Map<Lane, Integer> messages = new EnumMap<>(Lane.class);
     private final Map<Lane, Long> bytes = new EnumMap<>(Lane.class);

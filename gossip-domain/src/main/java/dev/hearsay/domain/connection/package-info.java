@@ -3,10 +3,10 @@
 /**
  * Authenticated connections between peers, over any transport.
  *
- * <p>{@link dev.hearsay.domain.connection.Connections} is the entry point. Other packages address
- * peers, never links. It reports to a {@link dev.hearsay.domain.connection.ConnectionListener},
- * uses the ports in {@link dev.hearsay.domain.connection.ConnectionPorts}, and is limited by {@link
- * dev.hearsay.domain.connection.ConnectionSettings}.
+ * <p>{@link dev.hearsay.domain.connection.Connections} is the entry point. It reports to a {@link
+ * dev.hearsay.domain.connection.ConnectionListener}, uses the ports in {@link
+ * dev.hearsay.domain.connection.ConnectionPorts}, and takes its limits from {@link
+ * dev.hearsay.domain.connection.ConnectionSettings}. Other packages address peers, never links.
  *
  * <pre>
  * message out:  Connections -> MessageSender -> EnvelopeFilter -> SendQueues -> Comm
@@ -22,8 +22,8 @@
  * link:  Dialling -> AwaitingHandshake -> VerifyingHandshake -> HandshakeDecided -> Open -> Closing
  * </pre>
  *
- * <p>An inbound link starts with {@code AwaitingHandshake}. {@code HandshakeDecided} is skipped if
- * this node's own handshake is sent already, which is the normal case.
+ * <p>An inbound link starts in {@code AwaitingHandshake}. {@code HandshakeDecided} is skipped if
+ * this node's handshake has already been sent, which is usually the case.
  */
 @NullMarked
 package dev.hearsay.domain.connection;

@@ -23,34 +23,40 @@ import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.Optional;
 
 /**
- * Handles alive messages (heartbeats) of other nodes, from their arrival to the membership table.
+ * The handler that processes heartbeats (alive messages) from other nodes, from their arrival to
+ * the update of the membership table.
  *
- * <p>They arrive pushed, in a membership request as the introduction of its sender, and in the
- * lists of a membership response. Each goes through three steps:
+ * <p>A heartbeat can arrive in a push, in a membership request as the sender's introduction, or in
+ * the lists of a membership response. Each heartbeat goes through three steps:
  *
  * <ol>
- *   <li><b>Admission</b> rejects what is stale or malformed. Most heartbeats arrive several times,
- *       so this comes before the signature check, which is expensive.
- *   <li><b>Verification</b> of the signature runs outside of the node loop.
- *   <li><b>Application</b> compares again, since a newer message may have come meanwhile, updates
- *       the table, relays a pushed message, and answers a request.
+ *   <li><b>Admission</b> rejects stale and malformed heartbeats. Most heartbeats arrive several
+ *       times, so this step precedes the expensive signature check.
+ *   <li><b>Verification</b> of the signature runs outside the node loop.
+ *   <li><b>Application</b> checks freshness again, because a newer heartbeat may have arrived in
+ *       the meantime. It then updates the table, forwards a pushed heartbeat, and responds to a
+ *       request.
  * </ol>
  */
 final class AliveHandler {
 
-  /** How an alive message arrived. This decides what it may change, and what follows from it. */
+  /**
+   * The way in which a heartbeat arrived. This determines what the heartbeat may change and what
+   * happens next.
+   */
   private sealed interface Origin {
 
-    /** The authenticated peer that sent it, which is not always its author. */
+    /** Returns the authenticated peer that sent the heartbeat, which is not always its author. */
     PkiId from();
 
-    /** As a message of its own. It is relayed if it is new. */
+    /** The heartbeat was pushed as a standalone message. It is forwarded if it is new. */
     record Pushed(PkiId from) implements Origin {}
 
     /**
-     * As the introduction of a peer that asks for members. The request is answered.
+     * The heartbeat introduces the sender of a membership request. The request is then answered.
      *
-     * @param knownMembers the fingerprint of the members that the peer knows; empty if it sent none
+     * @param knownMembers the fingerprint of the members that the sender knows; empty if it sent
+     *     none
      */
     record Requested(ConnectionInfo requester, long nonce, Bytes knownMembers) implements Origin {
       @Override
@@ -59,10 +65,13 @@ final class AliveHandler {
       }
     }
 
-    /** In the list of living members of a response. */
+    /** The heartbeat was in a response's list of live members. */
     record ListedAlive(PkiId from) implements Origin {}
 
-    /** In the list of dead members of a response. It can only add unknown members. */
+    /**
+     * The heartbeat was in a response's list of dead members. It can only add a previously unknown
+     * member.
+     */
     record ListedDead(PkiId from) implements Origin {}
   }
 
@@ -92,14 +101,17 @@ final class AliveHandler {
     this.responder = responder;
   }
 
-  // ---- arrival ----
+  // ---- Arrival ----
 
-  /** Takes an alive message that {@code from} pushed. */
+  /** Handles a heartbeat pushed by {@code from}. */
   void receive(SignedMessage message, AliveMessage alive, PkiId from, Now now) {
     admit(message, alive, new Origin.Pushed(from), now);
   }
 
-  /** Takes a membership request. It is answered once the introduction of its sender is verified. */
+  /**
+   * Handles a membership request. The response is sent once the sender's heartbeat has been
+   * verified.
+   */
   void receive(MembershipRequest request, ConnectionInfo from, long nonce, Now now) {
     if (from.peer().isExpiredAt(now.wall())) {
       rejections.add(Rejection.EXPIRED_IDENTITY, from.peer().pkiId(), "of the requester");
@@ -123,7 +135,10 @@ final class AliveHandler {
         && (sender.hasSecret() || introduction.secret().isEmpty());
   }
 
-  /** Takes a membership response that was asked for. A bad element does not affect the others. */
+  /**
+   * Handles a membership response that this node requested. An invalid element does not affect the
+   * others.
+   */
   void receive(MembershipResponse response, PkiId from, Now now) {
     response.alive().forEach(element -> decode(element, new Origin.ListedAlive(from), now));
     response.dead().forEach(element -> decode(element, new Origin.ListedDead(from), now));
@@ -141,7 +156,7 @@ final class AliveHandler {
     }
   }
 
-  // ---- admission ----
+  // ---- Admission ----
 
   private void admit(SignedMessage message, AliveMessage alive, Origin origin, Now now) {
     if (node.isSelf(alive.author())) {
@@ -161,7 +176,8 @@ final class AliveHandler {
       case NEW, ADDS_SECRET -> verifyByAuthor(message, alive, origin, now);
       case STALE -> rejectStale(alive, origin);
       case KNOWN -> {
-        // A response may have brought it first; then it was not relayed yet.
+        // The heartbeat may have arrived in a response first, in which case it has not been
+        // forwarded yet.
         if (origin instanceof Origin.Pushed && !relay(message, alive, origin, now)) {
           rejectStale(alive, origin);
         }
@@ -192,8 +208,9 @@ final class AliveHandler {
   }
 
   /**
-   * An own message that returns is rejected. Another one with this node's PKI-ID comes from a
-   * second node with the same identity, or from an earlier start of this one.
+   * Handles a heartbeat that has this node's PKI-ID. An echo of a heartbeat that this node sent is
+   * rejected. Any other such heartbeat comes from a second node with the same identity or from an
+   * earlier run of this node.
    */
   private void admitOwn(SignedMessage message, AliveMessage alive, Origin origin, Now now) {
     if (origin instanceof Origin.Requested) {
@@ -201,7 +218,7 @@ final class AliveHandler {
           node.isSelf(origin.from()) ? Rejection.OWN_PKI_ID : Rejection.SENDER_MISMATCH;
       reject(reason, origin, "introduces this node");
     } else if (origin instanceof Origin.ListedDead && !own.isOutdatedBy(alive.time())) {
-      return; // Others may list an earlier start of this node as dead.
+      return; // Peers may list an earlier run of this node as dead.
     } else if (!rejectIfKnownOwn(alive.time(), origin, now)
         && !rejectIfMalformed(message, alive, origin)) {
       verify(message, alive, new Signer.Known(node.self().identity()), origin, now);
@@ -209,8 +226,8 @@ final class AliveHandler {
   }
 
   /**
-   * Rejects an already known message with this node's PKI-ID, and returns whether it did. Called
-   * again after verification.
+   * Rejects a heartbeat with this node's PKI-ID if it is already known, and returns whether it was
+   * rejected. Called again after verification.
    */
   private boolean rejectIfKnownOwn(PeerTime time, Origin origin, Now now) {
     boolean isKnown = own.hasSent(time) || !other.isNew(time);
@@ -221,7 +238,7 @@ final class AliveHandler {
     return isKnown;
   }
 
-  /** Rejects a malformed message, and returns whether it did. */
+  /** Rejects the message if it is malformed, and returns whether it was rejected. */
   private boolean rejectIfMalformed(SignedMessage message, AliveMessage alive, Origin origin) {
     Optional<Rejection> defect = findDefect(message.envelope(), alive);
     defect.ifPresent(reason -> reject(reason, origin, "alive message of " + alive.author()));
@@ -245,15 +262,16 @@ final class AliveHandler {
   }
 
   /**
-   * An endpoint need not be one that can be dialled: Fabric does not check that, so its peers relay
-   * such messages, too (discovery §5.1).
+   * Returns whether an endpoint is short enough and free of control characters. It does not have to
+   * be dialable, because Fabric peers do not check that and forward such messages too (discovery
+   * §5.1).
    */
   private static boolean isPrintable(Endpoint endpoint) {
     return endpoint.text().length() <= MemberEntry.MAX_ENDPOINT_LENGTH
         && endpoint.text().chars().noneMatch(Character::isISOControl);
   }
 
-  // ---- verification ----
+  // ---- Verification ----
 
   private void verifyByAuthor(SignedMessage message, AliveMessage alive, Origin origin, Now now) {
     if (rejectIfMalformed(message, alive, origin)) {
@@ -290,7 +308,7 @@ final class AliveHandler {
                 origin.from(), "", (verified, later) -> apply(verified, alive, origin, later)));
   }
 
-  // ---- application ----
+  // ---- Application ----
 
   private void apply(VerifiedMessage message, AliveMessage alive, Origin origin, Now now) {
     if (node.isSelf(alive.author())) {
@@ -319,9 +337,10 @@ final class AliveHandler {
   }
 
   /**
-   * Whether the author is this node before it got a new certificate. Peers report it for a while
-   * after the new start, with the endpoint of this node, which would then dial itself. A member
-   * that only claims this endpoint is known as soon as it speaks for itself.
+   * Returns whether the author is this node's previous identity, from before it received a new
+   * certificate. For a while after the restart, peers keep reporting that identity with this node's
+   * endpoint, which would cause the node to dial itself. A different member that merely claims this
+   * endpoint is accepted as soon as it contacts this node directly.
    */
   private boolean isFormerSelf(MemberEntry.Update update, Origin origin) {
     return node.policy().isOwn(update.org())
@@ -331,7 +350,10 @@ final class AliveHandler {
         && table.find(update.author()).isEmpty();
   }
 
-  /** A copy that came through another organization names only the external endpoint. */
+  /**
+   * Returns whether an update has this node's endpoint. A copy that traveled through another
+   * organization has only the external endpoint.
+   */
   private boolean isOwnEndpoint(MemberEntry.Update update) {
     Endpoint external = node.self().externalEndpoint();
     return update.internalEndpoint().isNone()
@@ -340,8 +362,8 @@ final class AliveHandler {
   }
 
   /**
-   * Stores the identity that came with the message or was proved by a handshake. One that was
-   * removed during the verification is not added again.
+   * Stores the identity that was included in the message or proven in a handshake. An identity that
+   * was removed during verification is not added back.
    */
   private boolean storeIdentity(
       VerifiedMessage message, AliveMessage alive, Origin origin, Now now) {
@@ -360,7 +382,8 @@ final class AliveHandler {
     update(update, origin, now);
     boolean isOutdated =
         table.find(origin.from()).filter(known -> known.isOfLaterStartThan(update)).isPresent();
-    // Without a fingerprint the response has all members, and so the newer message of the peer.
+    // Without a fingerprint, the response lists all members, including the requester's own newer
+    // heartbeat.
     Origin.Requested answered =
         isOutdated ? new Origin.Requested(origin.requester(), origin.nonce(), Bytes.EMPTY) : origin;
     answer(answered, update.externalEndpoint(), wasAlive, now);
@@ -393,9 +416,9 @@ final class AliveHandler {
   }
 
   /**
-   * Relays a pushed message if it is the newest of its author and was not relayed before.
+   * Forwards a pushed heartbeat if it is its author's newest and has not been forwarded before.
    *
-   * @return whether it was relayed now
+   * @return whether this call forwarded the heartbeat
    */
   private boolean relay(SignedMessage copy, AliveMessage alive, Origin origin, Now now) {
     Optional<Envelope> newest = lifecycle.takeForRelay(alive.author(), copy.envelope());
@@ -418,7 +441,7 @@ final class AliveHandler {
         origin.requester().peer(), external, origin.nonce(), origin.knownMembers(), wasAlive, now);
   }
 
-  // ---- rejection ----
+  // ---- Rejection ----
 
   private void rejectUnknownAuthor(AliveMessage alive, Origin origin, Now now) {
     reject(Rejection.UNKNOWN_IDENTITY, origin, "of " + alive.author());

@@ -7,66 +7,78 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may learn of whom (discovery §9, identities §9.3). A member is visible to other organizations
- * if it has an external endpoint.
+ * The rules for which peers may learn about which members (discovery §9, identities §9.3). A member
+ * is visible to other organizations if it has an external endpoint, and hidden otherwise.
  *
  * <pre>
- *                       this organization learns of   another one learns of
- * membership response   its members                   its members, and visible ones of this one
- * pushed heartbeat      everybody                     its members, and visible ones of this one
- * identity              everybody                     visible members of both
- * StateInfo snapshot    everybody                     everybody but hidden members of this one
+ * Message              Disclosed to the local org  Disclosed to another org
+ * membership response  local members               its own members, visible local members
+ * pushed heartbeat     all members                 its own members, visible local members
+ * identity             all members                 visible members of both organizations
+ * StateInfo snapshot   all members                 all except hidden local members
  * </pre>
  *
- * <p>Each rule takes the organization of the peer that is told, that of the member, and whether the
- * member is visible. Internal endpoints need no rule: {@code EnvelopeFilter} in {@code
+ * <p>Each rule takes the recipient's organization, the member's organization, and whether the
+ * member is visible. Internal endpoints need no rule, because {@code EnvelopeFilter} in {@code
  * domain.connection} removes them from everything that leaves the organization.
  *
- * @param own the organization of this node
+ * @param own the local organization
  */
 @InternalApi
 public record DisclosurePolicy(OrgId own) {
 
-  /** Whether an organization, if it is known, is that of this node. */
+  /**
+   * Returns whether {@code org} is the local organization. Returns false for null, which means that
+   * the organization is unknown.
+   */
   public boolean isOwn(@Nullable OrgId org) {
     return own.equals(org);
   }
 
-  /** Whether this node and a peer may ask each other for members, and so learn of each other. */
+  /**
+   * Returns whether this node and a peer may exchange membership requests, and thereby learn about
+   * each other.
+   */
   boolean mayConnect(OrgId told, boolean bothVisible) {
     return isOwn(told) || bothVisible;
   }
 
-  /** Whether a membership response may list a member. */
+  /** Returns whether a membership response may list a member. */
   boolean mayListMember(OrgId told, OrgId member, boolean visible) {
     return member.equals(told) || (isOwn(member) && visible);
   }
 
-  /** Whether this node and a peer may list a member for each other, whichever of them knows it. */
+  /**
+   * Returns whether this node and a peer may each disclose a member to the other, regardless of
+   * which of them knows it.
+   */
   boolean isShared(OrgId peer, OrgId member, boolean visible) {
     return mayListMember(peer, member, visible)
         && new DisclosurePolicy(peer).mayListMember(own, member, visible);
   }
 
-  /** Whether a heartbeat of a member may be pushed to a peer, whose organization may be unknown. */
+  /**
+   * Returns whether a member's heartbeat may be pushed to a peer, whose organization may be
+   * unknown.
+   */
   public boolean mayPushHeartbeat(@Nullable OrgId told, OrgId member, boolean visible) {
     return isOwn(told) || (isOwn(member) ? visible : member.equals(told));
   }
 
   /**
-   * Whether heartbeats of a member may also be pushed to peers that are not visible themselves:
-   * these do not learn of other organizations.
+   * Returns whether a member's heartbeats may also be pushed to hidden peers. Hidden peers do not
+   * learn about other organizations.
    */
   public boolean mayPushToHidden(OrgId member) {
     return isOwn(member);
   }
 
-  /** Whether the identity of a member may be offered. */
+  /** Returns whether a member's identity may be offered to a peer. */
   public boolean mayOfferIdentity(OrgId told, OrgId member, boolean visible) {
     return isOwn(told) || (visible && (isOwn(member) || member.equals(told)));
   }
 
-  /** Whether a snapshot for a peer in the same channel may have the StateInfo of a member. */
+  /** Returns whether a snapshot for a peer in the same channel may include a member's StateInfo. */
   public boolean mayListStateInfo(OrgId told, OrgId member, BooleanSupplier visible) {
     return isOwn(told) || !isOwn(member) || visible.getAsBoolean();
   }

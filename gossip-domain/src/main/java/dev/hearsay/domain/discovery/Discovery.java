@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The membership of the network as one node sees it: which nodes are alive, and which are dead.
+ * One node's view of the network's membership: which peers are alive and which are dead.
  *
- * <p>It sends and receives heartbeats, asks other nodes for the members that they know, and
- * connects to bootstrap and anchor peers. It knows organizations, since they decide who may learn
- * of whom, but no channels.
+ * <p>Discovery sends and receives heartbeats, asks peers for the members they know, and connects to
+ * bootstrap and anchor peers. It is aware of organizations, because they determine which peers may
+ * learn about each other, but not of channels.
  *
- * <p>Owned by the node loop, which brings every message, result and timer. All tables are limited
- * by {@link DiscoveryLimits}. Nodes do not agree on who is alive: each may be some heartbeats
- * behind others.
+ * <p>Confined to the node loop, which delivers every message, result and timer. All tables are
+ * bounded by {@link DiscoveryLimits}. Nodes do not reach agreement on who is alive, and any node
+ * may be a few heartbeats behind the others.
  */
 @InternalApi
 public final class Discovery implements MembershipView {
@@ -48,12 +48,12 @@ public final class Discovery implements MembershipView {
   private Phase phase = Phase.NEW;
 
   /**
-   * A node that knows no other. Nothing happens before {@link #start}.
+   * Creates an instance that knows no peers. Nothing happens until {@link #start} is called.
    *
-   * @param created the wall clock becomes the incarnation, which should be greater than at every
-   *     earlier start of this identity; if it is not, the node continues above the earlier one as
-   *     soon as a peer shows it
-   * @throws IllegalArgumentException if the metadata is longer than the limit
+   * @param created the creation time, whose wall-clock value becomes the incarnation. The
+   *     incarnation should be higher than in any earlier run with this identity. If it is not, the
+   *     node raises it above the earlier incarnation as soon as a peer reveals that one
+   * @throws IllegalArgumentException if the metadata exceeds the size limit
    */
   public Discovery(DiscoveryNode node, Now created) {
     requireShort(node.self().metadata(), node.limits());
@@ -70,12 +70,13 @@ public final class Discovery implements MembershipView {
     reconnector = new Reconnector(node, table, own, sync);
   }
 
-  // ---- start and stop ----
+  // ---- Start and stop ----
 
   /**
-   * Begins to take part in the network.
+   * Starts participating in the network.
    *
-   * @throws IllegalStateException if it was started before: another start needs another incarnation
+   * @throws IllegalStateException if this instance was already started, because a restart needs a
+   *     new incarnation
    */
   public void start(Now now) {
     if (phase != Phase.NEW) {
@@ -92,7 +93,7 @@ public final class Discovery implements MembershipView {
     scheduleSweep();
   }
 
-  /** Leaves the network without a message. Everything that comes afterwards is ignored. */
+  /** Leaves the network without notifying any peer. All later inputs are ignored. */
   public void stop(Now now) {
     phase = Phase.STOPPED;
   }
@@ -102,10 +103,11 @@ public final class Discovery implements MembershipView {
   }
 
   /**
-   * Connects to a bootstrap or anchor peer, and keeps trying. Without effect while that endpoint is
-   * being connected to, or its peer is alive. Members at this endpoint are never forgotten.
+   * Connects to a bootstrap or anchor peer, retrying until it succeeds. Has no effect if an attempt
+   * to reach that endpoint is in progress or the peer there is alive. Members at this endpoint
+   * never expire from the membership table.
    *
-   * @throws IllegalStateException before {@link #start}
+   * @throws IllegalStateException if called before {@link #start}
    */
   public void connect(Seed seed, Now now) {
     if (phase == Phase.NEW) {
@@ -117,9 +119,9 @@ public final class Discovery implements MembershipView {
   }
 
   /**
-   * Changes the metadata of the next alive messages; nothing is sent at once.
+   * Sets the metadata for subsequent heartbeats. Nothing is sent immediately.
    *
-   * @throws IllegalArgumentException if it is longer than the limit
+   * @throws IllegalArgumentException if the metadata exceeds the size limit
    */
   public void updateMetadata(Bytes metadata, Now now) {
     requireShort(metadata, node.limits());
@@ -134,12 +136,12 @@ public final class Discovery implements MembershipView {
     }
   }
 
-  // ---- messages ----
+  // ---- Messages ----
 
   /**
-   * Handles an alive message, a membership request or a membership response.
+   * Handles a heartbeat, a membership request or a membership response.
    *
-   * @throws IllegalArgumentException for any other content
+   * @throws IllegalArgumentException if the message has any other content
    */
   public void receive(ReceivedMessage message, Now now) {
     if (!isRunning()) {
@@ -162,9 +164,9 @@ public final class Discovery implements MembershipView {
     }
   }
 
-  // ---- timers ----
+  // ---- Timers ----
 
-  /** Handles a timer of this package. */
+  /** Handles a discovery timer that has fired. */
   public void timer(DiscoveryTimer timer, Now now) {
     if (!isRunning()) {
       return;
@@ -201,9 +203,9 @@ public final class Discovery implements MembershipView {
         .schedule(node.settings().sweepInterval(), new DiscoveryTimer.SweepDue());
   }
 
-  // ---- connections ----
+  // ---- Connections ----
 
-  /** A peer cannot be reached: it is dead until a newer alive message arrives. */
+  /** Declares an unreachable peer dead. The peer stays dead until a newer heartbeat arrives. */
   public void presumedDead(PkiId peer, Now now) {
     if (isRunning()) {
       lifecycle.markUnreachable(peer, now);
@@ -211,8 +213,8 @@ public final class Discovery implements MembershipView {
   }
 
   /**
-   * The identity of a peer was replaced or removed, so it is forgotten. If it was a seed, the node
-   * connects to its endpoint again, where another one may serve now.
+   * Removes a peer whose identity was replaced or removed. If the peer was a seed, the node
+   * reconnects to its endpoint, where a different peer may now be listening.
    */
   public void purge(PkiId peer, Now now) {
     if (isRunning()) {
@@ -222,31 +224,35 @@ public final class Discovery implements MembershipView {
     }
   }
 
-  /** The result of a probe: whether anybody serves at the endpoint. */
+  /** Handles the result of a probe, which tells whether any peer is listening at the endpoint. */
   public void probed(Endpoint endpoint, boolean answered, Now now) {
     if (isRunning()) {
       reconnector.probed(endpoint, answered, now);
     }
   }
 
-  /** A handshake found out who serves at an endpoint. */
+  /** Handles a handshake that identified the peer listening at an endpoint. */
   public void identified(Endpoint endpoint, ValidatedIdentity identity, Now now) {
     if (isRunning()) {
       seeds.identified(endpoint, identity, now);
     }
   }
 
-  /** A handshake found nobody at an endpoint, or nobody with a valid identity. */
+  /**
+   * Handles a failed attempt to identify an endpoint, where either no peer answered or the peer had
+   * no valid identity.
+   */
   public void identifyFailed(Endpoint endpoint, Rejection reason, String detail, Now now) {
     if (isRunning()) {
       seeds.identifyFailed(endpoint, reason, detail);
     }
   }
 
-  // ---- queries ----
+  // ---- Queries ----
 
   /**
-   * The living members in the order of their PKI-IDs, without this node; empty after {@link #stop}.
+   * Returns the live members in PKI-ID order, excluding this node. The list is empty after {@link
+   * #stop}.
    */
   @Override
   public List<NetworkMember> alive() {
@@ -258,12 +264,12 @@ public final class Discovery implements MembershipView {
     return isRunning() ? table.roster() : List.of();
   }
 
-  /** The dead members in the order of their PKI-IDs; empty after {@link #stop}. */
+  /** Returns the dead members in PKI-ID order. The list is empty after {@link #stop}. */
   public List<NetworkMember> dead() {
     return isRunning() ? table.deadMembers() : List.of();
   }
 
-  /** A member, alive or dead, or this node itself. */
+  /** Looks up a member, which may be alive, dead or this node itself. */
   @Override
   public Optional<NetworkMember> lookup(PkiId peer) {
     return node.isSelf(peer) ? Optional.of(self()) : table.find(peer).map(MemberEntry::member);
@@ -279,17 +285,17 @@ public final class Discovery implements MembershipView {
     return other.isGreater();
   }
 
-  /** Whether another node is alive, as far as this one knows. */
+  /** Returns whether this node considers a peer alive. */
   public boolean isAlive(PkiId peer) {
     return isRunning() && table.isAlive(peer);
   }
 
-  /** This node as a member, with the last alive message that was signed. */
+  /** Returns this node as a member, with its most recently signed heartbeat. */
   public NetworkMember self() {
     return own.member();
   }
 
-  /** How full the tables are. */
+  /** Returns the current usage of each bounded table. */
   public List<ResourceUsage> fills(Now now) {
     List<ResourceUsage> fills = new ArrayList<>(lifecycle.fills(now));
     fills.add(sync.fill());

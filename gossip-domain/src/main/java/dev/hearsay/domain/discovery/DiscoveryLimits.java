@@ -6,20 +6,22 @@ import dev.hearsay.domain.limit.Require;
 import java.util.function.Consumer;
 
 /**
- * Limits of membership, in count and in bytes. All are at least 1.
+ * The count and size limits for membership. Every limit must be at least 1.
  *
- * @param maxMembersPerOrg members of one organization, alive and dead together
- * @param maxReportedDead dead members that are known only from reports of others, and are probed
- *     therefore
- * @param maxTombstones removed members whose last alive message is kept
- * @param maxResponseElements elements in one membership response, received or sent
- * @param maxResponseBytes bytes of all elements in one membership response that is sent
- * @param maxQuestions requests that wait for a response
- * @param maxWaiting callers that wait for the next own alive message to be signed; heartbeats, sync
- *     rounds and requests to seeds may exceed it
- * @param maxProbes probes of dead members that run at the same time
- * @param maxAliveBytes bytes of one alive message with signature and secret
- * @param maxMetadataBytes bytes of metadata in one alive message
+ * @param maxMembersPerOrg the maximum number of members per organization, counting both live and
+ *     dead members
+ * @param maxReportedDead the maximum number of dead members that are known only from other peers'
+ *     reports, and are therefore probed
+ * @param maxTombstones the maximum number of removed members whose last heartbeat is kept
+ * @param maxResponseElements the maximum number of elements in a membership response, whether sent
+ *     or received
+ * @param maxResponseBytes the maximum total size of the elements in an outgoing membership response
+ * @param maxQuestions the maximum number of requests waiting for a response
+ * @param maxWaiting the maximum number of callers waiting for this node's next heartbeat to be
+ *     signed; periodic heartbeats, sync rounds and requests to seeds may exceed this limit
+ * @param maxProbes the maximum number of concurrent probes of dead members
+ * @param maxAliveBytes the maximum size of a heartbeat, including its signature and secret
+ * @param maxMetadataBytes the maximum size of the metadata in a heartbeat
  */
 public record DiscoveryLimits(
     int maxMembersPerOrg,
@@ -37,9 +39,9 @@ public record DiscoveryLimits(
   private static final int MIB = 1 << 20;
 
   /**
-   * Checks the values.
+   * Validates the limits.
    *
-   * @throws IllegalArgumentException naming the limit that is not positive
+   * @throws IllegalArgumentException if a limit is not positive; the message identifies the limit
    */
   public DiscoveryLimits {
     Require.positive("maxMembersPerOrg", maxMembersPerOrg);
@@ -54,12 +56,15 @@ public record DiscoveryLimits(
     Require.positive("maxMetadataBytes", maxMetadataBytes);
   }
 
-  /** Up to ten thousand peers of each organization. */
+  /** Returns the default limits, which allow up to 10,000 peers per organization. */
   public static DiscoveryLimits defaults() {
     return new Builder().build();
   }
 
-  /** These limits with changed values: {@code with(values -> values.maxProbes = 4)}. */
+  /**
+   * Returns a modified copy of these limits. For example: {@code with(values -> values.maxProbes =
+   * 4)}.
+   */
   public DiscoveryLimits with(Consumer<Builder> change) {
     Builder values = new Builder();
     values.maxMembersPerOrg = maxMembersPerOrg;
@@ -76,7 +81,7 @@ public record DiscoveryLimits(
     return values.build();
   }
 
-  /** The values of new limits, here with their defaults. */
+  /** A mutable builder for discovery limits, whose fields are declared with the default values. */
   public static final class Builder {
     public int maxMembersPerOrg = 10_000;
     public int maxReportedDead = 1_000;

@@ -6,23 +6,25 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.Now;
 
 /**
- * Receives changes of the membership. Called on the node loop, after the tables have changed.
- * {@code NodeEvents} implements it.
+ * A listener for membership changes. It is called on the node loop, after the tables have been
+ * updated. {@code NodeEvents} implements this interface.
  */
 @InternalApi
 public interface DiscoveryListener {
 
-  /** A member became alive or dead, or was removed. */
+  /** Reports that a member was marked alive, declared dead or removed. */
   void membersChanged(Now now);
 
-  /** A member was removed from all tables. {@link #membersChanged} follows. */
+  /**
+   * Reports that a member was removed from all tables. A call to {@link #membersChanged} follows.
+   */
   void forgotten(PkiId member, Now now);
 
   /**
-   * An alive message was rejected because the identity of its author is unknown. The identity
-   * should be pulled.
+   * Reports that a heartbeat was rejected because its author's identity is unknown. The listener
+   * should pull the identity.
    *
-   * @param sender the peer that sent the message, and therefore knows the author
+   * @param sender the peer that sent the heartbeat, and therefore knows the author
    */
   void unknownAuthor(PkiId author, PkiId sender, Now now);
 }

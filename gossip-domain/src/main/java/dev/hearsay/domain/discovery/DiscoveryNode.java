@@ -11,15 +11,15 @@ import dev.hearsay.domain.trust.MessageVerificationQueue;
 import dev.hearsay.domain.trust.SigningQueue;
 
 /**
- * This node as {@link Discovery} sees it.
+ * The local node's description, settings and services, as {@link Discovery} needs them.
  *
  * @param self the description of this node
- * @param services brings timers back to {@link Discovery#timer}
+ * @param services the node's services, which deliver timers back to {@link Discovery#timer}
  * @param identities the known identities
- * @param verifications verifies alive messages
- * @param signatures signs own alive messages
- * @param listener gets changes that other components need at once
- * @param policy says who may learn of whom
+ * @param verifications the queue that verifies incoming heartbeats
+ * @param signatures the queue that signs this node's heartbeats
+ * @param listener the listener for changes that other components need to know about immediately
+ * @param policy the rules for which peers may learn about which members
  * @param heartbeatNonce the outer nonce of this node's heartbeats, which advertises features
  */
 @InternalApi
@@ -34,7 +34,10 @@ public record DiscoveryNode(
     DisclosurePolicy policy,
     long heartbeatNonce) {
 
-  /** A node that tells others of members as {@link DisclosurePolicy} permits. */
+  /**
+   * Creates an instance that discloses members according to the {@link DisclosurePolicy} for the
+   * local organization.
+   */
   public DiscoveryNode(
       SelfDescription self,
       DiscoverySettings settings,
@@ -64,12 +67,11 @@ public record DiscoveryNode(
     return self.pkiId().equals(peer);
   }
 
-  /** Whether this node and a peer may ask each other for members. */
+  /** Returns whether this node and a peer may exchange membership requests. */
   boolean mayConnect(OrgId remote, boolean hasExternalEndpoint) {
     return policy.mayConnect(remote, hasExternalEndpoint && !self.externalEndpoint().isNone());
   }
 
-  /** Counts what discovery rejects. */
   Rejections rejections() {
     return services.rejections();
   }

@@ -6,22 +6,22 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * The intervals and limits of membership. Names and defaults are Fabric's.
+ * The intervals and limits for membership. The names and defaults are the same as in Fabric.
  *
- * @param aliveTimeInterval the interval between two own alive messages
- * @param aliveExpirationTimeout a member without an alive message for this long is dead; checked
- *     ten times as often
- * @param reconnectInterval the interval between two rounds of probing dead members, and the longest
- *     one between two attempts to reach a seed
- * @param maxConnectionAttempts after this many failed attempts to reach a seed, reports include
- *     their number; the attempts continue
- * @param msgExpirationFactor a dead member is removed after this many expiration timeouts
- * @param publishCertPeriod how long after the start alive messages include this node's identity
- * @param pullInterval the interval between two rounds of membership requests
- * @param pullPeerNum how many members are asked in a round, in addition to those asked about silent
- *     members
- * @param responseTimeout how long a seed may take to answer a membership request
- * @param limits limits in count and bytes
+ * @param aliveTimeInterval the interval between this node's heartbeats
+ * @param aliveExpirationTimeout how long a member can go without a heartbeat before it is declared
+ *     dead; checked ten times per timeout period
+ * @param reconnectInterval the interval between rounds of probing dead members, and the maximum
+ *     interval between attempts to reach a seed
+ * @param maxConnectionAttempts the number of failed attempts to reach a seed after which failure
+ *     reports include the attempt count; the node keeps trying
+ * @param msgExpirationFactor the number of expiration timeouts after which a dead member is removed
+ * @param publishCertPeriod how long after startup heartbeats include this node's identity
+ * @param pullInterval the interval between rounds of membership requests
+ * @param pullPeerNum the number of members queried in each round, in addition to those queried
+ *     about silent members
+ * @param responseTimeout how long a seed may take to respond to a membership request
+ * @param limits the count and size limits
  */
 public record DiscoverySettings(
     Duration aliveTimeInterval,
@@ -38,9 +38,10 @@ public record DiscoverySettings(
   private static final int HEARTBEAT_BATCHES_PER_INTERVAL = 20;
 
   /**
-   * Checks the values and their relations.
+   * Validates the settings and checks that they are consistent with each other.
    *
-   * @throws IllegalArgumentException naming the invalid setting and what it must be
+   * @throws IllegalArgumentException if a setting is invalid; the message identifies the setting
+   *     and the requirement
    */
   public DiscoverySettings {
     Require.positive("aliveTimeInterval", aliveTimeInterval);
@@ -57,31 +58,34 @@ public record DiscoverySettings(
   }
 
   /**
-   * How long a node may collect alive messages of known members before it pushes them: a twentieth
-   * of {@link #aliveTimeInterval}. An alive message reaches all members within about five hops, so
-   * it arrives long before the next one is sent.
+   * Returns how long a node may batch heartbeats from known members before pushing them: 5% of
+   * {@link #aliveTimeInterval}. A heartbeat reaches all members within about five hops, so it still
+   * arrives long before the next one is sent.
    */
   public Duration heartbeatBatchDelay() {
     return aliveTimeInterval.dividedBy(HEARTBEAT_BATCHES_PER_INTERVAL);
   }
 
   /**
-   * The same.
+   * Returns the same value as {@link #heartbeatBatchDelay}.
    *
    * @deprecated use {@link #heartbeatBatchDelay}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency
+  @SuppressWarnings("InlineMeSuggester") // The suggested annotation would add a dependency.
   public Duration renewalPatience() {
     return heartbeatBatchDelay();
   }
 
-  /** Fabric's defaults. */
+  /** Returns Fabric's default settings. */
   public static DiscoverySettings defaults() {
     return new Builder().build();
   }
 
-  /** These settings with changed values: {@code with(values -> values.pullPeerNum = 5)}. */
+  /**
+   * Returns a modified copy of these settings. For example: {@code with(values ->
+   * values.pullPeerNum = 5)}.
+   */
   public DiscoverySettings with(Consumer<Builder> change) {
     Builder values = new Builder();
     values.aliveTimeInterval = aliveTimeInterval;
@@ -99,7 +103,8 @@ public record DiscoverySettings(
   }
 
   /**
-   * These settings with every duration except {@code publishCertPeriod} divided by {@code factor}.
+   * Returns a copy of these settings with every duration except {@code publishCertPeriod} divided
+   * by {@code factor}.
    */
   public DiscoverySettings faster(int factor) {
     return with(faster -> {
@@ -111,30 +116,32 @@ public record DiscoverySettings(
     });
   }
 
-  /** These settings with other limits. */
+  /** Returns a copy of these settings with the given limits. */
   public DiscoverySettings withLimits(DiscoveryLimits others) {
     return with(settings -> settings.limits = others);
   }
 
-  /** The interval between two checks for members that sent no alive message in time. */
+  /** Returns the interval between checks for members whose heartbeats have timed out. */
   public Duration expirationCheckInterval() {
     return aliveExpirationTimeout.dividedBy(10);
   }
 
   /**
-   * How long a member is kept after its last alive message. Its tombstone is kept for the same time
-   * again.
+   * Returns how long a member is kept after its last heartbeat. Its tombstone is then kept for the
+   * same length of time.
    */
   public Duration memoryOfSilent() {
     return aliveExpirationTimeout.multipliedBy(msgExpirationFactor);
   }
 
-  /** The interval between two sweeps for members to remove. */
+  /** Returns the interval between sweeps that remove expired members. */
   public Duration sweepInterval() {
     return memoryOfSilent().dividedBy(100);
   }
 
-  /** The values of new settings, here with their defaults. */
+  /**
+   * A mutable builder for discovery settings, whose fields are declared with the default values.
+   */
   public static final class Builder {
     public Duration aliveTimeInterval = Duration.ofSeconds(5);
     public Duration aliveExpirationTimeout = Duration.ofSeconds(25);

@@ -4,42 +4,42 @@ package dev.hearsay.domain.discovery;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 
-/** The timers of discovery. Each comes back to {@link Discovery#timer}. */
+/** The timers that discovery uses. Each is delivered to {@link Discovery#timer} when it fires. */
 @InternalApi
 public sealed interface DiscoveryTimer {
 
   /** The next regular heartbeat. */
   record HeartbeatDue() implements DiscoveryTimer {}
 
-  /** One of the two extra heartbeats soon after the first member was found. */
+  /** One of the two extra heartbeats sent shortly after the first member is discovered. */
   record EarlyHeartbeatDue() implements DiscoveryTimer {}
 
   /** The next regular round of membership requests. */
   record SyncDue() implements DiscoveryTimer {}
 
-  /** An extra round of membership requests soon after a member was found. */
+  /** An extra round of membership requests shortly after a member is discovered. */
   record EarlySyncDue() implements DiscoveryTimer {}
 
-  /** The next check for silent members. */
+  /** The next check for members whose heartbeats have timed out. */
   record ExpirationCheckDue() implements DiscoveryTimer {}
 
-  /** The next check for members to be forgotten. */
+  /** The next sweep for expired members to remove. */
   record SweepDue() implements DiscoveryTimer {}
 
-  /** The next round of probes of dead members. */
+  /** The next round of probing dead members. */
   record ReconnectDue() implements DiscoveryTimer {}
 
   /**
    * The next attempt to connect to a seed.
    *
-   * @param attempt the attempt that failed
+   * @param attempt the number of the attempt that failed
    */
   record SeedRetryDue(Endpoint seed, int attempt) implements DiscoveryTimer {}
 
   /**
-   * The end of the time that a seed has to respond.
+   * The deadline for a seed to respond.
    *
-   * @param attempt the attempt that waits for the response
+   * @param attempt the number of the attempt that is waiting for the response
    */
   record SeedAnswerDue(Endpoint seed, int attempt) implements DiscoveryTimer {}
 }

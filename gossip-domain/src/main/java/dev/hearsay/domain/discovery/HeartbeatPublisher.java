@@ -22,23 +22,31 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the alive messages of this node: a heartbeat to random peers in every {@code
- * aliveTimeInterval}, and those that requests and responses need.
+ * The source of this node's heartbeats. It pushes one to random peers every {@code
+ * aliveTimeInterval}, and also creates the heartbeats that membership requests and responses need.
  *
- * <p>The timestamp consists of the incarnation, which is the wall clock at the start, and a
- * sequence number that grows with each message. If others know a greater incarnation, they reject
- * this one; {@link OtherIncarnation} decides when this node continues above it.
+ * <p>A heartbeat's timestamp consists of the incarnation, which is the wall-clock time at startup,
+ * and a sequence number that increases with each message. Peers that have seen a higher incarnation
+ * reject this node's heartbeats. {@link OtherIncarnation} decides when this node should raise its
+ * incarnation in response.
  *
- * <p>At most one message is being signed at a time. Whoever needs one meanwhile gets the same. If
- * signing fails, those who waited get none, and the next heartbeat tries again. A signature that is
- * overdue is reported at every heartbeat, because a key that blocks reports nothing itself.
+ * <p>At most one heartbeat is being signed at a time, and all callers that need one in the meantime
+ * share it. If signing fails, the waiting callers receive nothing, and the next periodic heartbeat
+ * tries again. An overdue signature is reported at every heartbeat interval, because a signing call
+ * that hangs reports no error of its own.
  */
 final class HeartbeatPublisher {
 
-  /** The extra heartbeats after the first member was found come after this part of the interval. */
+  /**
+   * The heartbeat interval is divided by this number to get the delay before each extra heartbeat
+   * that follows the discovery of the first member.
+   */
   private static final int EARLY_HEARTBEAT_FRACTION = 25;
 
-  /** A signature that takes longer counts as a failure. The result is still used if it arrives. */
+  /**
+   * The time after which a pending signature is reported as a failure. The signature is still used
+   * if it arrives later.
+   */
   private static final Duration SIGNING_DEADLINE = Duration.ofSeconds(15);
 
   private final DiscoveryNode node;
@@ -75,8 +83,8 @@ final class HeartbeatPublisher {
   }
 
   /**
-   * This node as a member; the same object until something changes. The envelope is empty until the
-   * first message is signed.
+   * Returns this node as a member. The same object is returned until something changes. Its
+   * envelope is empty until the first heartbeat has been signed.
    */
   NetworkMember member() {
     NetworkMember current = member;
@@ -90,13 +98,13 @@ final class HeartbeatPublisher {
     return current;
   }
 
-  /** Changes the metadata from the next message on. */
+  /** Sets the metadata for subsequent heartbeats. */
   void updateMetadata(Bytes changed) {
     metadata = changed;
     member = null;
   }
 
-  // ---- heartbeats ----
+  // ---- Heartbeats ----
 
   void start() {
     scheduleHeartbeat();
@@ -117,8 +125,9 @@ final class HeartbeatPublisher {
   }
 
   /**
-   * The first member was found: two extra heartbeats follow soon, so that the network forms faster
-   * than the interval. One alone misses a few peers, which would reject later messages.
+   * Schedules two extra heartbeats when the first member is discovered, so that the network forms
+   * without waiting for a full interval. A single extra heartbeat would miss a few peers, which
+   * would then reject later messages.
    */
   void onMemberAlive() {
     if (!earlyHeartbeatScheduled && !hasAudience) {
@@ -144,7 +153,7 @@ final class HeartbeatPublisher {
             new DiscoveryTimer.EarlyHeartbeatDue());
   }
 
-  /** Pushes a new message to random peers, unless no member is alive. */
+  /** Pushes a new heartbeat to random peers, unless there are no live members. */
   private void sendHeartbeat(Now now) {
     hasAudience = !table.isAlone();
     if (hasAudience) {
@@ -152,17 +161,17 @@ final class HeartbeatPublisher {
     }
   }
 
-  // ---- messages for requests and responses ----
+  // ---- Heartbeats for requests and responses ----
 
-  /** The latest message, if it is younger than the alive interval. */
+  /** Returns the latest heartbeat if it is less than one heartbeat interval old. */
   Optional<SignedMessage> recent(Now now) {
     return Optional.ofNullable(latest)
         .filter(ignored -> !now.hasPassed(settings.aliveTimeInterval(), latestNanos));
   }
 
   /**
-   * Passes on a message that was not sent before; nothing if signing fails. A callback that waits
-   * already is called once.
+   * Passes a newly signed heartbeat to the callback. The callback is not invoked if signing fails.
+   * A callback that is already waiting is invoked only once.
    */
   void requestNew(BiConsumer<SignedMessage, Now> callback, Now now) {
     waiting.add(callback);
@@ -172,9 +181,10 @@ final class HeartbeatPublisher {
   }
 
   /**
-   * As {@link #requestNew}, for what other nodes cause.
+   * Works like {@link #requestNew}, but limits the number of waiting callbacks. Used for work that
+   * other nodes trigger.
    *
-   * @return false if too many wait already
+   * @return false if too many callbacks are already waiting
    */
   boolean tryRequestNew(BiConsumer<SignedMessage, Now> callback, Now now) {
     if (waiting.size() >= node.limits().maxWaiting()) {
@@ -201,7 +211,10 @@ final class HeartbeatPublisher {
             this::onSigningFailed);
   }
 
-  /** Peers need the identity to verify the first messages; later they have it. */
+  /**
+   * Returns the identity to include in a heartbeat. Peers need it to verify the first heartbeats,
+   * and have it stored after that.
+   */
   private PeerIdentity identityAt(Now now) {
     boolean isPublished = now.hasPassed(settings.publishCertPeriod(), startNanos);
     return isPublished ? PeerIdentity.NONE : self.identity().identity();
@@ -210,7 +223,7 @@ final class HeartbeatPublisher {
   private void onSigned(SignedMessage alive, Now now) {
     if (alive.content() instanceof AliveMessage content
         && content.time().incarnation() != incarnation) {
-      sign(now); // The incarnation was raised meanwhile.
+      sign(now); // The incarnation was raised in the meantime.
       return;
     }
     latest = alive;
@@ -235,23 +248,27 @@ final class HeartbeatPublisher {
     return served;
   }
 
-  // ---- incarnation ----
+  // ---- Incarnation ----
 
-  /** Whether a message with this timestamp was sent here. */
+  /** Returns whether this node has sent a heartbeat with the given timestamp. */
   boolean hasSent(PeerTime time) {
     return time.incarnation() == incarnation
         && Long.compareUnsigned(time.sequence(), sequence) <= 0;
   }
 
-  /** Whether peers that know a message with this timestamp reject those of this node. */
+  /**
+   * Returns whether peers that have seen the given timestamp would reject this node's heartbeats.
+   */
   boolean isOutdatedBy(PeerTime time) {
     return time.isAfter(incarnation, sequence);
   }
 
   /**
-   * Continues above another incarnation of this identity, and sends a heartbeat at once.
+   * Raises this node's incarnation above another incarnation of the same identity, and sends a
+   * heartbeat immediately.
    *
-   * @return false, without effect, if the other one is not greater, or the greatest possible
+   * @return false if nothing changed, because the other incarnation is not higher or is already the
+   *     maximum value
    */
   boolean raiseIncarnation(PeerTime other, Now now) {
     long next = other.incarnation() + 1;

@@ -12,13 +12,14 @@ import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.trust.VerifiedMessage;
 
 /**
- * A row of the {@link MembershipTable}: a member, as its newest alive message describes it.
+ * A row in the {@link MembershipTable}: a member, as described by its newest heartbeat.
  *
- * @param member what other packages see of it
- * @param time the timestamp of its newest alive message
- * @param heardNanos when that message arrived, on the elapsed clock
- * @param relayed whether that message was passed on to other peers already
- * @param reported whether the member was never alive here, but only in the dead list of a peer
+ * @param member the view of the member that other packages see
+ * @param time the timestamp of the member's newest heartbeat
+ * @param heardNanos when that heartbeat arrived, on the monotonic clock
+ * @param relayed whether that heartbeat has already been forwarded to other peers
+ * @param reported whether the member is known only from a peer's list of dead members, and has
+ *     never been seen alive by this node
  */
 record MemberEntry(
     NetworkMember member,
@@ -28,16 +29,16 @@ record MemberEntry(
     boolean relayed,
     boolean reported) {
 
-  /** Longer than any host name with a port. */
+  /** The maximum length of an endpoint, which is enough for any host name plus a port. */
   static final int MAX_ENDPOINT_LENGTH = 300;
 
   /**
-   * What a verified alive message says about its author.
+   * The information that a verified heartbeat provides about its author.
    *
-   * @param internalEndpoint from the secret; {@link Endpoint#NONE} if there is no secret, or one
-   *     whose endpoint cannot be dialled
-   * @param envelope without the secret if the author is of another organization, which should not
-   *     have sent it
+   * @param internalEndpoint the endpoint from the secret, or {@link Endpoint#NONE} if there is no
+   *     secret or its endpoint is not dialable
+   * @param envelope the heartbeat's envelope. If the author belongs to another organization, the
+   *     secret is removed, because it should not have been sent
    */
   record Update(
       PkiId author,
@@ -48,7 +49,10 @@ record MemberEntry(
       Bytes metadata,
       Envelope envelope) {
 
-    /** Copies what is kept out of the larger buffer in which the message arrived. */
+    /**
+     * Creates an update, copying the retained data out of the larger buffer in which the message
+     * arrived.
+     */
     static Update of(VerifiedMessage message, AliveMessage alive, OrgId ownOrg) {
       boolean isOwnOrg = message.author().org().equals(ownOrg);
       Envelope envelope = message.envelope().compact();
@@ -78,31 +82,34 @@ record MemberEntry(
   }
 
   /**
-   * A member that was unknown.
+   * Creates an entry for a previously unknown member.
    *
-   * @param reported whether a peer reported it as dead
+   * @param reported whether a peer reported the member as dead
    */
   static MemberEntry of(Update update, long nowNanos, boolean reported) {
     return new MemberEntry(
         update.member(Endpoint.NONE), update.org(), update.time(), nowNanos, false, reported);
   }
 
-  /** This member after a newer alive message; without a secret the internal endpoint stays. */
+  /**
+   * Returns this entry updated with a newer heartbeat. If that heartbeat has no secret, the known
+   * internal endpoint is kept.
+   */
   MemberEntry updatedBy(Update newer, long nowNanos) {
     return new MemberEntry(
         newer.member(member.internalEndpoint()), org, newer.time(), nowNanos, false, false);
   }
 
   /**
-   * This member after a copy of its newest alive message that has the secret which was missing. It
-   * does not count as heard again.
+   * Returns this entry updated with a copy of its newest heartbeat that includes the previously
+   * missing secret. This does not count as hearing from the member again.
    */
   MemberEntry completedBy(Update copy) {
     return new MemberEntry(
         copy.member(member.internalEndpoint()), org, time, heardNanos, relayed, reported);
   }
 
-  /** This member after its newest alive message was passed on. */
+  /** Returns this entry with its newest heartbeat marked as forwarded. */
   MemberEntry afterRelay() {
     return new MemberEntry(member, org, time, heardNanos, true, reported);
   }
@@ -111,12 +118,12 @@ record MemberEntry(
     return member.pkiId();
   }
 
-  /** Whether the newest alive message has a greater incarnation than another one. */
+  /** Returns whether this member's newest heartbeat has a higher incarnation than {@code other}. */
   boolean isOfLaterStartThan(Update other) {
     return Long.compareUnsigned(time.incarnation(), other.time().incarnation()) > 0;
   }
 
-  /** The newest alive message. */
+  /** Returns the newest heartbeat. */
   Envelope envelope() {
     return member.envelope();
   }
@@ -125,12 +132,15 @@ record MemberEntry(
     return envelope().secret().isPresent();
   }
 
-  /** Whether peers of other organizations may learn of it. */
+  /**
+   * Returns whether the member has an external endpoint, which allows peers in other organizations
+   * to learn about it.
+   */
   boolean hasExternalEndpoint() {
     return !member.externalEndpoint().isNone();
   }
 
-  /** Whether this member and another one name the same endpoint as theirs. */
+  /** Returns whether this member and {@code other} claim the same endpoint. */
   boolean sharesEndpointWith(MemberEntry other) {
     return isSame(member.externalEndpoint(), other.member.externalEndpoint())
         || isSame(member.internalEndpoint(), other.member.internalEndpoint());

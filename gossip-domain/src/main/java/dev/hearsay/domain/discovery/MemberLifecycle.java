@@ -16,34 +16,40 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides when a member is alive, dead or forgotten, and owns the {@link MembershipTable}.
+ * The component that decides when a member is alive, dead or forgotten. It owns the {@link
+ * MembershipTable}.
  *
- * <p>A member is alive from its first verified alive message until it is silent for longer than
- * {@code aliveExpirationTimeout} or cannot be reached. Only a newer message of its own makes it
- * alive again. It is forgotten when it was silent for {@code msgExpirationFactor} timeouts, or half
- * as long if it was never alive here: otherwise nodes would report dead members to each other for
- * ever.
+ * <p>A member is alive from its first verified heartbeat until it has been silent for longer than
+ * {@code aliveExpirationTimeout} or becomes unreachable. Only a newer heartbeat from the member
+ * revives it. A member is forgotten after it has been silent for {@code msgExpirationFactor}
+ * timeouts, or for half that time if this node has never seen it alive. Without the shorter limit,
+ * nodes would keep reporting dead members to each other forever.
  */
 final class MemberLifecycle {
 
-  /** How an alive message relates to what is known of its author. */
+  /** The freshness of a heartbeat, compared with what is known about its author. */
   enum Freshness {
-    /** Newer than what is known, or the author is unknown. */
+    /** The heartbeat is newer than the stored one, or its author is unknown. */
     NEW,
-    /** The newest known message. */
+    /** The heartbeat is a copy of the stored one. */
     KNOWN,
-    /** The newest known message, with the secret that is missing here. */
+    /**
+     * The heartbeat is a copy of the stored one, and includes the secret that the stored copy is
+     * missing.
+     */
     ADDS_SECRET,
-    /** Older than the newest known message, or a different one with the same timestamp. */
+    /**
+     * The heartbeat is older than the stored one, or has the same timestamp but different content.
+     */
     STALE
   }
 
-  /** What a verified alive message changed. */
+  /** The effect of applying a verified heartbeat. */
   enum Outcome {
     BECAME_ALIVE,
     UPDATED,
     UNCHANGED,
-    /** The organization has no room for another member, or for a larger alive message. */
+    /** The organization has no room for another member or for a larger heartbeat. */
     FULL
   }
 
@@ -61,14 +67,14 @@ final class MemberLifecycle {
     this.sweepPauses = new PauseDetector(settings.sweepInterval());
   }
 
-  /** The members, for reading. */
+  /** Returns the membership table. Callers must not modify it. */
   MembershipTable table() {
     return table;
   }
 
-  // ---- alive messages ----
+  // ---- Heartbeats ----
 
-  /** Compares an alive message, verified or not, with what is known of its author. */
+  /** Compares a heartbeat, which need not be verified, with what is known about its author. */
   Freshness freshness(PkiId author, PeerTime time, Envelope envelope) {
     Optional<MemberEntry> known = table.find(author);
     if (known.isPresent()) {
@@ -89,7 +95,7 @@ final class MemberLifecycle {
     return addsSecret ? Freshness.ADDS_SECRET : Freshness.KNOWN;
   }
 
-  /** Applies a verified alive message. */
+  /** Applies a verified heartbeat. */
   Outcome applyUpdate(MemberEntry.Update update, Now now) {
     Optional<MemberEntry> known = table.find(update.author());
     return switch (freshness(update.author(), update.time(), update.envelope())) {
@@ -129,8 +135,8 @@ final class MemberLifecycle {
   }
 
   /**
-   * Adds an unknown member that a peer reported as dead, after its alive message was verified.
-   * Known members do not change.
+   * Adds an unknown member that a peer reported as dead. The member's heartbeat must already have
+   * been verified. Known members are left unchanged.
    *
    * @return false if the member is new and there is no room for it
    */
@@ -152,8 +158,8 @@ final class MemberLifecycle {
   }
 
   /**
-   * Makes room for a living member. A dead one at the endpoint of a seed goes last, and only if a
-   * living member is at that endpoint: anybody can claim an endpoint.
+   * Evicts a dead member to make room for a live one. A dead member at a seed endpoint is evicted
+   * last, and only if a live member now has that endpoint, because any peer can claim an endpoint.
    */
   private boolean displaceDeadMember(MemberEntry.Update update, Now now) {
     Optional<MemberEntry> displaced =
@@ -169,8 +175,9 @@ final class MemberLifecycle {
   }
 
   /**
-   * The newest alive message of {@code author} if {@code copy} is a copy of it and it was not
-   * relayed yet; from now on it was. The stored one was verified, whatever secret the copy carries.
+   * Returns the newest heartbeat of {@code author} and marks it as forwarded, provided that {@code
+   * copy} is a copy of it and it has not been forwarded yet. The stored heartbeat is returned
+   * because it has been verified, whatever secret the copy carries.
    */
   Optional<Envelope> takeForRelay(PkiId author, Envelope copy) {
     Optional<MemberEntry> known =
@@ -179,11 +186,12 @@ final class MemberLifecycle {
     return known.map(MemberEntry::envelope);
   }
 
-  // ---- death ----
+  // ---- Declaring members dead ----
 
   /**
-   * Marks members dead that sent no alive message within {@code aliveExpirationTimeout}. Skipped
-   * after a pause of this process, because their messages may still be unread.
+   * Declares members dead if they have sent no heartbeat within {@code aliveExpirationTimeout}. The
+   * check is skipped after a process pause, because their heartbeats may still be waiting to be
+   * read.
    */
   void expireSilentMembers(Now now) {
     boolean wasPaused = checkPauses.isOverdue(now);
@@ -195,7 +203,7 @@ final class MemberLifecycle {
     }
   }
 
-  /** Marks a member dead that cannot be reached; without effect unless it is alive. */
+  /** Declares an unreachable member dead. Has no effect unless the member is alive. */
   void markUnreachable(PkiId member, Now now) {
     if (table.isAlive(member)) {
       table.find(member).ifPresent(entry -> markDead(entry, DeathCause.UNREACHABLE, now));
@@ -208,12 +216,12 @@ final class MemberLifecycle {
     announceDead(entry, cause, now);
   }
 
-  // ---- forgetting ----
+  // ---- Forgetting members ----
 
   /**
-   * Forgets members that were silent for too long, except those at the endpoints of seeds: their
-   * identities count as used, since a member without identity is forgotten as well. Skipped after a
-   * pause of this process.
+   * Forgets members that have been silent for too long. Members at seed endpoints are kept, and
+   * their identities are marked as used, because a member is also forgotten when its identity is
+   * removed. The sweep is skipped after a process pause.
    */
   void forgetExpiredMembers(Now now) {
     boolean wasPaused = sweepPauses.isOverdue(now);
@@ -251,7 +259,7 @@ final class MemberLifecycle {
     node.listener().membersChanged(now);
   }
 
-  // ---- events ----
+  // ---- Events ----
 
   private void announceAlive(MemberEntry entry, AliveCause cause, Now now) {
     node.services()
@@ -268,8 +276,8 @@ final class MemberLifecycle {
   }
 
   /**
-   * How full the tables are. A silent member may be kept for twice the usual time, not longer; time
-   * in which this process was paused does not count.
+   * Returns the current usage of each bounded table. A silent member may be kept for at most twice
+   * the usual retention time, not counting time during which this process was paused.
    */
   List<ResourceUsage> fills(Now now) {
     DiscoveryLimits limits = node.limits();

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Fingerprints of the living members that this node and a peer of some organization may both know.
- * If a request carries the same one, the response needs no list.
+ * The fingerprints of the live members that both this node and a peer in a given organization are
+ * allowed to know. If a membership request carries a matching fingerprint, the response can omit
+ * the list of live members.
  *
- * <p>Both nodes are among the members. Fingerprints are kept until a member comes or goes.
+ * <p>Both nodes are included in the set. Fingerprints are cached until the set of live members
+ * changes.
  */
 final class MembershipFingerprints {
 
@@ -28,7 +30,7 @@ final class MembershipFingerprints {
     this.table = table;
   }
 
-  /** The fingerprint for peers of {@code remote}. */
+  /** Returns the fingerprint to use with peers in the organization {@code remote}. */
   Bytes sharedWith(OrgId remote) {
     if (version != table.rosterVersion()) {
       fingerprints.clear();

@@ -24,14 +24,15 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Answers membership requests with the members that the sender may know.
+ * The component that responds to membership requests with the members that the requester is allowed
+ * to know.
  *
- * <p>Answers to each peer are rate-limited. The lists depend only on the organization of the
- * sender, so they are kept until the table changes.
+ * <p>Responses are rate-limited per peer. The member lists depend only on the requester's
+ * organization, so they are cached until the table changes.
  */
 final class MembershipResponder {
 
-  /** A peer asks once per pull interval, and a little more often at its start. */
+  /** A peer sends one request per pull interval, and slightly more right after it starts. */
   private static final int ANSWERS_PER_PULL_INTERVAL = 4;
 
   private static final int BURST = 4;
@@ -60,18 +61,19 @@ final class MembershipResponder {
   }
 
   /**
-   * Answers a peer, or closes the connection to it if this node must not be known to it.
+   * Responds to a peer, or disconnects it if it is not allowed to learn about this node.
    *
-   * <p>The response contains a new alive message of this node if the peer was not alive here: it
-   * may hold this node for dead, and only a newer message changes that. Otherwise a recent one
-   * suffices.
+   * <p>If this node did not consider the peer alive, the response contains a freshly signed
+   * heartbeat. The peer may have declared this node dead, and only a newer heartbeat can change
+   * that. Otherwise, a recent heartbeat is enough.
    *
-   * <p>It also contains the newest message that is known of the requester, even if that one was
-   * forgotten: if its clock was set back, it must learn why this node rejects its messages.
+   * <p>The response also contains the requester's own newest known heartbeat, even if the requester
+   * has been forgotten. If the requester's clock was set back, this is how it learns why this node
+   * rejects its heartbeats.
    *
-   * @param external the external endpoint that the requester states
+   * @param external the external endpoint that the requester claims
    * @param knownMembers the fingerprint in the request; empty if there was none
-   * @param wasAlive whether the requester was alive here before it asked
+   * @param wasAlive whether this node considered the requester alive before the request
    */
   void answer(
       ValidatedIdentity requester,
@@ -126,7 +128,10 @@ final class MembershipResponder {
     node.services().messenger().send(requester, GossipMessage.of(nonce, response), now);
   }
 
-  /** A peer with the same fingerprint knows all living members: it gets only the dead ones. */
+  /**
+   * Returns the member lists for a response. A peer with a matching fingerprint already knows all
+   * live members, so it receives only the dead ones.
+   */
   private Lists listsFor(OrgId remote, Bytes knownMembers) {
     return knownMembers.equals(fingerprints.sharedWith(remote))
         ? new Lists(List.of(), disclose(remote, table.dead(), new Budget(node.limits())))
@@ -156,12 +161,12 @@ final class MembershipResponder {
         .toList();
   }
 
-  /** How many elements and bytes a response may still take. */
+  /** The number of elements and bytes that can still be added to a response. */
   private static final class Budget {
     private int elements;
     private long bytes;
 
-    /** One element is reserved for this node's own message. */
+    /** Creates a budget, reserving one element for this node's own heartbeat. */
     Budget(DiscoveryLimits limits) {
       this.elements = limits.maxResponseElements() - 1;
       this.bytes = limits.maxResponseBytes();

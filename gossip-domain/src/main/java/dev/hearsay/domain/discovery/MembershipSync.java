@@ -23,15 +23,19 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * Asks a few random members in every {@code pullInterval} which members they know, and accepts the
- * responses. This finds members whose heartbeats did not reach this node.
+ * The component that asks a few random members every {@code pullInterval} which members they know,
+ * and accepts their responses. This discovers members whose heartbeats did not reach this node.
  *
- * <p>A response counts only from the peer that was asked, once, with the nonce of the request.
- * Requests are forgotten after a while, and at the limit the oldest first.
+ * <p>A response is accepted only once, only from the peer that was asked, and only with the
+ * request's nonce. Requests expire after a while. When there are too many, the oldest are dropped
+ * first.
  */
 final class MembershipSync {
 
-  /** The extra round after a new member was found comes after this part of the interval. */
+  /**
+   * The pull interval is divided by this number to get the delay before the extra round that
+   * follows the discovery of a new member.
+   */
   private static final int EARLY_ROUND_FRACTION = 8;
 
   private record Request(PkiId peer, long nonce) {}
@@ -59,15 +63,18 @@ final class MembershipSync {
     this.requests = new OpenRequests<>(lifetime, node.limits().maxQuestions());
   }
 
-  // ---- rounds ----
+  // ---- Rounds ----
 
-  /** Begins a regular round, and schedules the next one. */
+  /** Starts a regular round and schedules the next one. */
   void roundDue(Now now) {
     node.services().timers().schedule(settings.pullInterval(), new DiscoveryTimer.SyncDue());
     beginRound(now);
   }
 
-  /** A new member is alive: its peers may know others. So the next round comes early. */
+  /**
+   * Schedules an early round when a new member is alive, because its peers may know additional
+   * members.
+   */
   void onMemberAlive() {
     if (!earlyRoundScheduled) {
       earlyRoundScheduled = true;
@@ -101,8 +108,8 @@ final class MembershipSync {
                 .choose(table.alive(), settings.pullPeerNum(), this::mayAsk));
     peers.addAll(aboutSilent);
     for (MemberEntry peer : peers) {
-      // With a fingerprint, a peer that knows the same members sends no heartbeats. They are
-      // welcome while a member is silent.
+      // A peer whose members match the fingerprint sends back no heartbeats. While a member is
+      // silent, those heartbeats are useful, so the fingerprint is omitted.
       List<Bytes> known =
           aboutSilent.isEmpty() ? List.of(fingerprints.sharedWith(peer.org())) : List.of();
       send(peer.member().address(), ownAlive, known, now);
@@ -110,12 +117,12 @@ final class MembershipSync {
   }
 
   /**
-   * If members were silent for half the time after which they count as dead, their organizations
-   * are asked about them: of each the member that was heard longest ago, which may be dead, and the
-   * one that was heard last.
+   * Returns the peers to ask about members that have been silent for half the expiration timeout.
+   * Two peers are chosen from each affected organization: the one heard from least recently, which
+   * may be dead, and the one heard from most recently.
    *
-   * <p>Heartbeats of a small organization reach others on few ways, so several in a row may miss
-   * this node although nothing is wrong.
+   * <p>Heartbeats from a small organization have few paths to other organizations, so this node may
+   * miss several in a row even though nothing is wrong.
    */
   private Set<MemberEntry> peersToAskAboutSilentMembers(Now now) {
     Duration tolerated = settings.aliveExpirationTimeout().dividedBy(2);
@@ -150,12 +157,12 @@ final class MembershipSync {
     return node.mayConnect(entry.org(), entry.hasExternalEndpoint());
   }
 
-  // ---- requests and responses ----
+  // ---- Requests and responses ----
 
   /**
-   * Asks one peer for all members that it knows, and introduces this node to it.
+   * Asks one peer for all the members it knows, and introduces this node to that peer.
    *
-   * @param ownAlive an own alive message
+   * @param ownAlive one of this node's heartbeats
    * @return the nonce of the request
    */
   long request(PeerAddress peer, SignedMessage ownAlive, Now now) {
@@ -175,7 +182,10 @@ final class MembershipSync {
     return nonce == 0 ? 1 : nonce;
   }
 
-  /** Whether a response was asked for and is not too long; any other is rejected. */
+  /**
+   * Returns whether a response was requested and is within the size limit. Any other response is
+   * counted as rejected.
+   */
   boolean accept(MembershipResponse response, PkiId from, long nonce, Now now) {
     int elements = response.alive().size() + response.dead().size();
     if (elements > node.limits().maxResponseElements()) {
@@ -189,7 +199,7 @@ final class MembershipSync {
     return true;
   }
 
-  /** How many requests wait for a response. */
+  /** Returns the number of requests that are waiting for a response, along with the limit. */
   ResourceUsage fill() {
     return new ResourceUsage("membership questions", requests.size(), node.limits().maxQuestions());
   }

@@ -24,19 +24,23 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The known members, alive and dead, and the last messages of forgotten ones. The node itself is
- * not in it.
+ * The table of known members, both alive and dead, and the last heartbeats of forgotten members. It
+ * does not include the local node.
  *
- * <p>Owned by {@link MemberLifecycle}, which decides about every change; the others only read.
- * Members are listed in the order of their PKI-IDs. Members per organization and forgotten members
- * are limited in number by {@link DiscoveryLimits}, and their alive messages by {@link #MAX_BYTES}.
+ * <p>Owned by {@link MemberLifecycle}, which makes every change; other classes only read the table.
+ * Members are listed in PKI-ID order. {@link DiscoveryLimits} bounds the number of members per
+ * organization and the number of forgotten members. {@link #MAX_BYTES} bounds the size of their
+ * heartbeats.
  */
 final class MembershipTable {
 
-  /** The most bytes of alive messages of one organization, and of all forgotten members. */
+  /**
+   * The maximum total size of one organization's heartbeats. The same limit applies to the
+   * heartbeats of all forgotten members combined.
+   */
   static final long MAX_BYTES = 64 << 20;
 
-  /** What is kept of a removed member. */
+  /** The tombstone of a removed member. */
   private record Forgotten(PeerTime time, Envelope envelope, long heardNanos) {}
 
   private final Map<PkiId, MemberEntry> alive = new HashMap<>();
@@ -45,15 +49,18 @@ final class MembershipTable {
   private final Map<OrgId, Long> bytes = new TreeMap<>();
   private final int maxForgotten;
 
-  /** The oldest first. */
+  /** The tombstones, oldest first. */
   private final Map<PkiId, Forgotten> forgotten = new LinkedHashMap<>();
 
   private long forgottenBytes;
 
-  /** Members at these endpoints are never forgotten, however long they are dead. */
+  /**
+   * The seed endpoints. Members at these endpoints never expire, no matter how long they have been
+   * dead.
+   */
   private final Set<Endpoint> seedEndpoints = new HashSet<>();
 
-  /** The order of the living members. */
+  /** The live members, in sorted order. */
   private final Roster roster = new Roster();
 
   private @Nullable List<NetworkMember> aliveMembers;
@@ -65,9 +72,9 @@ final class MembershipTable {
     this.maxForgotten = maxForgotten;
   }
 
-  // ---- queries ----
+  // ---- Queries ----
 
-  /** A member, alive or dead. */
+  /** Looks up a member, whether it is alive or dead. */
   Optional<MemberEntry> find(PkiId member) {
     MemberEntry entry = alive.get(member);
     return Optional.ofNullable(entry == null ? dead.get(member) : entry);
@@ -77,7 +84,7 @@ final class MembershipTable {
     return alive.containsKey(member);
   }
 
-  /** Whether no member is alive. */
+  /** Returns whether there are no live members. */
   boolean isAlone() {
     return alive.isEmpty();
   }
@@ -94,7 +101,7 @@ final class MembershipTable {
     return Collections.unmodifiableCollection(dead.values());
   }
 
-  /** The living members without an alive message for longer than {@code age}. */
+  /** Returns the live members that have sent no heartbeat for longer than {@code age}. */
   List<MemberEntry> silentFor(Duration age, Now now) {
     return alive.values().stream()
         .filter(entry -> now.since(entry.heardNanos()).compareTo(age) > 0)
@@ -102,7 +109,10 @@ final class MembershipTable {
         .toList();
   }
 
-  /** The living members as other packages see them; the same list until something changes. */
+  /**
+   * Returns the live members as other packages see them. The list is cached until something
+   * changes.
+   */
   List<NetworkMember> aliveMembers() {
     if (aliveMembers == null) {
       aliveMembers = alive().stream().map(MemberEntry::member).toList();
@@ -111,14 +121,17 @@ final class MembershipTable {
   }
 
   /**
-   * The living members as they were when their last change became part of {@link #rosterVersion};
-   * the same list until that grows.
+   * Returns the live members, each as of its last change that incremented {@link #rosterVersion}.
+   * The same list is returned until that version increases.
    */
   List<NetworkMember> roster() {
     return roster.members();
   }
 
-  /** The dead members as other packages see them; the same list until something changes. */
+  /**
+   * Returns the dead members as other packages see them. The list is cached until something
+   * changes.
+   */
   List<NetworkMember> deadMembers() {
     if (deadMembers == null) {
       deadMembers = dead.values().stream().map(MemberEntry::member).toList();
@@ -126,42 +139,47 @@ final class MembershipTable {
     return deadMembers;
   }
 
-  /** The number of members of {@code org}, alive and dead. */
+  /** Returns the number of live and dead members in {@code org}. */
   int size(OrgId org) {
     return sizes.getOrDefault(org, 0);
   }
 
-  /** Whether the update's organization has room for it, in place of its author's last message. */
+  /**
+   * Returns whether the author's organization has room for the update once it replaces the author's
+   * previous heartbeat.
+   */
   boolean hasBytesFor(MemberEntry.Update update) {
     int replaced = find(update.author()).map(known -> known.envelope().weight()).orElse(0);
     return bytes.getOrDefault(update.org(), 0L) - replaced + update.envelope().weight()
         <= MAX_BYTES;
   }
 
-  /** The number of members of the largest organization. */
+  /** Returns the number of members in the largest organization. */
   int largestSize() {
     return sizes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
   }
 
-  /** The number of dead members that were never alive here. */
+  /** Returns the number of dead members that this node has never seen alive. */
   int reported() {
     return (int) dead.values().stream().filter(MemberEntry::reported).count();
   }
 
-  /** Grows with every change that others can see. */
+  /** Returns a counter that increases with every externally visible change. */
   long version() {
     return version;
   }
 
   /**
-   * Grows whenever a member comes, dies, returns or goes, and when it can be reached in another
-   * way; not with each heartbeat.
+   * Returns a counter that increases when a member is added, declared dead, revived or removed, or
+   * when its endpoints or incarnation change. An ordinary heartbeat does not increase it.
    */
   long rosterVersion() {
     return rosterVersion;
   }
 
-  /** The dead member of {@code org} that has been silent for longest, among those that match. */
+  /**
+   * Returns the dead member of {@code org} that matches the filter and has been silent the longest.
+   */
   Optional<MemberEntry> longestDead(OrgId org, Predicate<MemberEntry> filter) {
     return dead.values().stream()
         .filter(entry -> entry.org().equals(org))
@@ -169,9 +187,9 @@ final class MembershipTable {
         .min(Comparator.comparingLong(MemberEntry::heardNanos));
   }
 
-  // ---- changes ----
+  // ---- Updates ----
 
-  /** Adds an unknown member to the living. */
+  /** Adds a previously unknown member as alive. */
   MemberEntry addAlive(MemberEntry.Update update, long nowNanos) {
     return add(alive, MemberEntry.of(update, nowNanos, false));
   }
@@ -190,7 +208,7 @@ final class MembershipTable {
     return entry;
   }
 
-  /** Applies a newer alive message of a known member, which is alive afterwards. */
+  /** Applies a newer heartbeat from a known member and marks the member as alive. */
   MemberEntry update(MemberEntry known, MemberEntry.Update newer, long nowNanos) {
     MemberEntry updated = known.updatedBy(newer, nowNanos);
     boolean wasDead = dead.remove(known.pkiId()) != null;
@@ -201,7 +219,7 @@ final class MembershipTable {
     return updated;
   }
 
-  /** Adds the secret of a copy of a member's newest alive message. */
+  /** Adds the secret from a copy of a member's newest heartbeat. */
   void complete(MemberEntry known, MemberEntry.Update copy) {
     replace(isAlive(known.pkiId()) ? alive : dead, known, known.completedBy(copy));
   }
@@ -226,7 +244,10 @@ final class MembershipTable {
         || !known.member().internalEndpoint().equals(next.member().internalEndpoint());
   }
 
-  /** Notes that a member's newest alive message was passed on. Nobody else sees a difference. */
+  /**
+   * Records that a member's newest heartbeat has been forwarded. This change is not externally
+   * visible.
+   */
   void markRelayed(MemberEntry known) {
     (isAlive(known.pkiId()) ? alive : dead).put(known.pkiId(), known.afterRelay());
   }
@@ -238,8 +259,8 @@ final class MembershipTable {
   }
 
   /**
-   * Removes a member. Its last alive message stays, so that an older one cannot bring it back;
-   * beyond the limit the oldest such message goes.
+   * Removes a member. Its last heartbeat is kept as a tombstone, so that an older heartbeat cannot
+   * bring the member back. If the tombstones exceed their limit, the oldest is dropped.
    */
   void forget(MemberEntry entry) {
     alive.remove(entry.pkiId());
@@ -271,20 +292,23 @@ final class MembershipTable {
     deadMembers = null;
   }
 
-  // ---- forgotten members ----
+  // ---- Forgotten members ----
 
-  /** Whether {@code time} is not newer than the last timestamp of a forgotten member. */
+  /**
+   * Returns whether {@code author} is a forgotten member whose last timestamp is at least as new as
+   * {@code time}.
+   */
   boolean isOutdatedForForgotten(PkiId author, PeerTime time) {
     Forgotten last = forgotten.get(author);
     return last != null && !time.isAfter(last.time());
   }
 
-  /** The last alive message of a forgotten member. */
+  /** Returns the last heartbeat of a forgotten member. */
   Optional<Envelope> lastOfForgotten(PkiId member) {
     return Optional.ofNullable(forgotten.get(member)).map(Forgotten::envelope);
   }
 
-  /** Drops the messages of members that have been silent for longer than {@code age}. */
+  /** Drops the tombstones of members that have been silent for longer than {@code age}. */
   void dropForgotten(Duration age, Now now) {
     forgotten.values().removeIf(last -> now.since(last.heardNanos()).compareTo(age) > 0);
     forgottenBytes = forgotten.values().stream().mapToLong(last -> last.envelope().weight()).sum();
@@ -301,9 +325,12 @@ final class MembershipTable {
     return forgotten.size();
   }
 
-  // ---- seeds ----
+  // ---- Seeds ----
 
-  /** Keeps members at this endpoint. The set grows with the configuration only. */
+  /**
+   * Exempts the members at this endpoint from expiry. Only configuration adds endpoints to this
+   * set.
+   */
   void addSeedEndpoint(Endpoint endpoint) {
     seedEndpoints.add(endpoint);
   }

@@ -6,42 +6,49 @@ import dev.hearsay.domain.id.PkiId;
 import java.util.List;
 import java.util.Optional;
 
-/** The members of the network, for other packages to read. {@link Discovery} implements it. */
+/**
+ * A read-only view of the network's members, for use by other packages. {@link Discovery}
+ * implements this interface.
+ */
 @InternalApi
 public interface MembershipView {
 
   /**
-   * The living members of all organizations, without this node, in an order that is the same in
-   * every run.
+   * Returns the live members of all organizations, excluding this node, in a deterministic order.
    */
   List<NetworkMember> alive();
 
   /**
-   * The same members in the same order, to select some of them: the same list as long as {@link
-   * #version()} is the same, while their metadata and alive messages may be newer in {@link
-   * #alive()}.
+   * Returns the same members as {@link #alive()} in the same order, for use in peer selection. The
+   * same list is returned as long as {@link #version()} is unchanged, so its metadata and
+   * heartbeats may be out of date.
    */
   default List<NetworkMember> roster() {
     return alive();
   }
 
-  /** A member, alive or dead, or this node itself. */
+  /** Looks up a member, which may be alive, dead or this node itself. */
   Optional<NetworkMember> lookup(PkiId peer);
 
-  /** Whether a peer is a member with an external endpoint, or this node has one. */
+  /**
+   * Returns whether the given member, which may be this node, is known and has an external
+   * endpoint.
+   */
   default boolean hasExternalEndpoint(PkiId peer) {
     return lookup(peer).filter(member -> !member.externalEndpoint().isNone()).isPresent();
   }
 
   /**
-   * A number that grows at least whenever a member becomes alive or dead or is removed, gains or
-   * loses its external endpoint, or changes the endpoint at which it is reached.
+   * Returns a counter that increases at least whenever a member is marked alive, is declared dead,
+   * is removed, gains or loses its external endpoint, or changes the endpoint at which it is
+   * reached.
    */
   long version();
 
   /**
-   * Whether members know a greater incarnation of this node, and reject its alive messages: another
-   * process with its identity is alive, or was until lately.
+   * Returns whether members have seen a higher incarnation of this node, and therefore reject its
+   * heartbeats. This means that another process with the same identity is running, or was running
+   * until recently.
    */
   default boolean isSelfOutdated() {
     return false;

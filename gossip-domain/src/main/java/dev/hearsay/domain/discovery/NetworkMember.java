@@ -9,14 +9,14 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Envelope;
 
 /**
- * A member of the network as this node knows it.
+ * A member of the network, as known to this node.
  *
- * @param pkiId the ID of the peer
- * @param externalEndpoint the endpoint for other organizations; may be none
- * @param internalEndpoint the endpoint for its own organization; none for members of other
- *     organizations
- * @param metadata arbitrary bytes of its application
- * @param envelope its newest alive message, as it arrived
+ * @param pkiId the member's PKI-ID
+ * @param externalEndpoint the endpoint that other organizations use; may be {@link Endpoint#NONE}
+ * @param internalEndpoint the endpoint used within the member's organization; {@link Endpoint#NONE}
+ *     for members of other organizations
+ * @param metadata arbitrary bytes defined by the member's application
+ * @param envelope the member's newest heartbeat, as it arrived
  */
 public record NetworkMember(
     PkiId pkiId,
@@ -26,7 +26,10 @@ public record NetworkMember(
     Envelope envelope)
     implements Reachable {
 
-  /** The endpoint that this node dials: the internal one if it is known, else the external one. */
+  /**
+   * Returns the endpoint that this node dials: the internal endpoint if it is known, and otherwise
+   * the external endpoint.
+   */
   public Endpoint preferredEndpoint() {
     return internalEndpoint.isNone() ? externalEndpoint : internalEndpoint;
   }

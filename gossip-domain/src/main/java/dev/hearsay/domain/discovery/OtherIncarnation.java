@@ -12,19 +12,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest alive message with this node's PKI-ID that this node did not send. It is of an earlier
- * start, or of another node that was started with the same identity.
+ * A tracker for the newest heartbeat that has this node's PKI-ID but was not sent by this node.
+ * Such a heartbeat comes from an earlier run, or from another node that was started with the same
+ * identity.
  *
- * <p>Peers accept only the greatest incarnation of an identity: that of the process whose clock was
- * ahead at its start. If that is another one, this node goes above it, but not while the other one
- * is alive: two nodes that outbid each other would never end. Peers show both, as their membership
- * responses contain the newest message that they know of the requester.
+ * <p>Peers accept only the highest incarnation of an identity, which belongs to the process whose
+ * clock showed the latest time at startup. If that is another process, this node raises its own
+ * incarnation above it, but only once the other process is no longer alive. Otherwise, the two
+ * nodes would outbid each other forever. This node learns about both cases from its peers, because
+ * a membership response includes the requester's newest known heartbeat.
  */
 final class OtherIncarnation {
 
   /**
-   * How often this node takes the word of others that another incarnation has ended. An earlier
-   * start has one last incarnation; if there are more, another node runs at the same endpoint.
+   * The maximum number of times this node trusts its peers that another incarnation has stopped. An
+   * earlier run has only one final incarnation, so if more keep appearing, another node is running
+   * at the same endpoint.
    */
   private static final int MAX_TRUSTED = 8;
 
@@ -33,7 +36,7 @@ final class OtherIncarnation {
   private @Nullable PeerTime newest;
   private int raises;
 
-  /** When a newer message last showed that another node is alive. */
+  /** The last time a newer heartbeat showed that another node with this identity is alive. */
   private long heardNanos;
 
   private boolean heard;
@@ -43,21 +46,24 @@ final class OtherIncarnation {
     this.own = own;
   }
 
-  /** Whether no message with this timestamp or a newer one is known. */
+  /** Returns whether the timestamp is newer than any seen from another incarnation so far. */
   boolean isNew(PeerTime time) {
     return newest == null || time.isAfter(newest);
   }
 
-  /** Whether members that know the newest message reject those of this node. */
+  /**
+   * Returns whether members that have seen the other incarnation's newest heartbeat reject this
+   * node's heartbeats.
+   */
   boolean isGreater() {
     return newest != null && own.isOutdatedBy(newest);
   }
 
   /**
-   * Takes a newer message.
+   * Handles a newer heartbeat from another incarnation.
    *
-   * @param isDead whether a peer listed it as the last one of a dead member
-   * @return one line for the log
+   * @param isDead whether a peer listed it as the last heartbeat of a dead member
+   * @return a one-line description for the log
    */
   String update(VerifiedMessage message, AliveMessage alive, boolean isDead, Now now) {
     newest = alive.time();
@@ -73,7 +79,10 @@ final class OtherIncarnation {
     return description;
   }
 
-  /** A peer shows a message again. If it is the newest one, its author may have ended. */
+  /**
+   * Handles a known heartbeat that a peer has sent again. If it is still the newest one, its author
+   * may have stopped.
+   */
   void onKnown(PeerTime time, Now now) {
     if (time.equals(newest)) {
       supersedeUnlessAlive(time, now);
@@ -87,7 +96,9 @@ final class OtherIncarnation {
     }
   }
 
-  /** The endpoint in a message that is not this node's, if there is one. */
+  /**
+   * Returns the endpoint in a heartbeat that differs from this node's endpoint, if there is one.
+   */
   private Optional<Endpoint> findOtherEndpoint(VerifiedMessage message, AliveMessage alive) {
     Endpoint external = alive.membership().externalEndpoint();
     if (!external.equals(node.self().externalEndpoint())) {

@@ -5,9 +5,9 @@ import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 
 /**
- * Detects from a periodic check that is much too late that the whole process was paused.
+ * A detector that infers that the whole process was paused when a periodic check runs far too late.
  *
- * <p>Messages that arrived during the pause may still be unread, so the silence of a member proves
+ * <p>Messages that arrived during the pause may still be unread, so a member's silence proves
  * nothing until the next check.
  */
 final class PauseDetector {
@@ -19,12 +19,12 @@ final class PauseDetector {
   private long lastNanos;
   private long resumedNanos;
 
-  /** Expects a check in every {@code interval}. */
+  /** Creates a detector that expects one check per {@code interval}. */
   PauseDetector(Duration interval) {
     tolerated = interval.multipliedBy(INTERVALS_TOLERATED);
   }
 
-  /** Whether more than three intervals have passed since the last recorded check. */
+  /** Returns whether more than three intervals have passed since the last recorded check. */
   boolean isOverdue(Now now) {
     return started && now.since(lastNanos).compareTo(tolerated) > 0;
   }
@@ -38,7 +38,7 @@ final class PauseDetector {
     started = true;
   }
 
-  /** For how long checks have been on time; zero while one is overdue. */
+  /** Returns how long checks have been running on time, or zero while a check is overdue. */
   Duration timeSincePause(Now now) {
     return started && !isOverdue(now) ? now.since(resumedNanos) : Duration.ZERO;
   }

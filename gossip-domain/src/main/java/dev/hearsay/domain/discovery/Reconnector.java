@@ -11,15 +11,16 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Probes dead members in every {@code reconnectInterval}, so that a healed network becomes one
- * again.
+ * The component that probes dead members every {@code reconnectInterval}, so that a partitioned
+ * network merges again once connectivity is restored.
  *
- * <p>A member that answers the probe gets a membership request with a new alive message. It is
- * alive here again when its own newer message arrives, not by the probe. Members that must not know
- * this node are not probed.
+ * <p>A member that answers the probe is sent a membership request with a fresh heartbeat. The probe
+ * alone does not revive the member; that happens when a newer heartbeat from the member arrives.
+ * Members that are not allowed to learn about this node are not probed.
  *
- * <p>Few probes run at a time. If a round is too short for all dead members, those at seed
- * endpoints come first, and the others continue where the last round ended.
+ * <p>Only a few probes run at a time. If a round is too short to probe every dead member, members
+ * at seed endpoints go first, and the rest are probed starting from where the previous round
+ * stopped.
  */
 final class Reconnector {
 
@@ -28,10 +29,10 @@ final class Reconnector {
   private final HeartbeatPublisher own;
   private final MembershipSync sync;
 
-  /** Members that wait for their probe in this round, by endpoint. */
+  /** The members that are waiting to be probed in this round, by endpoint. */
   private final Map<Endpoint, MemberEntry> queue = new LinkedHashMap<>();
 
-  /** When each running probe began. */
+  /** The start time of each running probe. */
   private final Map<Endpoint, Long> probing = new LinkedHashMap<>();
 
   private PkiId lastProbed = PkiId.NONE;
@@ -44,7 +45,7 @@ final class Reconnector {
     this.sync = sync;
   }
 
-  /** Begins a round, and schedules the next one. */
+  /** Starts a round and schedules the next one. */
   void roundDue(Now now) {
     node.services()
         .timers()
@@ -83,7 +84,7 @@ final class Reconnector {
     }
   }
 
-  /** A probe ended; without effect if it was not begun here. */
+  /** Handles the result of a probe. Has no effect if this class did not start the probe. */
   void probed(Endpoint endpoint, boolean answered, Now now) {
     if (probing.remove(endpoint) == null) {
       return;
@@ -102,7 +103,7 @@ final class Reconnector {
             .toList();
     for (MemberEntry entry : members) {
       PeerAddress address = new PeerAddress(entry.pkiId(), endpoint);
-      // If too many wait for a message already, the next round tries again.
+      // If too many callers are already waiting for a heartbeat, the next round tries again.
       var ignored = own.tryRequestNew((alive, later) -> sync.request(address, alive, later), now);
     }
   }

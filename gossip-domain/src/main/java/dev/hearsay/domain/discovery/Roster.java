@@ -7,11 +7,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The living members in the order of their PKI-IDs.
+ * The live members, sorted by PKI-ID.
  *
- * <p>Each change makes a new list with one difference. While a network forms, nearly every message
- * brings a change and needs the list, and to collect and sort all members each time would take most
- * of the time of a large one.
+ * <p>Each change copies the list and applies that one difference. While a network is forming,
+ * nearly every message changes the list and then reads it. In a large network, collecting and
+ * sorting all members each time would dominate the running time.
  */
 final class Roster {
 
@@ -19,12 +19,12 @@ final class Roster {
 
   private List<NetworkMember> members = List.of();
 
-  /** The members; never changes. */
+  /** Returns an immutable snapshot of the members. */
   List<NetworkMember> members() {
     return members;
   }
 
-  /** Adds a member, or replaces what is known of it. */
+  /** Adds a member, or replaces its existing entry. */
   void put(NetworkMember member) {
     List<NetworkMember> next = new ArrayList<>(members.size() + 1);
     next.addAll(members);
@@ -37,7 +37,7 @@ final class Roster {
     members = Collections.unmodifiableList(next);
   }
 
-  /** Removes a member, if it is there. */
+  /** Removes a member if it is present. */
   void remove(NetworkMember member) {
     int place = Collections.binarySearch(members, member, ORDER);
     if (place >= 0) {

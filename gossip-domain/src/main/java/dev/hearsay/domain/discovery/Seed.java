@@ -4,18 +4,22 @@ package dev.hearsay.domain.discovery;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 
-/** A peer whose endpoint is configured. A node finds all others through its seeds. */
+/**
+ * A peer whose endpoint is configured in advance. A node discovers all other peers through its
+ * seeds.
+ */
 public sealed interface Seed {
 
-  /** The endpoint of the peer, compared as text. */
+  /** Returns the peer's endpoint. Endpoints are compared as strings. */
   Endpoint endpoint();
 
-  /** A peer of the own organization, from the node's settings. */
+  /** A peer in the local organization that is listed in the node's settings. */
   record Bootstrap(Endpoint endpoint) implements Seed {
     /**
-     * Checks the endpoint.
+     * Validates the endpoint.
      *
-     * @throws IllegalArgumentException naming the endpoint if it cannot be dialled
+     * @throws IllegalArgumentException if the endpoint is not dialable; the message includes the
+     *     endpoint
      */
     public Bootstrap {
       if (!endpoint.isDialable()) {
@@ -26,11 +30,11 @@ public sealed interface Seed {
   }
 
   /**
-   * A peer that an organization declares in a channel's configuration. An anchor peer of the own
-   * organization must belong to it; for other organizations this is not checked. An endpoint that
-   * cannot be dialled is ignored.
+   * A peer that an organization declares in a channel's configuration. An anchor peer declared by
+   * the local organization must belong to that organization. Anchor peers of other organizations
+   * are not checked in this way. An endpoint that is not dialable is ignored.
    *
-   * @param declaredOrg the organization that declares it
+   * @param declaredOrg the organization that declares the anchor peer
    */
   record Anchor(Endpoint endpoint, OrgId declaredOrg) implements Seed {}
 }

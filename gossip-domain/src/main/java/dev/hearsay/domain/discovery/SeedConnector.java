@@ -18,40 +18,45 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Connects to bootstrap and anchor peers, of which only the endpoint is known.
+ * The component that connects to bootstrap and anchor peers, for which only an endpoint is known.
  *
- * <p>Each attempt finds out who serves at the endpoint, sends a membership request there, and waits
- * for the response. After a failure it pauses and tries again, for ever: a node that was
- * disconnected for long finds the network again by its seeds alone. The first pause is short, so
- * that a network whose nodes start together forms at once; each next one is twice as long, up to
- * {@code reconnectInterval}.
+ * <p>Each attempt identifies the peer at the endpoint, sends it a membership request, and waits for
+ * the response. Failed attempts are retried indefinitely, because a node that has been disconnected
+ * for a long time can rejoin the network only through its seeds. The first retry delay is short, so
+ * that a network whose nodes start together forms quickly. The delay then doubles with each
+ * attempt, up to {@code reconnectInterval}.
  */
 final class SeedConnector {
 
-  /** The first pause is this part of the reconnect interval. */
+  /** The reconnect interval is divided by this number to get the first retry delay. */
   private static final int FIRST_PAUSE_FRACTION = 32;
 
   private static final int DOUBLINGS = 5;
 
-  /** Pauses vary by up to this part, so that nodes that failed together do not retry together. */
+  /**
+   * A retry delay is divided by this number to get the maximum jitter, which keeps nodes that
+   * failed together from retrying together.
+   */
   private static final int JITTER_FRACTION = 10;
 
-  /** The progress at one endpoint. Attempts are numbered from 1. */
+  /** The state of the connection attempts to one endpoint. Attempts are numbered from 1. */
   private sealed interface State {
     Seed seed();
 
     int attempt();
 
-    /** A handshake finds out who serves there. */
+    /** A handshake is in progress to identify the peer at the endpoint. */
     record Identifying(Seed seed, int attempt) implements State {}
 
-    /** The own alive message for the request is being signed. */
+    /** This node's heartbeat for the request is being signed. */
     record Preparing(Seed seed, int attempt) implements State {}
 
     /** The request was sent. */
     record Requested(Seed seed, int attempt, PkiId peer, long nonce) implements State {}
 
-    /** The response came; the peer's alive message in it may still be in verification. */
+    /**
+     * The response has arrived, but verification of the peer's heartbeat may still be in progress.
+     */
     record Answered(Seed seed, int attempt, PkiId peer) implements State {}
 
     /** The attempt failed; a timer starts the next one. */
@@ -85,8 +90,8 @@ final class SeedConnector {
   }
 
   /**
-   * Connects to a seed, unless it is this node, must not know of it, is being connected to, or is
-   * alive already.
+   * Connects to a seed. Does nothing if the seed is this node, is not allowed to learn about this
+   * node, is already being contacted, or is already alive.
    */
   void connect(Seed seed, Now now) {
     Endpoint endpoint = seed.endpoint();
@@ -122,14 +127,17 @@ final class SeedConnector {
                 || member.externalEndpoint().equals(endpoint));
   }
 
-  // ---- who serves there ----
+  // ---- Identifying the peer ----
 
   private void identify(Seed seed, int attempt, Now now) {
     enter(new State.Identifying(seed, attempt));
     node.services().messenger().identify(seed.endpoint(), now);
   }
 
-  /** A handshake at an endpoint succeeded; without effect if it was not for a seed. */
+  /**
+   * Handles a successful handshake at an endpoint. Has no effect if the handshake was not for a
+   * seed.
+   */
   void identified(Endpoint endpoint, ValidatedIdentity identity, Now now) {
     if (!(states.get(endpoint) instanceof State.Identifying(Seed seed, int attempt))) {
       return;
@@ -153,7 +161,9 @@ final class SeedConnector {
     };
   }
 
-  /** A handshake at an endpoint failed; without effect if it was not for a seed. */
+  /**
+   * Handles a failed handshake at an endpoint. Has no effect if the handshake was not for a seed.
+   */
   void identifyFailed(Endpoint endpoint, Rejection reason, String detail) {
     if (!(states.get(endpoint) instanceof State.Identifying(Seed seed, int attempt))) {
       return;
@@ -165,7 +175,7 @@ final class SeedConnector {
     }
   }
 
-  // ---- request and response ----
+  // ---- Request and response ----
 
   private void prepareRequest(Seed seed, int attempt, ValidatedIdentity identity, Now now) {
     State preparing = new State.Preparing(seed, attempt);
@@ -190,7 +200,10 @@ final class SeedConnector {
     enter(new State.Requested(seed, preparing.attempt(), identity.pkiId(), nonce));
   }
 
-  /** A peer answered a membership request of this node; without effect if it is no seed. */
+  /**
+   * Records that a peer responded to one of this node's membership requests. Has no effect if the
+   * peer is not a seed.
+   */
   void answered(PkiId from, long nonce) {
     for (State state : List.copyOf(states.values())) {
       if (state instanceof State.Requested requested
@@ -201,7 +214,7 @@ final class SeedConnector {
     }
   }
 
-  /** The time for the response, and for the verification of what it contains, is over. */
+  /** Handles the deadline for receiving a seed's response and verifying its contents. */
   void answerDue(DiscoveryTimer.SeedAnswerDue due) {
     State state = states.get(due.seed());
     if (state == null || state.attempt() != due.attempt()) {
@@ -234,7 +247,10 @@ final class SeedConnector {
     fail(state.seed(), state.attempt(), cause);
   }
 
-  /** The identity of a member was removed: if it was a seed, another one may serve there now. */
+  /**
+   * Reconnects to a seed whose identity was removed, because a different peer may now be listening
+   * at its endpoint.
+   */
   void onMemberPurged(NetworkMember member, Now now) {
     for (Endpoint endpoint : List.of(member.internalEndpoint(), member.externalEndpoint())) {
       State state = states.get(endpoint);
@@ -244,7 +260,7 @@ final class SeedConnector {
     }
   }
 
-  // ---- failure ----
+  // ---- Failures ----
 
   private void fail(Seed seed, int attempt, String cause) {
     boolean many = attempt >= node.settings().maxConnectionAttempts();
@@ -273,7 +289,7 @@ final class SeedConnector {
     return Duration.ofNanos(nanos - node.services().randomness().nextInt(jitter));
   }
 
-  /** The pause after a failed attempt is over. */
+  /** Starts the next attempt when the retry delay has elapsed. */
   void retryDue(DiscoveryTimer.SeedRetryDue due, Now now) {
     if (states.get(due.seed()) instanceof State.Pausing(Seed seed, int attempt)
         && attempt == due.attempt()) {

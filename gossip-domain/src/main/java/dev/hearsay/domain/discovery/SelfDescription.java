@@ -8,13 +8,13 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 
 /**
- * A node's description of itself in its alive messages.
+ * The description of itself that a node publishes in its heartbeats.
  *
- * @param externalEndpoint the endpoint for other organizations; {@link Endpoint#NONE} keeps the
- *     node invisible to them
- * @param internalEndpoint the endpoint for its own organization; mandatory
- * @param metadata arbitrary bytes of the application
- * @param identity the node's own identity
+ * @param externalEndpoint the endpoint that other organizations use; {@link Endpoint#NONE} makes
+ *     the node invisible to them
+ * @param internalEndpoint the endpoint used within the local organization; required
+ * @param metadata arbitrary application-defined bytes
+ * @param identity the node's identity
  */
 public record SelfDescription(
     Endpoint externalEndpoint,
@@ -23,9 +23,10 @@ public record SelfDescription(
     ValidatedIdentity identity) {
 
   /**
-   * Checks the endpoints, which are published exactly as given.
+   * Validates the endpoints, which are published exactly as given.
    *
-   * @throws IllegalArgumentException naming the endpoint that cannot be dialled
+   * @throws IllegalArgumentException if an endpoint is not dialable; the message identifies the
+   *     endpoint
    */
   public SelfDescription {
     requireDialable("internal", internalEndpoint);
@@ -34,12 +35,12 @@ public record SelfDescription(
     }
   }
 
-  /** The node's PKI-ID. */
+  /** Returns the node's PKI-ID. */
   public PkiId pkiId() {
     return identity.pkiId();
   }
 
-  /** The node's organization. */
+  /** Returns the node's organization. */
   public OrgId org() {
     return identity.org();
   }

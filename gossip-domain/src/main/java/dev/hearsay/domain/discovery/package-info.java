@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Membership: which nodes are alive, which are dead, and who may learn about whom.
+ * Membership: which peers are alive, which are dead, and which peers may learn about each other.
  *
- * <p>{@link dev.hearsay.domain.discovery.Discovery} is the entry point. Where to look:
+ * <p>{@link dev.hearsay.domain.discovery.Discovery} is the entry point. The work is divided as
+ * follows:
  *
  * <ul>
- *   <li>{@code AliveHandler} takes heartbeats: rejects stale ones, has new ones verified, applies
- *       and relays them.
- *   <li>{@code MemberLifecycle} decides when a member is alive, dead or forgotten; {@code
+ *   <li>{@code AliveHandler} processes incoming heartbeats. It rejects stale ones, and verifies,
+ *       applies and forwards new ones.
+ *   <li>{@code MemberLifecycle} decides when a member is alive, dead or forgotten, and {@code
  *       MembershipTable} stores the result.
- *   <li>{@code HeartbeatPublisher} sends the heartbeats of this node; {@code OtherIncarnation}
- *       knows of other processes with its identity.
- *   <li>{@code MembershipSync} asks other nodes for their members, {@code MembershipResponder}
- *       answers such requests.
- *   <li>{@link dev.hearsay.domain.discovery.DisclosurePolicy} has the rules who may learn of whom,
- *       for all kinds of messages.
- *   <li>{@code SeedConnector} connects to bootstrap and anchor peers, {@code Reconnector} tries to
- *       reach dead members again.
+ *   <li>{@code HeartbeatPublisher} sends this node's heartbeats, and {@code OtherIncarnation}
+ *       tracks other processes that have the same identity.
+ *   <li>{@code MembershipSync} asks peers for the members they know, and {@code
+ *       MembershipResponder} responds to such requests.
+ *   <li>{@link dev.hearsay.domain.discovery.DisclosurePolicy} defines which peers may learn about
+ *       which members, for every kind of message.
+ *   <li>{@code SeedConnector} connects to bootstrap and anchor peers, and {@code Reconnector} tries
+ *       to reconnect to dead members.
  * </ul>
  */
 @NullMarked

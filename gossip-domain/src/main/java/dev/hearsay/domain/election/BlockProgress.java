@@ -4,11 +4,11 @@ package dev.hearsay.domain.election;
 import dev.hearsay.domain.InternalApi;
 
 /**
- * How the blocks of a channel reach this node.
+ * A snapshot of this node's progress in receiving a channel's blocks.
  *
- * @param height of its ledger, unsigned
- * @param newest the greatest height that it or a peer has, unsigned
- * @param pushed how many blocks it has got because a peer pushed them
+ * @param height the height of this node's ledger, unsigned
+ * @param newest the greatest ledger height among this node and its peers, unsigned
+ * @param pushed the number of blocks that this node has received by push
  */
 @InternalApi
 public record BlockProgress(long height, long newest, long pushed) {}

@@ -7,18 +7,18 @@ import dev.hearsay.domain.message.Content.LeadershipMessage;
 import java.util.Set;
 
 /**
- * The other candidates, as the node of a {@link LeaderElection} knows them. {@code
- * ChannelCandidate} implements it.
+ * The local node's view of the other candidates in a {@link LeaderElection}. {@code
+ * ChannelCandidate} implements this interface.
  */
 @InternalApi
 public interface ElectionPeers {
 
-  /** The living peers of the own organization in the channel, without this node. */
+  /** Returns the local organization's live peers in the channel, excluding this node. */
   Set<PkiId> alive();
 
-  /** How this node gets its blocks. */
+  /** Returns this node's progress in receiving blocks. */
   BlockProgress blocks();
 
-  /** Sends a message to all of them, best effort. */
+  /** Sends a message to all other candidates on a best-effort basis. */
   void gossip(LeadershipMessage message);
 }

@@ -5,13 +5,16 @@ import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 
 /**
- * The times of the leader election. All peers of an organization should use the same ones.
+ * The timing settings for leader election. All peers in an organization should use the same values.
  *
- * @param startupGracePeriod how long a candidate waits at most until it knows its peers
- * @param membershipSampleInterval after how long it compares the number of its peers
- * @param leaderAliveThreshold how long a follower waits for a declaration of the leader, which
- *     comes twice in this time
- * @param leaderElectionDuration how long a candidate waits for others after it proposed itself
+ * @param startupGracePeriod the maximum time that a candidate waits at startup to discover its
+ *     peers
+ * @param membershipSampleInterval how often a starting candidate checks whether its number of peers
+ *     has changed
+ * @param leaderAliveThreshold how long a follower waits for a declaration from the leader, which
+ *     sends two within this time
+ * @param leaderElectionDuration how long a candidate waits to hear from others after proposing
+ *     itself
  */
 public record ElectionSettings(
     Duration startupGracePeriod,
@@ -20,9 +23,10 @@ public record ElectionSettings(
     Duration leaderElectionDuration) {
 
   /**
-   * Checks the values.
+   * Validates the settings.
    *
-   * @throws IllegalArgumentException naming the invalid value and what it must be
+   * @throws IllegalArgumentException if a setting is invalid; the message identifies the setting
+   *     and the requirement
    */
   public ElectionSettings {
     Require.positive("startupGracePeriod", startupGracePeriod);
@@ -31,7 +35,7 @@ public record ElectionSettings(
     Require.positive("leaderElectionDuration", leaderElectionDuration);
   }
 
-  /** Fabric's defaults. */
+  /** Returns Fabric's default settings. */
   public static ElectionSettings defaults() {
     return new ElectionSettings(
         Duration.ofSeconds(15),

@@ -4,18 +4,19 @@ package dev.hearsay.domain.election;
 import dev.hearsay.domain.InternalApi;
 
 /**
- * A timer of a {@link LeaderElection}, to which it comes back.
+ * A timer that is delivered back to the {@link LeaderElection} that set it.
  *
- * @param number later timers of the same kind have greater ones; only the last one counts
+ * @param number a sequence number among timers of the same kind; only the most recent timer takes
+ *     effect
  */
 @InternalApi
 public record ElectionTimer(Kind kind, long number) {
 
-  /** What ends when the timer expires. */
+  /** The period that ends when the timer fires. */
   public enum Kind {
     /** The wait in the current state. */
     WAIT,
-    /** The time in which a candidate that has yielded does not propose itself. */
+    /** The period during which a candidate that has yielded does not propose itself. */
     YIELDING
   }
 }

@@ -11,29 +11,36 @@ import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 
 /**
- * This node as a candidate in the leader election of its organization in one channel (election and
- * state transfer §A.1).
+ * This node's candidacy in its organization's leader election for one channel (election and state
+ * transfer §A.1).
  *
- * <p>Who misses a leader proposes itself, waits, and becomes the leader unless it hears of one, or
- * of a candidate with a smaller PKI-ID. A leader declares itself again and again, and steps down
- * for one with a smaller PKI-ID. So one leader remains among peers that hear each other.
+ * <p>A candidate that has not heard from a leader proposes itself and waits. It becomes the leader
+ * unless it hears from an existing leader or from a candidate with a lower PKI-ID. A leader
+ * declares itself periodically, and steps down if it hears from a leader with a lower PKI-ID. As a
+ * result, peers that can reach each other converge on a single leader.
  *
- * <p>Unlike Fabric's peers, a candidate does not count a leader that passes no blocks on. So
- * another one is elected beside it.
+ * <p>Unlike a Fabric peer, a candidate ignores a leader that does not forward blocks, so a second
+ * leader is elected alongside it.
  *
- * <p>Not thread-safe.
+ * <p>This class is not thread-safe.
  */
 @InternalApi
 public final class LeaderElection {
 
-  /** A leader that yields leaves the next elections to others for so many alive thresholds. */
+  /**
+   * How long a leader that has yielded stays out of elections, as a multiple of {@code
+   * leaderAliveThreshold}.
+   */
   private static final int YIELD_THRESHOLDS = 6;
 
-  /** Hears whether this node is the leader. */
+  /** A listener for changes in this node's leadership status. */
   @FunctionalInterface
   public interface Listener {
 
-    /** This node has become the leader, or is a follower from now on. Called when that changes. */
+    /**
+     * Reports that this node has become the leader or has stepped down. Called only when the status
+     * changes.
+     */
     void changed(boolean leader);
   }
 
@@ -61,18 +68,21 @@ public final class LeaderElection {
   private long messages;
   private int knownPeers;
 
-  /** Whether a leader has declared itself in the current wait of a follower, or is this node. */
+  /**
+   * Whether this node is the leader, or has heard from a leader during its current wait as a
+   * follower.
+   */
   private boolean leaderExists;
 
   private boolean leading;
 
-  /** Whether a peer with a smaller PKI-ID has proposed itself since this node is a follower. */
+  /** Whether a peer with a lower PKI-ID has proposed itself since this node became a follower. */
   private boolean outbid;
 
   private boolean yielding;
   private long yields;
 
-  /** Creates a candidate. It takes part from {@link #start} on. */
+  /** Creates a candidate, which takes no part in elections until {@link #start} is called. */
   public LeaderElection(
       PkiId self,
       ElectionSettings settings,
@@ -87,8 +97,8 @@ public final class LeaderElection {
   }
 
   /**
-   * Starts to wait until the membership is stable, and then takes part in elections. Can be called
-   * again after {@link #stop}.
+   * Starts the candidate, which waits for the membership to stabilize and then takes part in
+   * elections. May be called again after {@link #stop}.
    */
   public void start(Now now) {
     startedNanos = now.elapsedNanos();
@@ -100,12 +110,15 @@ public final class LeaderElection {
     enter(State.STARTING, settings.membershipSampleInterval());
   }
 
-  /** Whether this node is the leader. */
+  /** Returns whether this node is the leader. */
   public boolean isLeader() {
     return leading;
   }
 
-  /** A peer has proposed or declared itself. Ignored unless it is alive and in the channel. */
+  /**
+   * Handles a proposal or declaration from a peer. The message is ignored unless the peer is alive
+   * and in the channel.
+   */
   public void receive(LeadershipMessage message) {
     if (state == State.STOPPED || !peers.alive().contains(message.pkiId())) {
       return;
@@ -132,7 +145,7 @@ public final class LeaderElection {
     }
   }
 
-  /** A timer of this election has expired. */
+  /** Handles an election timer that has fired. */
   public void timer(ElectionTimer timer, Now now) {
     switch (timer.kind()) {
       case WAIT -> {
@@ -210,9 +223,9 @@ public final class LeaderElection {
   }
 
   /**
-   * Gives up the leadership, because this node gets no blocks. It proposes itself again when
-   * another peer has led, or after a minute with the default settings. Ignored unless it is the
-   * leader.
+   * Steps down as the leader, because this node is not receiving blocks. The node does not propose
+   * itself again until another peer has been the leader or a timeout has passed (one minute with
+   * the default settings). Has no effect unless this node is the leader.
    */
   public void yieldLeadership() {
     if (leading) {
@@ -226,7 +239,10 @@ public final class LeaderElection {
     }
   }
 
-  /** Takes part no more. A leader stops being one; its peers notice after a while. */
+  /**
+   * Withdraws from the election. If this node is the leader, it steps down, and its peers notice
+   * after a while.
+   */
   public void stop() {
     state = State.STOPPED;
     stopLeading();

@@ -8,15 +8,22 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds the leaders that do not pass their blocks on, as Fabric's with BFT ordering: new blocks
- * exist since such a leader was first heard, and nobody has pushed one to this node.
+ * A detector for leaders that do not forward their blocks, such as Fabric leaders with BFT
+ * ordering. A leader is considered silent if new blocks have appeared since it was first heard
+ * from, but no peer has pushed any of them to this node.
  */
 final class SilentLeaderDetector {
 
-  /** So many pushes are hardly ever lost one after another. */
+  /**
+   * The number of blocks without a push after which a leader is considered silent. It is very
+   * unlikely for this many consecutive pushes to be lost.
+   */
   private static final int BLOCKS = 10;
 
-  /** The newest height when each leader was first heard since the last push. */
+  /**
+   * For each leader, the greatest known height when that leader was first heard from after the last
+   * push.
+   */
   private final Map<PkiId, Long> heard = new HashMap<>();
 
   private long pushed;
@@ -31,14 +38,17 @@ final class SilentLeaderDetector {
     heard.putIfAbsent(leader, now.newest());
   }
 
-  /** Whether too many blocks have appeared without a push since the leader declared itself. */
+  /**
+   * Returns whether too many blocks have appeared without a push since the leader declared itself.
+   */
   boolean contains(PkiId leader, BlockProgress now) {
     return now.newest() - heard.getOrDefault(leader, now.newest()) >= BLOCKS;
   }
 
   /**
-   * A follower has waited again. If it still lacks blocks that others had the last time, it is
-   * catching up, and cannot use what is pushed.
+   * Records the end of a follower's wait. If the node is still missing blocks that its peers had
+   * after the previous wait, it is catching up and cannot use pushed blocks, so detection starts
+   * over.
    */
   void waited(BlockProgress now) {
     if (isBelow(now.height(), newest)) {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The leader election: the peers of an organization agree which of them fetches the blocks of a
- * channel from the orderers. {@link dev.hearsay.domain.election.LeaderElection} is one candidate.
+ * Leader election, in which an organization's peers agree on which of them fetches a channel's
+ * blocks from the orderers. {@link dev.hearsay.domain.election.LeaderElection} represents one
+ * candidate.
  */
 @NullMarked
 package dev.hearsay.domain.election;

@@ -13,17 +13,19 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /**
- * Collects messages for a moment, so that one selection of peers serves a whole batch.
+ * A buffer that briefly collects messages into batches, so that peers only have to be selected once
+ * per batch.
  *
- * <p>The first message after a quiet time is handed over at once. The following ones are collected
- * until the latency has passed since the last batch, or a burst is complete. So no message waits
- * longer than the latency, and small batches follow each other no faster.
+ * <p>The first message after an idle period is emitted immediately. Subsequent messages are
+ * collected until the configured latency has passed since the last batch, or until the burst size
+ * is reached. As a result, no message waits longer than the latency, and small batches are emitted
+ * at most once per latency period.
  *
- * <p>Owned by the node loop. A batch is taken out of the buffer before it is handed over, so the
- * listener may add more. Messages are not de-duplicated here. A full buffer drops its oldest
- * messages, and after {@link #stop()} nothing is handed over.
+ * <p>Confined to the node loop. A batch is removed from the buffer before it is emitted, so the
+ * listener may add more messages. This class does not deduplicate messages. A full buffer drops its
+ * oldest messages, and nothing is emitted after {@link #stop()}.
  *
- * @param <M> what is collected
+ * @param <M> the type of the messages
  */
 @InternalApi
 public final class BatchingEmitter<M> {
@@ -42,11 +44,12 @@ public final class BatchingEmitter<M> {
   private record Pending<M>(M message, int bytes, int remaining) {}
 
   /**
-   * An empty emitter.
+   * Creates an empty emitter.
    *
-   * @param weigher the size of a message in bytes
-   * @param alarm has {@link #due} called after a time
-   * @param listener takes the batches: never empty, oldest first, unmodifiable. It may add more
+   * @param weigher a function that returns the size of a message in bytes
+   * @param alarm a callback that schedules a call to {@link #due} after the given delay
+   * @param listener the callback that receives each batch as a non-empty, unmodifiable list, oldest
+   *     first. It may add more messages
    */
   public BatchingEmitter(
       EmitterSettings settings,
@@ -60,10 +63,10 @@ public final class BatchingEmitter<M> {
   }
 
   /**
-   * Adds a message. It is handed over at once after a quiet time or if it completes a burst, else
-   * within the latency.
+   * Adds a message. The message is emitted immediately if the emitter has been idle or the message
+   * completes a burst. Otherwise, it is emitted within the configured latency.
    *
-   * @return how many older messages were dropped to make room
+   * @return the number of older messages that were dropped to make room
    */
   public int add(M message, Now now) {
     if (stopped || settings.iterations() == 0) {
@@ -79,7 +82,7 @@ public final class BatchingEmitter<M> {
     return dropped;
   }
 
-  /** The latency may be over. */
+  /** Handles the alarm by emitting the pending messages if the latency has elapsed. */
   public void due(Now now) {
     alarmSet = false;
     if (!buffer.isEmpty() && isQuiet(now)) {
@@ -88,19 +91,19 @@ public final class BatchingEmitter<M> {
     setAlarm(now);
   }
 
-  /** Drops what was collected; nothing is handed out any more. */
+  /** Discards the pending messages and stops emitting. */
   public void stop() {
     stopped = true;
     buffer.clear();
     pendingBytes = 0;
   }
 
-  /** The number of messages that wait. */
+  /** Returns the number of pending messages. */
   public int size() {
     return buffer.size();
   }
 
-  /** What the messages that wait weigh together. */
+  /** Returns the total size of the pending messages in bytes. */
   public long pendingBytes() {
     return pendingBytes;
   }
@@ -119,7 +122,7 @@ public final class BatchingEmitter<M> {
         && pendingBytes + bytes <= settings.maxPendingBytes();
   }
 
-  /** Whether nothing has left for as long as the latency. */
+  /** Returns whether nothing has been emitted for at least the configured latency. */
   private boolean isQuiet(Now now) {
     return !hasEmitted || now.elapsedNanos() - quietFromNanos >= 0;
   }

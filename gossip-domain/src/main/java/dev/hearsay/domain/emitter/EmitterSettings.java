@@ -5,16 +5,16 @@ import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 
 /**
- * How the emitter collects messages into batches.
+ * The settings that control how the emitter batches messages.
  *
- * @param iterations how often each message is emitted, each time to newly chosen peers; 0 turns
- *     pushing off
- * @param burstSize a batch of this many messages is emitted at once
- * @param latency the minimum time between two smaller batches, and so the longest time that a
- *     message waits
- * @param maxPending the maximum number of waiting messages; the oldest are dropped first
- * @param maxPendingBytes their maximum size, which a single message may exceed; the oldest are
- *     dropped first
+ * @param iterations how many times each message is emitted, each time to newly chosen peers; 0
+ *     disables push
+ * @param burstSize the number of messages at which a batch is emitted immediately
+ * @param latency the minimum time between batches smaller than the burst size, which is also the
+ *     longest that a message waits
+ * @param maxPending the maximum number of pending messages; the oldest are dropped first
+ * @param maxPendingBytes the maximum total size of the pending messages, which a single message may
+ *     exceed; the oldest are dropped first
  */
 public record EmitterSettings(
     int iterations, int burstSize, Duration latency, int maxPending, long maxPendingBytes) {
@@ -23,9 +23,9 @@ public record EmitterSettings(
   private static final int DELAYED_BURST_FACTOR = 10;
 
   /**
-   * Checks the values and their relations.
+   * Validates the settings and checks that they are consistent with each other.
    *
-   * @throws IllegalArgumentException naming the invalid value
+   * @throws IllegalArgumentException if a setting is invalid; the message identifies the setting
    */
   public EmitterSettings {
     Require.notNegative("propagateIterations", iterations);
@@ -35,28 +35,31 @@ public record EmitterSettings(
     Require.positive("maxPendingBytes", maxPendingBytes);
   }
 
-  /** Fabric's values: one iteration, 10 messages, 10 ms; and at most 1,000 messages and 64 MiB. */
+  /**
+   * Returns the defaults: Fabric's values of one iteration, a burst size of 10 and a latency of 10
+   * ms, with pending messages limited to 1,000 and 64 MiB.
+   */
   public static EmitterSettings defaults() {
     return of(1, 10, Duration.ofMillis(10), 1_000);
   }
 
-  /** Settings with the default for {@code maxPendingBytes}. */
+  /** Creates settings with the default value for {@code maxPendingBytes}. */
   public static EmitterSettings of(
       int iterations, int burstSize, Duration latency, int maxPending) {
     return new EmitterSettings(iterations, burstSize, latency, maxPending, MAX_PENDING_BYTES);
   }
 
   /**
-   * These settings without batches: every message is emitted at once, and only once. If pushing is
-   * off, it stays off.
+   * Returns a copy of these settings without batching, so that every message is emitted immediately
+   * and only once. If push is disabled, it stays disabled.
    */
   public EmitterSettings unbatched() {
     return new EmitterSettings(Math.min(1, iterations), 1, latency, maxPending, maxPendingBytes);
   }
 
   /**
-   * Settings for messages that are not urgent: they are collected for {@code delay} if that is
-   * longer than the latency, in batches of up to ten times the size.
+   * Returns a copy of these settings for messages that are not urgent. Messages are collected for
+   * {@code delay} if that is longer than the latency, in batches of up to ten times the burst size.
    */
   public EmitterSettings patient(Duration delay) {
     return new EmitterSettings(

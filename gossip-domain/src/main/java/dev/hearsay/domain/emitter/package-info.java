@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Collects messages into batches, which {@link dev.hearsay.domain.emitter.BatchingEmitter} hands
- * over.
+ * Message batching. {@link dev.hearsay.domain.emitter.BatchingEmitter} collects messages and emits
+ * them in batches.
  */
 @NullMarked
 package dev.hearsay.domain.emitter;

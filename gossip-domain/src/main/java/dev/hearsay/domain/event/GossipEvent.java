@@ -11,16 +11,16 @@ import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 
 /**
- * An event in a node. Metrics, logs and live views are built from these.
+ * An event in a node. Metrics, logs and live views are built from these events.
  *
- * <p>Events report what has already happened. The domain does not depend on their listeners.
+ * <p>An event reports something that has already happened. The domain does not depend on event
+ * listeners.
  */
 public sealed interface GossipEvent {
 
-  // ---- messages
-  // ---------------------------------------------------------------------------------------------------
+  // ---- Messages ----
 
-  /** A message of an authenticated peer was received. */
+  /** A message was received from an authenticated peer. */
   record MessageReceived(PkiId peer, Lane lane, int bytes) implements GossipEvent {}
 
   /** A message was passed to the transport. */
@@ -29,27 +29,28 @@ public sealed interface GossipEvent {
   /**
    * A message, a connection or an identity was rejected.
    *
-   * @param source the peer that caused it: its PKI-ID if it is known, else its address
-   * @param detail one line for a log; empty if the reason says all
+   * @param source the peer that caused the rejection: its PKI-ID if known, and otherwise its
+   *     address
+   * @param detail a one-line description for the log; empty if the reason is self-explanatory
    */
   record Rejected(Rejection reason, String source, String detail) implements GossipEvent {}
 
   /** A queue that drops messages when it is full. */
   enum Queue {
-    /** The lane to a peer for handshakes, acknowledgements and leadership. */
+    /** The lane that carries handshakes, acknowledgments and leadership messages to a peer. */
     CONTROL_LANE,
-    /** The lane to a peer for alive messages, membership and identities. */
+    /** The lane that carries heartbeats, membership messages and identities to a peer. */
     MEMBERSHIP_LANE,
-    /** The lane to a peer for state infos, and for requests and digests of block pull. */
+    /** The lane that carries StateInfo messages, and block pull requests and digests, to a peer. */
     STATE_INFO_LANE,
-    /** The lane to a peer for blocks and private data. */
+    /** The lane that carries blocks and private data to a peer. */
     BLOCK_LANE,
-    /** The messages that wait to be pushed. */
+    /** The messages that are waiting to be pushed. */
     PUSH_BUFFER,
-    /** The messages that a subscriber has not read. */
+    /** The messages that a subscriber has not read yet. */
     SUBSCRIPTION;
 
-    /** The queue of a lane. */
+    /** Returns the queue that corresponds to a lane. */
     public static Queue of(Lane lane) {
       return switch (lane) {
         case CONTROL -> CONTROL_LANE;
@@ -61,33 +62,33 @@ public sealed interface GossipEvent {
   }
 
   /**
-   * A message was dropped from a queue. {@link Rejected} reports the same with source and detail.
+   * A message was dropped from a queue. {@link Rejected} reports the same drop with its source and
+   * detail.
    */
   record Dropped(Queue queue, Rejection reason) implements GossipEvent {}
 
-  /** Signatures were verified outside of the node loop. */
+  /** Signatures were verified outside the node loop. */
   record SignaturesChecked(int count) implements GossipEvent {}
 
   /** This node's key could not be used, so a message was not sent. */
   record SigningFailed(String detail) implements GossipEvent {}
 
-  // ---- connections
-  // ------------------------------------------------------------------------------------------------
+  // ---- Connections ----
 
-  /** A dial started. */
+  /** The node started dialing an endpoint. */
   record DialStarted(Endpoint endpoint) implements GossipEvent {}
 
-  /** A dial, or the handshake after it, failed. */
+  /** A dial or the subsequent handshake failed. */
   record DialFailed(Endpoint endpoint, String detail) implements GossipEvent {}
 
-  /** A link to an authenticated peer is in use. */
+  /** A link to an authenticated peer was opened and is now in use. */
   record LinkOpened(LinkId link, PkiId peer, OrgId org, String remoteAddress)
       implements GossipEvent {}
 
   /** A link to an authenticated peer was closed. */
   record LinkClosed(LinkId link, PkiId peer, String cause) implements GossipEvent {}
 
-  /** The source of a seed's endpoint. */
+  /** The source of a seed's endpoint. A seed is a bootstrap or anchor peer. */
   enum SeedKind {
     /** This node's settings. */
     BOOTSTRAP,
@@ -96,71 +97,69 @@ public sealed interface GossipEvent {
   }
 
   /**
-   * A bootstrap or anchor peer could not be reached, or has an unexpected identity. The node
-   * retries.
+   * A bootstrap or anchor peer could not be reached or has an unexpected identity. The node will
+   * retry.
    */
   record SeedUnavailable(Endpoint endpoint, SeedKind kind, String cause) implements GossipEvent {}
 
-  // ---- membership
-  // -------------------------------------------------------------------------------------------------
+  // ---- Membership ----
 
-  /** Why a member became alive. */
+  /** The reason why a member was marked alive. */
   enum AliveCause {
-    /** It was unknown before. */
+    /** The member was previously unknown. */
     LEARNED,
-    /** It was dead and sent a new alive message. */
+    /** The member had been declared dead and sent a new heartbeat. */
     RESURRECTED
   }
 
-  /** Why a member became dead. */
+  /** The reason why a member was declared dead. */
   enum DeathCause {
-    /** It sent no alive message within the expiration timeout. */
+    /** The member sent no heartbeat within the expiration timeout. */
     SILENT,
-    /** It cannot be reached any more. */
+    /** The member is no longer reachable. */
     UNREACHABLE,
-    /** Another member reported it as dead, and it was unknown before. */
+    /** The member was previously unknown, and another member reported it as dead. */
     REPORTED
   }
 
-  /** Why a member was removed. */
+  /** The reason why a member was removed. */
   enum ForgetCause {
-    /** Its last message expired. */
+    /** The member's last message expired. */
     EXPIRED,
-    /** Its identity was removed. */
+    /** The member's identity was removed. */
     IDENTITY_PURGED,
-    /** The table was full, and it had been dead for longest. */
+    /** The table was full, and this member had been dead the longest. */
     DISPLACED
   }
 
-  /** A member became alive. */
+  /** A member was marked alive. */
   record MemberAlive(PkiId peer, Endpoint endpoint, AliveCause cause) implements GossipEvent {}
 
-  /** A member became dead. */
+  /** A member was declared dead. */
   record MemberDead(PkiId peer, Endpoint endpoint, DeathCause cause) implements GossipEvent {}
 
-  /** A member was removed from the membership. */
+  /** A member was removed from the membership table. */
   record MemberForgotten(PkiId peer, ForgetCause cause) implements GossipEvent {}
 
-  /** Another node uses this node's PKI-ID, usually at another endpoint. */
+  /** Another node is using this node's PKI-ID, usually at a different endpoint. */
   record DuplicateIdentity(Endpoint endpoint) implements GossipEvent {}
 
   /** This node has no external endpoint, so it is invisible to other organizations. */
   record InvisibleAbroad() implements GossipEvent {}
 
-  // ---- identities
-  // -------------------------------------------------------------------------------------------------
+  // ---- Identities ----
 
-  /** Why an identity was removed. */
+  /** The reason why an identity was removed. */
   enum PurgeCause {
-    /** Its certificate expired. */
+    /** The identity's certificate expired. */
     EXPIRED,
-    /** It was not used for longer than the usage threshold. */
+    /** The identity was unused for longer than the usage threshold. */
     UNUSED,
-    /** It is no longer valid. */
+    /** The identity is no longer valid. */
     SUSPECTED,
-    /** Another identity of the same organization answers at the peer's endpoint. */
+    /** A different identity from the same organization now answers at the peer's endpoint. */
     SWITCHED,
-    /** The table was full, and it was the least used. */
+    /** The table was full, and this identity was the least recently used. */
     DISPLACED
   }
 
@@ -170,26 +169,25 @@ public sealed interface GossipEvent {
   /** An identity was removed. */
   record IdentityPurged(PkiId peer, PurgeCause cause) implements GossipEvent {}
 
-  // ---- channels
-  // ---------------------------------------------------------------------------------------------------
+  // ---- Channels ----
 
-  /** How a block reached this node. */
+  /** The route by which a block reached this node. */
   enum BlockRoute {
-    /** This node's embedder gossiped it. */
+    /** The application that embeds this node published the block. */
     PUBLISHED,
-    /** A peer pushed it. */
+    /** A peer pushed the block. */
     PUSHED,
-    /** This node asked for it: by pull, lazy push or state transfer. */
+    /** This node requested the block through pull, lazy push or state transfer. */
     PULLED
   }
 
-  /** A channel applied a configuration, after joining or as an update. */
+  /** A channel applied a configuration, either on joining or as an update. */
   record ChannelConfigured(ChannelId channel, long sequence) implements GossipEvent {}
 
   /**
    * A configuration was rejected.
    *
-   * @param detail one line: what is wrong with it
+   * @param detail a one-line description of what is wrong with the configuration
    */
   record ChannelConfigRefused(ChannelId channel, long sequence, String detail)
       implements GossipEvent {}
@@ -198,28 +196,28 @@ public sealed interface GossipEvent {
   record ChannelLeft(ChannelId channel) implements GossipEvent {}
 
   /**
-   * The number of living and eligible peers of a channel, without this node; reported periodically.
+   * The number of live, eligible peers in a channel, excluding this node. Reported periodically.
    */
   record ChannelPeers(ChannelId channel, int peers) implements GossipEvent {}
 
-  /** A peer of a channel became alive. */
+  /** A peer in a channel came online. */
   record ChannelPeerOnline(ChannelId channel, PkiId peer, Endpoint endpoint)
       implements GossipEvent {}
 
-  /** A peer of a channel is no longer alive. */
+  /** A peer in a channel is no longer alive. */
   record ChannelPeerOffline(ChannelId channel, PkiId peer, Endpoint endpoint)
       implements GossipEvent {}
 
-  /** The ledger height that the embedder reported for a channel. */
+  /** The ledger height that the application reported for a channel. */
   record LedgerHeight(ChannelId channel, long height) implements GossipEvent {}
 
   /**
-   * A block was delivered to this node's subscribers; reported once for each block.
+   * A block was delivered to this node's subscribers. Reported once per block.
    *
-   * @param number unsigned
-   * @param from the sender; {@link PkiId#NONE} if the block was published here
+   * @param number the block number, unsigned
+   * @param from the sender, or {@link PkiId#NONE} if the block was published on this node
    * @param bytes the size of the block
-   * @param sinceFirstSight the time from the arrival of the first copy to the delivery
+   * @param sinceFirstSight the time from the arrival of the first copy until delivery
    */
   record BlockDelivered(
       ChannelId channel,
@@ -234,42 +232,42 @@ public sealed interface GossipEvent {
   record BlockPushed(ChannelId channel, long number, int copies) implements GossipEvent {}
 
   /**
-   * The node stopped waiting for missing blocks, because no living peer has them any more, or they
-   * are too far behind.
+   * The node skipped missing blocks, because no live peer has them anymore or they are too far
+   * behind.
    *
-   * @param below all missing blocks below this number are skipped
-   * @param count how many blocks were never delivered
+   * @param below the block number below which all missing blocks are skipped
+   * @param count the number of blocks that were never delivered
    */
   record BlocksSkipped(ChannelId channel, long below, long count) implements GossipEvent {}
 
   /**
-   * The verification of a message or block ended, with either result.
+   * The verification of a message or block finished, whether or not it succeeded.
    *
-   * @param elapsed from the request to the result, including the time in queues
+   * @param elapsed the time from the request to the result, including time spent in queues
    */
   record Verified(Lane lane, Duration elapsed) implements GossipEvent {}
 
-  /** A subscriber's consumer threw an exception. It continues with the next message. */
+  /** A subscriber's consumer threw an exception. Delivery continues with the next message. */
   record SubscriberFailed(String detail) implements GossipEvent {}
 
   /**
-   * The node closed a subscription with too many unread blocks, so that its channels accept blocks
-   * again.
+   * The node closed a subscription that had too many unread blocks, so that the subscription's
+   * channels can accept blocks again.
    *
-   * @param patience for at least this long nothing was read from it
+   * @param patience the timeout; nothing was read from the subscription for at least this long
    */
   record SubscriberCutOff(Duration patience) implements GossipEvent {}
 
-  // ---- components above gossip ----
+  // ---- Components built on top of gossip ----
 
   /**
-   * The steps of private data handling above gossip. Their durations appear under Fabric's metric
-   * names.
+   * The steps of private data handling in the layer above gossip. Their durations are reported
+   * under Fabric's metric names.
    */
   enum PrivateDataStep {
     /** A block was validated. */
     VALIDATION,
-    /** The missing private data of a block was listed. */
+    /** A block's missing private data was listed. */
     LIST_MISSING,
     /** Missing private data was fetched from peers. */
     FETCH,
@@ -277,9 +275,9 @@ public sealed interface GossipEvent {
     COMMIT_BLOCK,
     /** Private data was purged. */
     PURGE,
-    /** One element was sent to the peers that may have it. */
+    /** One element was sent to the peers that are authorized to receive it. */
     SEND,
-    /** One round of reconciliation. */
+    /** One round of reconciliation was completed. */
     RECONCILIATION,
     /** One element was pulled. */
     PULL,
@@ -287,16 +285,16 @@ public sealed interface GossipEvent {
     RETRIEVE
   }
 
-  /** A block was committed by the embedder. */
+  /** The application committed a block. */
   record BlockCommitted(ChannelId channel, Duration elapsed) implements GossipEvent {}
 
-  /** The number of blocks that wait for a lower one before they can be committed. */
+  /** The number of blocks that are waiting for an earlier block before they can be committed. */
   record BlocksWaiting(ChannelId channel, int count) implements GossipEvent {}
 
-  /** This node became the leader of its organization in a channel, or is no longer the leader. */
+  /** This node became its organization's leader in a channel, or stopped being the leader. */
   record LeaderChanged(ChannelId channel, boolean leader) implements GossipEvent {}
 
-  /** A step of private data handling ended. */
+  /** A step of private data handling finished. */
   record PrivateDataHandled(ChannelId channel, PrivateDataStep step, Duration elapsed)
       implements GossipEvent {}
 }

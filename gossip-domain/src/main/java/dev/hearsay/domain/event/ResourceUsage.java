@@ -6,14 +6,14 @@ import dev.hearsay.domain.InternalApi;
 /**
  * The usage of a bounded resource, such as a queue or a table.
  *
- * @param name the name of the resource, with its unit unless it is a count
- * @param used how much is in use
+ * @param name the name of the resource, including its unit unless it is a count
+ * @param used the amount in use
  * @param bound the limit
  */
 @InternalApi
 public record ResourceUsage(String name, long used, long bound) {
 
-  /** Whether the usage is within the limit. */
+  /** Returns whether the usage is within the limit. */
   public boolean isWithinBound() {
     return used <= bound;
   }

@@ -6,24 +6,25 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content.ConnEstablish;
 import dev.hearsay.domain.message.GossipMessage;
 
-/** Creates this node's own handshakes. */
+/** A factory for this node's outgoing handshakes. */
 public final class HandshakeMessages {
 
   private HandshakeMessages() {}
 
   /**
-   * An unsigned handshake.
+   * Creates an unsigned handshake.
    *
-   * @param self the identity of this node
-   * @param tlsHash SHA-256 of the TLS certificate that this node presents on the link: its client
-   *     certificate if it dialled, else its server certificate; empty without TLS
+   * @param self this node's identity
+   * @param tlsHash the SHA-256 hash of the TLS certificate that this node presents on the link,
+   *     which is its client certificate if it dialed and its server certificate otherwise; empty
+   *     without TLS
    * @param probe whether this node only wants to learn the peer's identity
    */
   public static GossipMessage own(ValidatedIdentity self, Bytes tlsHash, boolean probe) {
     return GossipMessage.of(new ConnEstablish(self.pkiId(), self.identity(), tlsHash, probe));
   }
 
-  /** The unsigned handshake that {@code key} identifies. */
+  /** Creates the unsigned handshake that {@code key} identifies. */
   public static GossipMessage own(ValidatedIdentity self, HandshakeKey key) {
     return own(self, key.tlsHash(), key.probe());
   }

@@ -18,10 +18,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Verifies the first message of a link, with the cheap checks first.
+ * A verifier for the first message on a link. It runs the cheap checks first.
  *
- * <p>Stateless and thread-safe: it runs outside of the node loop, since validating an identity
- * takes milliseconds. It does not check whether the peer is the one that was dialled.
+ * <p>This class is stateless and thread-safe. It runs outside the node loop, because validating an
+ * identity takes milliseconds. It does not check whether the peer is the one that was dialed.
  */
 public final class HandshakeVerifier {
 
@@ -33,13 +33,13 @@ public final class HandshakeVerifier {
   }
 
   /**
-   * Verifies a first message.
+   * Verifies the first message on a link.
    *
    * @param first the message as it arrived
-   * @param info what the transport knows of the link
-   * @param known the stored identity of the peer that the message names, if there is one. It is
-   *     used instead of validating the claimed identity if both have the same bytes
-   * @param wall the current time of day, compared with the expiry of the identity
+   * @param info the transport's information about the link
+   * @param known the stored identity of the peer that the message claims to be from, if any. If its
+   *     bytes match the claimed identity, identity validation is skipped
+   * @param wall the current wall-clock time, used to check whether the identity has expired
    */
   public HandshakeResult verify(
       SignedMessage first, LinkInfo info, Optional<ValidatedIdentity> known, Instant wall) {

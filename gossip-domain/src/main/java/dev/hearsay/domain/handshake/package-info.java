@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Mutual authentication of two peers: the first message on each link names the sender's identity
- * and is bound to its TLS certificate.
+ * Mutual authentication between two peers. The first message on each link contains the sender's
+ * identity and is bound to the sender's TLS certificate.
  *
- * <p>{@link dev.hearsay.domain.handshake.HandshakeMessages} creates it, {@link
+ * <p>{@link dev.hearsay.domain.handshake.HandshakeMessages} creates this message, and {@link
  * dev.hearsay.domain.handshake.HandshakeVerifier} verifies it. Both are stateless. {@link
  * dev.hearsay.domain.connection} exchanges the messages and opens or closes the link.
  */

@@ -4,9 +4,9 @@ package dev.hearsay.domain.id;
 import dev.hearsay.domain.InternalApi;
 
 /**
- * Identifies a block among those of all channels.
+ * An identifier for a block that is unique across channels.
  *
- * @param number unsigned
+ * @param number the block number, unsigned
  */
 @InternalApi
 public record BlockId(long number, ChannelId channel) {}

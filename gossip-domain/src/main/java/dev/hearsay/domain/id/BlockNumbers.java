@@ -5,37 +5,38 @@ import dev.hearsay.domain.InternalApi;
 import java.util.Comparator;
 
 /**
- * The order of block numbers and heights: they are unsigned, so a negative {@code long} is greater
- * than any other.
+ * Utilities for comparing block numbers and heights. Both are unsigned, so a negative {@code long}
+ * is greater than any non-negative one.
  */
 @InternalApi
 public final class BlockNumbers {
-  /** The highest number. */
+  /** The highest possible block number. */
   public static final long HIGHEST = -1L;
 
-  /** Ascending order. */
+  /** A comparator that sorts block numbers in ascending order. */
   public static final Comparator<Long> ORDER = Long::compareUnsigned;
 
   private BlockNumbers() {}
 
-  /** Whether {@code number} is lower than {@code bound}. */
+  /** Returns whether {@code number} is lower than {@code bound}. */
   public static boolean isBelow(long number, long bound) {
     return Long.compareUnsigned(number, bound) < 0;
   }
 
-  /** The lower of two numbers. */
+  /** Returns the lower of two block numbers. */
   public static long lower(long one, long other) {
     return isBelow(one, other) ? one : other;
   }
 
-  /** The higher of two numbers. */
+  /** Returns the higher of two block numbers. */
   public static long higher(long one, long other) {
     return isBelow(one, other) ? other : one;
   }
 
   /**
-   * A number that looks random, for a choice that all nodes make alike: the same for the same
-   * block, and unrelated for the next one. This is the mixing function of SplitMix64.
+   * Maps a block number to a pseudorandom value, for choices that all nodes must make the same way.
+   * The same block always yields the same value, and consecutive blocks yield unrelated values.
+   * This is the mixing function of SplitMix64.
    */
   public static long scatter(long number) {
     long mixed = (number + 1) * 0x9E3779B97F4A7C15L;

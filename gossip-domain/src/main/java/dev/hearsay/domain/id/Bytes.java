@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * An immutable byte string with value equality.
  *
- * <p>It may be a window on a larger array, so that a message is split into its parts without
- * copying. A window keeps the whole array in memory: use {@link #compact()} for small values that
- * outlive their message.
+ * <p>An instance may be a view of a larger array, so that a message can be split into its parts
+ * without copying. A view keeps the whole array in memory, so use {@link #compact()} for small
+ * values that outlive their message.
  *
- * <p>The order is that of unsigned bytes, a prefix before the longer string, as Fabric compares
- * PKI-IDs.
+ * <p>Instances are ordered lexicographically by unsigned bytes, with a prefix sorting before the
+ * longer string. This is how Fabric compares PKI-IDs.
  */
 public final class Bytes implements Comparable<Bytes> {
 
@@ -42,33 +42,33 @@ public final class Bytes implements Comparable<Bytes> {
     this.length = length;
   }
 
-  /** A byte string with a copy of {@code source}. */
+  /** Returns a byte string that contains a copy of {@code source}. */
   public static Bytes copyOf(byte[] source) {
     return source.length == 0 ? EMPTY : new Bytes(source.clone(), 0, source.length);
   }
 
-  /** A window on {@code array}, which the caller must not change afterwards. */
+  /** Returns a view of {@code array}. The caller must not modify the array afterward. */
   public static Bytes wrap(byte[] array) {
     return wrap(array, 0, array.length);
   }
 
   /**
-   * A window on a part of {@code array}, which the caller must not change afterwards.
+   * Returns a view of a range of {@code array}. The caller must not modify the array afterward.
    *
-   * @throws IndexOutOfBoundsException if the window does not lie within the array
+   * @throws IndexOutOfBoundsException if the range is out of bounds
    */
   public static Bytes wrap(byte[] array, int offset, int length) {
     java.util.Objects.checkFromIndexSize(offset, length, array.length);
     return length == 0 ? EMPTY : new Bytes(array, offset, length);
   }
 
-  /** The UTF-8 bytes of {@code text}. */
+  /** Returns the UTF-8 encoding of {@code text}. */
   public static Bytes utf8(String text) {
     return wrap(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
-   * Parses hexadecimal digits, two for each byte.
+   * Parses a hexadecimal string with two digits per byte.
    *
    * @throws IllegalArgumentException if {@code hex} is not hexadecimal
    */
@@ -76,7 +76,7 @@ public final class Bytes implements Comparable<Bytes> {
     return wrap(HexFormat.of().parseHex(hex));
   }
 
-  /** The given byte strings, one after the other, in a new array. */
+  /** Concatenates the given byte strings into a new array. */
   public static Bytes concat(Collection<Bytes> pieces) {
     byte[] whole = new byte[pieces.stream().mapToInt(Bytes::length).reduce(0, Math::addExact)];
     int at = 0;
@@ -87,67 +87,70 @@ public final class Bytes implements Comparable<Bytes> {
     return wrap(whole);
   }
 
-  /** The number of bytes. */
+  /** Returns the number of bytes. */
   public int length() {
     return length;
   }
 
-  /** Whether the length is 0. */
+  /** Returns whether the length is 0. */
   public boolean isEmpty() {
     return length == 0;
   }
 
   /**
-   * The byte at {@code index}.
+   * Returns the byte at {@code index}.
    *
-   * @throws IndexOutOfBoundsException if there is none
+   * @throws IndexOutOfBoundsException if the index is out of bounds
    */
   public byte at(int index) {
     return array[offset + java.util.Objects.checkIndex(index, length)];
   }
 
-  /** A window on a part of this byte string, without copying. */
+  /** Returns a view of a range of this byte string, without copying. */
   public Bytes slice(int from, int count) {
     java.util.Objects.checkFromIndexSize(from, count, length);
     return wrap(array, offset + from, count);
   }
 
   /**
-   * The same value, without a larger array behind it; one that is a sixteenth larger is kept, so
-   * that a block is not copied out of its message.
+   * Returns an equal value that does not retain a larger backing array. A backing array that is at
+   * most 1/16 larger than the value is kept, to avoid copying a block out of its message.
    */
   public Bytes compact() {
     return array.length - length <= length / 16 ? this : wrap(toArray());
   }
 
-  /** A new array with the bytes. */
+  /** Returns a copy of the bytes in a new array. */
   public byte[] toArray() {
     return Arrays.copyOfRange(array, offset, offset + length);
   }
 
-  /** A read-only buffer over the bytes, without copying. */
+  /** Returns a read-only buffer over the bytes, without copying. */
   public ByteBuffer asByteBuffer() {
     return ByteBuffer.wrap(array, offset, length).slice().asReadOnlyBuffer();
   }
 
-  /** Passes the window to {@code visitor}, which must neither change nor keep the array. */
+  /**
+   * Passes the backing array and range to {@code visitor}, which must not modify or retain the
+   * array.
+   */
   public <R extends @Nullable Object> R read(Window<R> visitor) {
     return visitor.visit(array, offset, length);
   }
 
-  /** A reader of a window. */
+  /** A callback that reads a range of the backing array. */
   @FunctionalInterface
   public interface Window<R extends @Nullable Object> {
-    /** Reads {@code length} bytes of {@code array} from {@code offset}. */
+    /** Reads {@code length} bytes of {@code array}, starting at {@code offset}. */
     R visit(byte[] array, int offset, int length);
   }
 
-  /** The bytes decoded as UTF-8, with replacement characters for malformed parts. */
+  /** Returns the bytes decoded as UTF-8, with replacement characters for malformed sequences. */
   public String toUtf8() {
     return new String(array, offset, length, StandardCharsets.UTF_8);
   }
 
-  /** All bytes as lower-case hexadecimal digits. */
+  /** Returns all bytes as a lowercase hexadecimal string. */
   public String toHex() {
     return HexFormat.of().formatHex(array, offset, offset + length);
   }
@@ -174,8 +177,8 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /**
-   * Compares the hashes if both are known, before the bytes. Each field is read once, since another
-   * thread may be about to store it.
+   * Compares the cached hash codes, if both have been computed, as a shortcut before comparing the
+   * bytes. Each field is read only once, because another thread may be about to write it.
    */
   private boolean mayHaveHashOf(Bytes that) {
     int own = hash;
@@ -193,7 +196,7 @@ public final class Bytes implements Comparable<Bytes> {
     return h;
   }
 
-  /** Takes eight bytes at a time, since every received message is hashed. */
+  /** Hashes eight bytes at a time for speed, because every received message is hashed. */
   private int computeHash() {
     long sum = length;
     int end = offset + length;
@@ -212,7 +215,7 @@ public final class Bytes implements Comparable<Bytes> {
     return mixed ^ (mixed >>> 32);
   }
 
-  /** The first eight bytes in hexadecimal and the length, for logs. */
+  /** Returns the first eight bytes in hexadecimal and the length, for logging. */
   @Override
   public String toString() {
     return length <= 8

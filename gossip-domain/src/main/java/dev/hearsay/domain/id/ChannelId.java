@@ -2,33 +2,33 @@
 package dev.hearsay.domain.id;
 
 /**
- * The name of a channel: a ledger and the organizations that share it.
+ * The name of a channel. A channel consists of a ledger and the organizations that share it.
  *
- * @param name the bytes of the name as on the wire
+ * @param name the bytes of the name as they appear on the wire
  */
 public record ChannelId(Bytes name) implements Comparable<ChannelId> {
 
-  /** The most characters of a well-formed name. */
+  /** The maximum number of characters in a well-formed name. */
   public static final int MAX_LENGTH = 249;
 
   private static final int MAX_SHOWN = 2 * MAX_LENGTH;
 
-  /** No channel, as in messages that concern none. */
+  /** The absence of a channel, used in messages that do not belong to one. */
   public static final ChannelId NONE = new ChannelId(Bytes.EMPTY);
 
-  /** Keeps a compact copy, since channel names outlive their messages. */
+  /** Makes a compact copy of the name, because channel names outlive their messages. */
   public ChannelId {
     name = name.compact();
   }
 
-  /** The channel called {@code name}. */
+  /** Returns the ID of the channel with the given name. */
   public static ChannelId of(String name) {
     return new ChannelId(Bytes.utf8(name));
   }
 
   /**
-   * Whether Fabric permits the name: at most 249 of the characters a to z, 0 to 9, dot and hyphen,
-   * starting with a letter.
+   * Returns whether Fabric allows this name. A valid name starts with a letter, has at most 249
+   * characters, and contains only lowercase letters (a to z), digits, periods and hyphens.
    */
   public boolean isWellFormed() {
     if (name.isEmpty() || name.length() > MAX_LENGTH || !isLetter(name.at(0))) {
@@ -47,7 +47,7 @@ public record ChannelId(Bytes name) implements Comparable<ChannelId> {
     return c >= 'a' && c <= 'z';
   }
 
-  /** Whether this is {@link #NONE}. */
+  /** Returns whether this is {@link #NONE}. */
   public boolean isNone() {
     return name.isEmpty();
   }
@@ -57,7 +57,10 @@ public record ChannelId(Bytes name) implements Comparable<ChannelId> {
     return name.compareTo(other.name);
   }
 
-  /** The name, cut off if it is far too long to be valid: a peer may send one of many megabytes. */
+  /**
+   * Returns the name, truncated if it is far too long to be valid, because a peer could send a name
+   * that is many megabytes long.
+   */
   @Override
   public String toString() {
     return name.length() <= MAX_SHOWN ? name.toUtf8() : name.slice(0, MAX_SHOWN).toUtf8() + "...";

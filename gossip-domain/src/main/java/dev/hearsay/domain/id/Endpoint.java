@@ -4,35 +4,38 @@ package dev.hearsay.domain.id;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address of a peer, as text.
+ * The address of a peer, as a string.
  *
- * <p>Endpoints are compared as text, as Fabric does, so the text is kept exactly as it was
- * configured or received. A received one may be malformed: check {@link #isDialable()} before
- * {@link #host()} and {@link #port()}. An IPv6 literal is in brackets.
+ * <p>As in Fabric, endpoints are compared as strings, so the text is kept exactly as it was
+ * configured or received. A received endpoint may be malformed, so check {@link #isDialable()}
+ * before calling {@link #host()} or {@link #port()}. IPv6 literals are enclosed in brackets.
  */
 public final class Endpoint implements Comparable<Endpoint> {
 
-  /** No endpoint. A peer without an external endpoint is invisible to other organizations. */
+  /**
+   * The absence of an endpoint. A peer without an external endpoint is invisible to other
+   * organizations.
+   */
   public static final Endpoint NONE = new Endpoint("");
 
   private static final int MAX_PORT = 65_535;
 
   private final String text;
 
-  /** Cached, since it is checked for every message that is sent. */
+  /** Whether the text is empty. Cached because it is checked for every outgoing message. */
   private final boolean none;
 
   /**
-   * Creates an endpoint.
+   * Creates an endpoint without validating it.
    *
-   * @param text {@code host:port}, or empty for none; not checked
+   * @param text {@code host:port}, or an empty string for no endpoint
    */
   public Endpoint(String text) {
     this.text = text;
     this.none = text.isEmpty();
   }
 
-  /** The endpoint {@code host:port}. */
+  /** Returns the endpoint {@code host:port}. */
   public static Endpoint of(String host, int port) {
     return new Endpoint((host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port);
   }
@@ -52,17 +55,19 @@ public final class Endpoint implements Comparable<Endpoint> {
     return endpoint;
   }
 
-  /** The text as configured or received; empty for none. */
+  /**
+   * Returns the text exactly as it was configured or received, or an empty string for no endpoint.
+   */
   public String text() {
     return text;
   }
 
-  /** Whether this is {@link #NONE}. */
+  /** Returns whether this is {@link #NONE}. */
   public boolean isNone() {
     return none;
   }
 
-  /** Whether the text is {@code host:port} with a port from 1 to 65535. */
+  /** Returns whether the text is {@code host:port} with a port from 1 to 65535. */
   public boolean isDialable() {
     int colon = text.lastIndexOf(':');
     if (colon < 1 || hasSpace()) {
@@ -86,7 +91,7 @@ public final class Endpoint implements Comparable<Endpoint> {
     return false;
   }
 
-  /** The number after {@code colon}; -1 if it does not consist of one to five digits. */
+  /** Returns the number after {@code colon}, or -1 if it does not consist of one to five digits. */
   private int portAfter(int colon) {
     int digits = text.length() - colon - 1;
     if (digits == 0 || digits > 5) {
@@ -104,7 +109,7 @@ public final class Endpoint implements Comparable<Endpoint> {
   }
 
   /**
-   * The host name or address, without the brackets of an IPv6 literal.
+   * Returns the host name or address, without the brackets around an IPv6 literal.
    *
    * @throws IllegalStateException if the endpoint is not dialable
    */
@@ -115,7 +120,7 @@ public final class Endpoint implements Comparable<Endpoint> {
   }
 
   /**
-   * The port.
+   * Returns the port.
    *
    * @throws IllegalStateException if the endpoint is not dialable
    */

@@ -7,10 +7,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * A short value that identifies a set of peers: SHA-256 over their PKI-IDs in ascending order.
+ * A short value that identifies a set of peers: the SHA-256 hash of their PKI-IDs in ascending
+ * order.
  *
- * <p>Two nodes that know the same peers have the same fingerprint, and need not send each other
- * their lists. A node that knows other peers learns nothing from it.
+ * <p>Two nodes that know the same peers have the same fingerprint, and do not need to exchange
+ * their lists. The fingerprint reveals nothing to a node that knows a different set of peers.
  */
 @InternalApi
 public final class Fingerprint {
@@ -19,7 +20,7 @@ public final class Fingerprint {
 
   private Fingerprint() {}
 
-  /** The fingerprint of these peers. Their order and duplicates do not matter. */
+  /** Returns the fingerprint of the given peers, ignoring order and duplicates. */
   public static Bytes of(Collection<PkiId> peers) {
     MessageDigest digest = Sha256.digest();
     peers.stream().sorted().distinct().forEach(peer -> digest.update(peer.value().asByteBuffer()));
@@ -27,8 +28,8 @@ public final class Fingerprint {
   }
 
   /**
-   * The fingerprint in a field that Fabric leaves empty. Empty if there is none, or anything else.
-   * The result is a compact copy.
+   * Extracts a fingerprint from a message field that Fabric leaves empty. Returns a compact copy,
+   * or an empty byte string if the field is empty or contains anything else.
    */
   public static Bytes in(List<Bytes> elements) {
     return elements.size() == 1 && elements.getFirst().length() == LENGTH

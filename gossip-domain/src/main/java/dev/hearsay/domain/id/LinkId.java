@@ -4,35 +4,35 @@ package dev.hearsay.domain.id;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ID of one stream of envelopes between this node and another.
+ * The ID of a link, which is one stream of envelopes between this node and a peer.
  *
- * <p>The node numbers outbound streams, its transport inbound ones. Numbers are unique per
- * direction within one run of the node.
+ * <p>The node numbers outbound streams, and its transport numbers inbound streams. Numbers are
+ * unique per direction within one run of the node.
  *
  * @param direction which side opened the stream
- * @param number grows with every stream of that direction
+ * @param number a counter that increases with every stream in that direction
  */
 public record LinkId(Direction direction, long number) implements Comparable<LinkId> {
 
-  /** Which side opened a stream. */
+  /** The side that opened a stream. */
   public enum Direction {
-    /** The other side. */
+    /** The remote side opened the stream. */
     INBOUND,
-    /** This node. */
+    /** This node opened the stream. */
     OUTBOUND
   }
 
-  /** The inbound stream with {@code number}. */
+  /** Returns the ID of the inbound stream with the given number. */
   public static LinkId inbound(long number) {
     return new LinkId(Direction.INBOUND, number);
   }
 
-  /** The outbound stream with {@code number}. */
+  /** Returns the ID of the outbound stream with the given number. */
   public static LinkId outbound(long number) {
     return new LinkId(Direction.OUTBOUND, number);
   }
 
-  /** Whether the other side opened it. */
+  /** Returns whether the remote side opened the stream. */
   public boolean isInbound() {
     return direction == Direction.INBOUND;
   }

@@ -4,9 +4,9 @@ package dev.hearsay.domain.id;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An organization, named by the identifier of its membership service provider.
+ * An organization, identified by the ID of its membership service provider (MSP).
  *
- * @param mspId the MSP identifier, for example {@code Org1MSP}
+ * @param mspId the MSP ID, for example {@code Org1MSP}
  */
 public record OrgId(String mspId) implements Comparable<OrgId> {
 

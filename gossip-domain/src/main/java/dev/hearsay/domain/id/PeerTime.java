@@ -2,25 +2,29 @@
 package dev.hearsay.domain.id;
 
 /**
- * The logical time of a peer's messages: its incarnation, then a sequence number within it.
+ * The logical timestamp of a peer's message: the peer's incarnation, followed by a sequence number
+ * within that incarnation.
  *
  * <p>Both are unsigned 64-bit numbers. Fabric sets the incarnation to the start time in nanoseconds
  * since the epoch.
  *
- * @param incarnation grows with every start of the peer
- * @param sequence grows with every message of one incarnation
+ * @param incarnation a number that increases every time the peer starts
+ * @param sequence a number that increases with every message within an incarnation
  */
 public record PeerTime(long incarnation, long sequence) implements Comparable<PeerTime> {
 
   /**
-   * Whether a message of this time supersedes one of {@code other}. Messages with equal times are
-   * duplicates.
+   * Returns whether a message with this timestamp supersedes a message with the timestamp {@code
+   * other}. Messages with equal timestamps are duplicates.
    */
   public boolean isAfter(PeerTime other) {
     return compareTo(other) > 0;
   }
 
-  /** Like {@link #isAfter(PeerTime)}, without an object for the other time. */
+  /**
+   * Returns the same result as {@link #isAfter(PeerTime)}, without allocating an object for the
+   * other timestamp.
+   */
   public boolean isAfter(long otherIncarnation, long otherSequence) {
     return compare(otherIncarnation, otherSequence) > 0;
   }

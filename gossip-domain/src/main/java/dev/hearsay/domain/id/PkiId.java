@@ -4,50 +4,53 @@ package dev.hearsay.domain.id;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ID of a peer: SHA-256 over its MSP identifier and certificate bytes.
+ * The ID of a peer: the SHA-256 hash of its MSP ID and certificate bytes.
  *
- * <p>A received one may have any length; {@link #isWellFormed()} checks for 32 bytes.
+ * <p>A received PKI-ID may have any length. {@link #isWellFormed()} checks that it is 32 bytes
+ * long.
  */
 public final class PkiId implements Comparable<PkiId> {
 
   /** The length of a well-formed PKI-ID in bytes. */
   public static final int LENGTH = 32;
 
-  /** No PKI-ID. */
+  /** The absence of a PKI-ID. */
   public static final PkiId NONE = new PkiId(Bytes.EMPTY);
 
   private static final int SHOWN = 6;
 
   private final Bytes value;
 
-  /** Created on first use and kept, since rejections often name the same peers. */
+  /**
+   * The string form, computed lazily and cached because rejections often mention the same peers.
+   */
   private @Nullable String text;
 
   /**
-   * Creates a PKI-ID from its bytes. Keeps a compact copy, since PKI-IDs outlive their messages.
+   * Creates a PKI-ID from its bytes. Makes a compact copy, because PKI-IDs outlive their messages.
    */
   public PkiId(Bytes value) {
     this.value = value.compact();
   }
 
-  /** The raw hash. */
+  /** Returns the raw hash. */
   public Bytes value() {
     return value;
   }
 
-  /** Whether it has 32 bytes. */
+  /** Returns whether this PKI-ID is 32 bytes long. */
   public boolean isWellFormed() {
     return value.length() == LENGTH;
   }
 
-  /** Whether this is {@link #NONE}. */
+  /** Returns whether this is {@link #NONE}. */
   public boolean isNone() {
     return value.isEmpty();
   }
 
   /**
-   * The smaller one wins in leader election and when two peers connect to each other at the same
-   * time.
+   * Compares PKI-IDs by their bytes. The lower PKI-ID wins in leader election and when two peers
+   * connect to each other simultaneously.
    */
   @Override
   public int compareTo(PkiId other) {
@@ -64,7 +67,7 @@ public final class PkiId implements Comparable<PkiId> {
     return value.hashCode();
   }
 
-  /** The first six bytes in hexadecimal, to tell peers apart in logs. */
+  /** Returns the first six bytes in hexadecimal, which is enough to tell peers apart in logs. */
   @Override
   public String toString() {
     String known = text;

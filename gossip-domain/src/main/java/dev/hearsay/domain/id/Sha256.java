@@ -5,13 +5,13 @@ import dev.hearsay.domain.InternalApi;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The hash function of the protocol. */
+/** The hash function that the protocol uses. */
 @InternalApi
 public final class Sha256 {
 
   private Sha256() {}
 
-  /** A new digest. */
+  /** Returns a new SHA-256 digest. */
   public static MessageDigest digest() {
     try {
       return MessageDigest.getInstance("SHA-256");

@@ -4,18 +4,21 @@ package dev.hearsay.domain.id;
 import java.time.Instant;
 
 /**
- * An identity that a trusted organization issued. Only the validation of identities creates
- * instances.
+ * An identity that was issued by a trusted organization. Instances are created only by identity
+ * validation.
  *
- * @param pkiId the PKI-ID, computed from the identity and never taken from a message
+ * @param pkiId the PKI-ID, which is computed from the identity and never taken from a message
  * @param identity the serialized identity
  * @param org the organization
- * @param expiresAt when the certificate expires; {@link Instant#MAX} if never
+ * @param expiresAt when the certificate expires, or {@link Instant#MAX} if it never does
  */
 public record ValidatedIdentity(PkiId pkiId, PeerIdentity identity, OrgId org, Instant expiresAt) {
 
-  /** The same identity without a larger array behind its bytes; this object if there is none. */
-  @SuppressWarnings("ReferenceEquality") // compact() returns the same object if nothing is to copy
+  /**
+   * Returns an equal identity that does not retain a larger backing array, or this object if it is
+   * already compact.
+   */
+  @SuppressWarnings("ReferenceEquality") // compact() returns the same object if it copies nothing.
   public ValidatedIdentity compact() {
     Bytes own = identity.serialized().compact();
     return own == identity.serialized()
@@ -23,7 +26,7 @@ public record ValidatedIdentity(PkiId pkiId, PeerIdentity identity, OrgId org, I
         : new ValidatedIdentity(pkiId, new PeerIdentity(own), org, expiresAt);
   }
 
-  /** Whether the certificate has expired at {@code wall}. */
+  /** Returns whether the certificate has expired as of the wall-clock time {@code wall}. */
   public boolean isExpiredAt(Instant wall) {
     return wall.isAfter(expiresAt);
   }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The basic values of the protocol: peers, organizations, channels, endpoints, and the logical time
- * that orders a peer's messages.
+ * The protocol's basic value types: peers, organizations, channels, endpoints, and the logical
+ * timestamps that order a peer's messages.
  *
- * <p>All are immutable. Texts and byte strings are kept exactly as received; nothing is normalised.
+ * <p>All of these types are immutable. Strings and byte strings are kept exactly as they were
+ * received, without normalization.
  */
 @NullMarked
 package dev.hearsay.domain.id;

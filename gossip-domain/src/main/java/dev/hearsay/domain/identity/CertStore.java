@@ -34,14 +34,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Exchanges the identities of peers by pull.
+ * The component that exchanges peer identities through pull.
  *
- * <p>Each peer signs one message with its identity; all others pass on its original bytes. A node
- * offers its own message and those that it pulled. Identities that it learned from handshakes or
- * heartbeats are in the {@link IdentityMapper} only, since there is no such message to pass on.
+ * <p>Each peer signs one message that contains its identity, and all other peers forward that
+ * message's original bytes. A node offers its own message and the messages it has pulled.
+ * Identities learned from handshakes or heartbeats are stored only in the {@link IdentityMapper},
+ * because there is no identity message to forward for them.
  *
- * <p>Each message of an update is checked on its own, so a bad one does not affect the others.
- * Expired identities are rejected. Owned by the node loop.
+ * <p>Each message in an update is checked individually, so an invalid message does not affect the
+ * others. Expired identities are rejected. Confined to the node loop.
  */
 @InternalApi
 public final class CertStore {
@@ -58,12 +59,12 @@ public final class CertStore {
   private final IdentityProviders providers;
 
   /**
-   * An empty store.
+   * Creates an empty store.
    *
-   * @param services brings timers back to {@link #timer}
-   * @param verifications verifies identity messages
+   * @param services the node's services, which deliver timers back to {@link #timer}
+   * @param verifications the queue that verifies identity messages
    * @param members the members of the network
-   * @param mapper stores the identities
+   * @param mapper the mapper that stores the identities
    */
   public CertStore(
       CertStoreSettings settings,
@@ -84,21 +85,21 @@ public final class CertStore {
     this.engine = new PullEngine(PullTopic.IDENTITIES, settings.pull(), new Mediator(), services);
   }
 
-  /** Begins to pull. Requests of others are answered before as well. */
+  /** Starts pulling. Requests from peers are answered even before this method is called. */
   public void start(Now now) {
     engine.start(now);
   }
 
-  /** Stops; ignores everything that comes later. */
+  /** Stops the store. All later inputs are ignored. */
   public void stop() {
     engine.stop();
   }
 
   /**
-   * Offers this node's own identity.
+   * Starts offering this node's own identity.
    *
-   * @param identityMessage the signed message with it
-   * @throws IllegalArgumentException if it contains another identity
+   * @param identityMessage the signed message that contains the identity
+   * @throws IllegalArgumentException if the message contains a different identity
    */
   public void putOwn(SignedMessage identityMessage, Now now) {
     ValidatedIdentity self = mapper.self();
@@ -111,7 +112,7 @@ public final class CertStore {
     messages.keep(new IdentityMessages.Item(identityMessage.envelope(), self), now);
   }
 
-  /** Handles a pull message about identities, with a legal tag. */
+  /** Handles an identity pull message. The message's tag must be legal. */
   public void receive(ReceivedMessage message, Now now) {
     engine.receive(message, now);
   }
@@ -119,8 +120,8 @@ public final class CertStore {
   /**
    * Handles the result of a verification.
    *
-   * @param claimed whose identity the message claims to contain
-   * @param from the peer that sent it
+   * @param claimed the peer whose identity the message claims to contain
+   * @param from the peer that sent the message
    */
   void verified(PkiId claimed, PkiId from, VerificationResult<VerifiedMessage> result, Now now) {
     boolean kept =
@@ -139,20 +140,20 @@ public final class CertStore {
     }
   }
 
-  /** Handles a timer. */
+  /** Handles a timer that has fired. */
   public void timer(PullTimer timer, Now now) {
     providers.removeOld(now);
     engine.timer(timer, now);
   }
 
-  /** Stops offering the identity of a peer. The next round may fetch it again. */
+  /** Stops offering a peer's identity. The next round may fetch it again. */
   public void remove(PkiId peer) {
     messages.remove(peer);
   }
 
   /**
-   * A message was rejected because the identity of its author is unknown: a round begins soon,
-   * unless recent rounds have not found it.
+   * Requests an early pull round after a message was rejected because its author's identity is
+   * unknown. The round starts soon, unless recent rounds have failed to find the identity.
    */
   public void requestSoon(PkiId peer, Now now) {
     if (isWanted(peer, now)) {
@@ -161,8 +162,9 @@ public final class CertStore {
   }
 
   /**
-   * As {@link #requestSoon}, and the round includes the peer that sent the message. It may disclose
-   * the identity, while a random member of a third organization may not.
+   * Works like {@link #requestSoon}, but includes the peer that sent the message in the round. That
+   * peer is allowed to disclose the identity, whereas a random member of a third organization is
+   * not.
    */
   public void requestFrom(PkiId provider, PkiId peer, Now now) {
     if (isWanted(peer, now)) {
@@ -171,7 +173,7 @@ public final class CertStore {
     }
   }
 
-  /** The peers whose identities are offered, this node included, in the order of their arrival. */
+  /** Returns the peers whose identities are offered, including this node, in arrival order. */
   public List<PkiId> offered() {
     return messages.identities().stream().map(ValidatedIdentity::pkiId).toList();
   }
@@ -199,8 +201,8 @@ public final class CertStore {
   }
 
   /**
-   * The identity matches the claimed PKI-ID, and has expired: it is not requested again for a
-   * while.
+   * Remembers an identity that matches the claimed PKI-ID but has expired, so that it is not
+   * requested again for a while.
    */
   private void noteExpiry(Rejection reason, PkiId claimed, Now now) {
     if (reason == Rejection.EXPIRED_IDENTITY) {
@@ -208,7 +210,7 @@ public final class CertStore {
     }
   }
 
-  /** Connects the pull engine with the identities. */
+  /** The mediator between the pull engine and the identities. */
   private final class Mediator implements PullMediator {
 
     @Override
@@ -223,7 +225,7 @@ public final class CertStore {
           : peers().stream().filter(member -> providers.has(member.pkiId())).toList();
     }
 
-    /** The peer has offered everything that it has. */
+    /** Stops preferring a peer once it has offered everything it has. */
     @Override
     public void onDigest(ConnectionInfo owner, List<Bytes> names, Now now) {
       providers.remove(owner.peer().pkiId());
@@ -282,7 +284,9 @@ public final class CertStore {
       }
     }
 
-    /** A known identity is not validated again. */
+    /**
+     * Returns the signer to verify the message against. A known identity is not validated again.
+     */
     private Signer signerOf(Content.PeerIdentityMessage message) {
       return mapper
           .peek(message.pkiId())
@@ -291,7 +295,10 @@ public final class CertStore {
           .orElseGet(() -> new Signer.Carried(message.identity()));
     }
 
-    /** A peer with the same fingerprint has nothing new. */
+    /**
+     * Returns the fingerprint to send in a hello. A peer with the same fingerprint has nothing new
+     * to offer.
+     */
     @Override
     public Bytes hint(PkiId peer, Now now) {
       return mapper

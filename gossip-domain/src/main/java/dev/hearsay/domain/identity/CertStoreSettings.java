@@ -7,12 +7,12 @@ import dev.hearsay.domain.pull.PullSettings;
 import java.time.Duration;
 
 /**
- * The intervals and limits of the identity pull.
+ * The intervals and limits for pulling identities.
  *
- * @param pull the intervals and limits of the exchange
- * @param maxItems the maximum number of stored identity messages, without the own one
- * @param maxItemBytes the largest identity message that is accepted, in bytes with its signature
- * @param maxTotalBytes the maximum size of all identity messages
+ * @param pull the intervals and limits for the pull exchange
+ * @param maxItems the maximum number of stored identity messages, excluding this node's own
+ * @param maxItemBytes the maximum size of an identity message in bytes, including its signature
+ * @param maxTotalBytes the maximum total size of all identity messages
  */
 public record CertStoreSettings(
     PullSettings pull, int maxItems, int maxItemBytes, long maxTotalBytes) {
@@ -20,9 +20,9 @@ public record CertStoreSettings(
   private static final int INTERVALS_REMEMBERED = 100;
 
   /**
-   * Checks the values and their relations.
+   * Validates the settings and checks that they are consistent with each other.
    *
-   * @throws IllegalArgumentException naming the invalid value
+   * @throws IllegalArgumentException if a setting is invalid; the message identifies the setting
    */
   public CertStoreSettings {
     Require.positive("maxItems", maxItems);
@@ -30,22 +30,25 @@ public record CertStoreSettings(
     Require.atLeast("maxTotalBytes", maxTotalBytes, "maxItemBytes", maxItemBytes);
   }
 
-  /** Fabric's intervals; and at most 10,000 identity messages of 160 KiB, 64 MiB in total. */
+  /**
+   * Returns the defaults: Fabric's intervals, and at most 10,000 identity messages of up to 160 KiB
+   * each and 64 MiB in total.
+   */
   public static CertStoreSettings defaults() {
     return withPull(PullSettings.defaults());
   }
 
-  /** The default limits with other pull settings. */
+  /** Returns the default limits combined with the given pull settings. */
   public static CertStoreSettings withPull(PullSettings pull) {
     return new CertStoreSettings(pull, 10_000, PeerIdentity.MAX_MESSAGE_BYTES, 64L * 1024 * 1024);
   }
 
-  /** The same limits with every duration divided by {@code factor}. */
+  /** Returns a copy of these settings with every duration divided by {@code factor}. */
   public CertStoreSettings faster(int factor) {
     return new CertStoreSettings(pull.faster(factor), maxItems, maxItemBytes, maxTotalBytes);
   }
 
-  /** How long an expired identity is not requested again: a hundred pull intervals. */
+  /** Returns how long to wait before requesting an expired identity again: 100 pull intervals. */
   Duration expiredMemory() {
     return pull.pullInterval().multipliedBy(INTERVALS_REMEMBERED);
   }

@@ -6,14 +6,17 @@ import dev.hearsay.domain.event.GossipEvent.PurgeCause;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.time.Now;
 
-/** Is told of removed identities. {@code NodeEvents} implements it. */
+/**
+ * A listener that is notified when an identity is removed. {@code NodeEvents} implements this
+ * interface.
+ */
 @FunctionalInterface
 @InternalApi
 public interface IdentityListener {
 
   /**
-   * An identity was removed: pull store, membership and connections must forget the peer, too. The
-   * mapper may be called.
+   * Reports that an identity was removed, so the pull store, membership and connections must forget
+   * the peer too. An implementation may call back into the mapper.
    */
   void purged(PkiId peer, PurgeCause cause, Now now);
 }

@@ -20,21 +20,23 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The known identities by PKI-ID.
+ * The known identities, indexed by PKI-ID.
  *
- * <p>It stores only {@link ValidatedIdentity}s, which crypto has validated before.
+ * <p>The mapper stores only {@link ValidatedIdentity} instances, which the crypto service has
+ * already validated.
  *
- * <p>An identity is removed when its certificate expires, when it was not used for {@code
+ * <p>An identity is removed when its certificate expires, when it has been unused for {@code
  * usageThreshold}, when it is purged, or when the table is full and it is the least recently used.
- * The own one is never removed for lack of use or room. The listener is told after each removal.
+ * This node's own identity is never removed for being unused or to make room. The listener is
+ * notified after each removal.
  *
- * <p>Certificates expire by the wall clock, which may be set: a timer is set for the next expiry,
- * and each sweep checks again. Owned by the node loop.
+ * <p>Certificate expiry follows the wall clock, which can be adjusted. The mapper therefore sets a
+ * timer for the next expiry and also checks again on every sweep. Confined to the node loop.
  */
 @InternalApi
 public final class IdentityMapper implements IdentityStore {
 
-  /** Fabric removes an identity this long after its certificate expired. */
+  /** How long after a certificate expires Fabric removes the identity. */
   private static final Duration AFTER_EXPIRY = Duration.ofMillis(1);
 
   private final IdentitySettings settings;
@@ -47,7 +49,7 @@ public final class IdentityMapper implements IdentityStore {
   private long scheduledNumber;
   private boolean stopped;
 
-  /** A mapper with the own identity. */
+  /** Creates a mapper that contains only this node's identity. */
   public IdentityMapper(
       IdentitySettings settings,
       ValidatedIdentity self,
@@ -62,13 +64,13 @@ public final class IdentityMapper implements IdentityStore {
     this.table = new IdentityTable(self);
   }
 
-  /** Begins to check for unused and expired identities. */
+  /** Starts checking for unused and expired identities. */
   public void start(Now now) {
     timers.schedule(settings.sweepInterval(), new IdentityTimer.Sweep());
     scheduleNextExpiry(now);
   }
 
-  /** Stops checking; the identities stay readable. */
+  /** Stops the periodic checks. The identities can still be read. */
   public void stop() {
     stopped = true;
   }
@@ -106,22 +108,23 @@ public final class IdentityMapper implements IdentityStore {
     return Optional.ofNullable(table.use(peer, now.elapsedNanos()));
   }
 
-  /** The identity of a peer, without counting as use. */
+  /** Returns a peer's identity without marking it as used. */
   public Optional<ValidatedIdentity> peek(PkiId peer) {
     return table.peek(peer);
   }
 
   /**
-   * All stored identities, the own one included, in a reproducible order; the same list until one
-   * changes.
+   * Returns all stored identities, including this node's, in a deterministic order. The list is
+   * cached until an identity changes.
    */
   public List<ValidatedIdentity> all() {
     return table.all();
   }
 
   /**
-   * Removes unused identities, and returns those that match, which counts as use. They are to be
-   * validated again outside of the node loop; the results go to {@link #revalidated}.
+   * Removes unused identities, then returns the remaining ones that match the filter and marks them
+   * as used. The caller should revalidate them outside the node loop and pass the results to {@link
+   * #revalidated}.
    */
   public List<ValidatedIdentity> identitiesToRevalidate(
       Predicate<ValidatedIdentity> filter, Now now) {
@@ -132,9 +135,10 @@ public final class IdentityMapper implements IdentityStore {
   }
 
   /**
-   * Applies the result of a new validation. Without effect if the identity was removed meanwhile.
+   * Applies the result of a revalidation. Has no effect if the identity was removed in the
+   * meantime.
    *
-   * @param validated as {@link #identitiesToRevalidate} returned it
+   * @param validated the identity as returned by {@link #identitiesToRevalidate}
    */
   public void revalidated(ValidatedIdentity validated, IdentityVerdict verdict, Now now) {
     if (table.peek(validated.pkiId()).filter(validated::equals).isEmpty()) {
@@ -149,7 +153,7 @@ public final class IdentityMapper implements IdentityStore {
     }
   }
 
-  /** Removes an identity, if it is stored, for the given reason. */
+  /** Removes an identity for the given reason. Has no effect if the identity is not stored. */
   public void purge(PkiId peer, PurgeCause cause, Now now) {
     if (table.remove(peer)) {
       metrics.on(new GossipEvent.IdentityPurged(peer, cause));
@@ -157,7 +161,7 @@ public final class IdentityMapper implements IdentityStore {
     }
   }
 
-  /** Handles a timer. */
+  /** Handles a timer that has fired. */
   public void timer(IdentityTimer timer, Now now) {
     if (stopped) {
       return;
@@ -203,7 +207,7 @@ public final class IdentityMapper implements IdentityStore {
     scheduleNextExpiry(now);
   }
 
-  /** Sets a timer for the next expiry, if it is before the next sweep. */
+  /** Sets a timer for the next certificate expiry if it falls before the next sweep. */
   private void scheduleNextExpiry(Now now) {
     Instant next = table.nextExpiry();
     if (stopped
@@ -223,7 +227,7 @@ public final class IdentityMapper implements IdentityStore {
     return false;
   }
 
-  /** How full the table is. */
+  /** Returns the table's current usage of its limits. */
   public List<ResourceUsage> fills() {
     return List.of(
         new ResourceUsage("identities", table.others(), settings.maxIdentities()),

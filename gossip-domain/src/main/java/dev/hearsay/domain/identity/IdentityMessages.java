@@ -14,18 +14,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The signed identity messages that this node offers: one for each peer, the first valid one.
+ * The signed identity messages that this node offers. The first valid message from each peer is
+ * kept.
  *
- * <p>It also remembers for a while whose identity had expired on arrival, so that it is not fetched
- * and verified in every round.
+ * <p>This class also temporarily remembers which identities had already expired when they arrived,
+ * so that they are not fetched and verified again in every round.
  */
 final class IdentityMessages {
 
   private static final int MAX_EXPIRED = 1_000;
 
   /**
-   * An identity message with the verified identity. Copied out of the larger buffer in which it
-   * arrived.
+   * An identity message and its verified identity. The message is copied out of the larger buffer
+   * in which it arrived.
    */
   record Item(Envelope envelope, ValidatedIdentity identity) {
     Item {
@@ -57,7 +58,7 @@ final class IdentityMessages {
     return keys.contains(envelope.key());
   }
 
-  /** Adds a message; false if there is no room. */
+  /** Adds a message, and returns false if there is no room for it. */
   boolean keep(Item item, Now now) {
     boolean stored = items.add(item, now).isStored();
     if (stored) {
@@ -80,17 +81,17 @@ final class IdentityMessages {
     return items.get(peer);
   }
 
-  /** The identities in the order of their arrival. */
+  /** Returns the identities in arrival order. */
   List<ValidatedIdentity> identities() {
     return items.live().stream().map(Item::identity).toList();
   }
 
-  /** Changes with every change of the content. */
+  /** Returns a counter that changes whenever the stored messages change. */
   long version() {
     return version;
   }
 
-  /** Remembers an expired identity; the oldest entries make room for it. */
+  /** Remembers an expired identity, evicting the oldest entries if necessary. */
   void markExpired(PkiId peer, Now now) {
     expired.expire(now);
     expired.add(peer, now);

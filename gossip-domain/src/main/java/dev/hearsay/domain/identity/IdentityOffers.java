@@ -15,23 +15,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which identities this node offers to peers of each organization.
+ * The identities that this node offers to the peers of each organization.
  *
- * <p>The digests are kept until an identity or a member changes.
+ * <p>The digests are cached until an identity or a member changes.
  */
 final class IdentityOffers {
 
   /**
-   * What peers of one organization are offered.
+   * The offer made to the peers of one organization.
    *
-   * @param names the digests, in the order of their arrival
-   * @param fingerprint a peer that sends the same one knows all of them
-   * @param from when the offer was made
+   * @param names the digests, in arrival order
+   * @param fingerprint the fingerprint of the identities; a peer that sends a matching fingerprint
+   *     already has all of them
+   * @param from when the offer was created
    * @param until when the first of these identities expires
    */
   record Offer(List<Bytes> names, Bytes fingerprint, Instant from, Instant until) {
 
-    /** Whether the offer is still valid; the wall clock may have been set back. */
+    /**
+     * Returns whether the offer is still valid, allowing for the wall clock having been set back.
+     */
     private boolean holds(Instant wall) {
       return !wall.isBefore(from) && !wall.isAfter(until);
     }
@@ -50,14 +53,17 @@ final class IdentityOffers {
     this.policy = policy;
   }
 
-  /** Whether peers of {@code org} may get an identity. Nobody gets one that has expired. */
+  /**
+   * Returns whether peers in {@code org} may receive an identity. An expired identity is never
+   * offered.
+   */
   boolean isFor(OrgId org, ValidatedIdentity identity, Now now) {
     return !identity.isExpiredAt(now.wall())
         && policy.mayOfferIdentity(
             org, identity.org(), members.hasExternalEndpoint(identity.pkiId()));
   }
 
-  /** What peers of {@code org} are offered at this moment. */
+  /** Returns the current offer for peers in {@code org}. */
   Offer to(OrgId org, Now now) {
     if (itemsVersion != messages.version() || membersVersion != members.version()) {
       offers.clear();

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * The peers that recently sent messages of authors whose identity is unknown here, and so can
- * provide it.
+ * The peers that can provide an unknown identity, because they recently forwarded a message from
+ * its owner.
  *
- * <p>A peer is kept for two pull intervals, so that one without the identity is not preferred for
- * long.
+ * <p>A peer is kept for two pull intervals, so that a peer that turns out not to have the identity
+ * is not preferred for long.
  */
 final class IdentityProviders {
 
@@ -20,14 +20,14 @@ final class IdentityProviders {
 
   private final Duration retention;
 
-  /** When each peer sent such a message last, in that order. */
+  /** The last time each peer sent such a message, oldest first. */
   private final Map<PkiId, Long> sentNanos = BoundedCollections.map(MAX_PROVIDERS);
 
   IdentityProviders(Duration pullInterval) {
     this.retention = pullInterval.multipliedBy(2);
   }
 
-  /** Adds a peer; at the limit the oldest one is removed. */
+  /** Adds a peer, evicting the oldest one if the limit has been reached. */
   void add(PkiId peer, Now now) {
     sentNanos.remove(peer);
     sentNanos.put(peer, now.elapsedNanos());

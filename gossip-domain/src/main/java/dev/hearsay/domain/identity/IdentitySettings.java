@@ -6,13 +6,13 @@ import dev.hearsay.domain.limit.Require;
 import java.time.Duration;
 
 /**
- * Limits of the stored identities.
+ * The limits on stored identities.
  *
- * @param usageThreshold an identity that was not used for this long is removed
- * @param maxIdentities the maximum number of identities, without the own one; the least recently
- *     used are removed first
- * @param maxIdentityBytes the largest serialized identity that is accepted, in bytes
- * @param maxTotalBytes the maximum size of all identities, without the own one
+ * @param usageThreshold how long an identity can go unused before it is removed
+ * @param maxIdentities the maximum number of identities, excluding this node's own; the least
+ *     recently used are removed first
+ * @param maxIdentityBytes the maximum size of a serialized identity, in bytes
+ * @param maxTotalBytes the maximum total size of all identities, excluding this node's own
  */
 public record IdentitySettings(
     Duration usageThreshold, int maxIdentities, int maxIdentityBytes, long maxTotalBytes) {
@@ -20,9 +20,9 @@ public record IdentitySettings(
   private static final int SWEEPS_PER_THRESHOLD = 10;
 
   /**
-   * Checks the values and their relations.
+   * Validates the settings and checks that they are consistent with each other.
    *
-   * @throws IllegalArgumentException naming the invalid value
+   * @throws IllegalArgumentException if a setting is invalid; the message identifies the setting
    */
   public IdentitySettings {
     Require.that(
@@ -35,15 +35,18 @@ public record IdentitySettings(
     Require.atLeast("maxTotalBytes", maxTotalBytes, "maxIdentityBytes", maxIdentityBytes);
   }
 
-  /** Fabric's threshold of an hour; and at most 10,000 identities of 96 KiB, 64 MiB in total. */
+  /**
+   * Returns the defaults: Fabric's usage threshold of one hour, and at most 10,000 identities of up
+   * to 96 KiB each and 64 MiB in total.
+   */
   public static IdentitySettings defaults() {
     return new IdentitySettings(
         Duration.ofHours(1), 10_000, PeerIdentity.MAX_BYTES, 64L * 1024 * 1024);
   }
 
   /**
-   * The interval between two sweeps for unused and expired identities: a tenth of the usage
-   * threshold.
+   * Returns the interval between sweeps for unused and expired identities, which is 10% of the
+   * usage threshold.
    */
   public Duration sweepInterval() {
     return usageThreshold.dividedBy(SWEEPS_PER_THRESHOLD);

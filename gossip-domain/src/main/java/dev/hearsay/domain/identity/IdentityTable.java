@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The identities with the times of their last use, and an index of their expiry.
+ * A table of identities and their last-use times, with an index by expiry.
  *
- * <p>Identities are used with nearly every message, and rarely searched by last use. So a use is
- * only noted, and nothing is sorted.
+ * <p>Identities are used for nearly every message, but are rarely searched by last use. Each use is
+ * therefore only recorded, and the entries are not kept sorted by it.
  */
 final class IdentityTable {
 
-  /** An identity with the elapsed time and the number of its last use. */
+  /** An identity with the monotonic time and the sequence number of its last use. */
   private static final class Entry {
     private final ValidatedIdentity identity;
     private long usedNanos;
@@ -80,7 +80,7 @@ final class IdentityTable {
     otherBytes += weight(identity);
   }
 
-  /** Replaces an identity by the result of a new validation. */
+  /** Replaces an identity with the result of its revalidation. */
   void replace(ValidatedIdentity identity) {
     Entry old = entries.get(identity.pkiId());
     if (old != null) {
@@ -94,7 +94,7 @@ final class IdentityTable {
     }
   }
 
-  /** The identity of a peer, which is used by this; null if there is none. */
+  /** Returns a peer's identity and marks it as used, or returns null if there is none. */
   @Nullable ValidatedIdentity use(PkiId peer, long nowNanos) {
     Entry entry = entries.get(peer);
     if (entry == null) {
@@ -119,7 +119,10 @@ final class IdentityTable {
     return true;
   }
 
-  /** All identities, in the order of their PKI-IDs; the same list until one comes or goes. */
+  /**
+   * Returns all identities in PKI-ID order. The list is cached until an identity is added, replaced
+   * or removed.
+   */
   List<ValidatedIdentity> all() {
     List<ValidatedIdentity> known = listed;
     if (known == null) {
@@ -145,7 +148,9 @@ final class IdentityTable {
     return foreign().min(BY_LAST_USE).map(Entry::peer);
   }
 
-  /** The peers, this node apart, that were last used before {@code nanos}. */
+  /**
+   * Returns the peers, other than this node, whose identities were last used before {@code nanos}.
+   */
   List<PkiId> unusedSince(long nanos) {
     return foreign()
         .filter(entry -> entry.usedNanos - nanos < 0)
@@ -158,7 +163,7 @@ final class IdentityTable {
     return entries.values().stream().filter(entry -> !entry.peer().equals(self));
   }
 
-  /** The peers whose certificates have expired, the earliest first. */
+  /** Returns the peers whose certificates have expired, in order of expiry. */
   List<PkiId> expiredAt(Instant wall) {
     List<PkiId> expired = new ArrayList<>();
     for (Expiry end : ends) {
@@ -170,7 +175,7 @@ final class IdentityTable {
     return expired;
   }
 
-  /** When the next certificate expires; {@link Instant#MAX} if none does. */
+  /** Returns when the next certificate expires, or {@link Instant#MAX} if none will. */
   Instant nextExpiry() {
     return ends.isEmpty() ? Instant.MAX : ends.first().at();
   }

@@ -3,7 +3,7 @@ package dev.hearsay.domain.identity;
 
 import dev.hearsay.domain.InternalApi;
 
-/** The timers of the identity mapper. */
+/** The timers that the identity mapper uses. */
 @InternalApi
 public sealed interface IdentityTimer {
 
@@ -11,9 +11,9 @@ public sealed interface IdentityTimer {
   record Sweep() implements IdentityTimer {}
 
   /**
-   * A certificate expires.
+   * The next certificate expiry.
    *
-   * @param number only the newest of these timers counts
+   * @param number the timer's sequence number; only the most recent timer takes effect
    */
   record NextExpiry(long number) implements IdentityTimer {}
 }

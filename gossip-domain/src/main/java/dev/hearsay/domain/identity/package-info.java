@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The identities of peers: which are known, how long they are kept, and how peers exchange them.
+ * Peer identities: which ones are known, how long they are kept, and how peers exchange them.
  *
- * <p>{@link dev.hearsay.domain.identity.IdentityMapper} finds the identity for a PKI-ID. {@link
- * dev.hearsay.domain.identity.CertStore} exchanges signed identity messages with other peers, over
- * a {@link dev.hearsay.domain.pull.PullEngine}. When an identity is removed, the {@link
- * dev.hearsay.domain.identity.IdentityListener} makes the other components forget the peer.
+ * <p>{@link dev.hearsay.domain.identity.IdentityMapper} looks up the identity for a PKI-ID. {@link
+ * dev.hearsay.domain.identity.CertStore} uses a {@link dev.hearsay.domain.pull.PullEngine} to
+ * exchange signed identity messages with other peers. When an identity is removed, the {@link
+ * dev.hearsay.domain.identity.IdentityListener} tells the other components to forget the peer.
  */
 @NullMarked
 package dev.hearsay.domain.identity;

@@ -7,16 +7,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collections that keep only what was added last: beyond their limit, the oldest entry is dropped.
+ * Factories for collections that keep only their most recently added entries. When a collection
+ * exceeds its limit, the oldest entry is evicted.
  *
- * <p>They iterate from the oldest to the newest. Neither reading an entry nor adding it again makes
- * it newer; for that, remove it first. Not thread-safe.
+ * <p>The collections iterate from oldest to newest. Reading an entry or adding it again does not
+ * refresh its position; to do that, remove the entry first. The collections are not thread-safe.
  */
 public final class BoundedCollections {
 
   private BoundedCollections() {}
 
-  /** An empty map for at most {@code limit} keys, which is 1 or more. */
+  /** Creates an empty map that holds at most {@code limit} keys. The limit must be at least 1. */
   public static <K, V> Map<K, V> map(int limit) {
     Require.positive("limit", limit);
     return new LinkedHashMap<>() {
@@ -29,7 +30,9 @@ public final class BoundedCollections {
     };
   }
 
-  /** An empty set for at most {@code limit} elements, which is 1 or more. */
+  /**
+   * Creates an empty set that holds at most {@code limit} elements. The limit must be at least 1.
+   */
   public static <E> Set<E> set(int limit) {
     return Collections.newSetFromMap(map(limit));
   }

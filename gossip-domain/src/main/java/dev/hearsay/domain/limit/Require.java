@@ -4,44 +4,44 @@ package dev.hearsay.domain.limit;
 import java.time.Duration;
 
 /**
- * Checks settings. Each method throws an {@link IllegalArgumentException} with one line: "name is
- * value; it must ...".
+ * Precondition checks for settings. On failure, each method throws an {@link
+ * IllegalArgumentException} with a one-line message of the form "name is value; it must ...".
  */
 public final class Require {
 
   private Require() {}
 
-  /** Requires 1 or more. */
+  /** Checks that a value is at least 1. */
   public static void positive(String name, long value) {
     that(value > 0, name, value, "be at least 1");
   }
 
-  /** Requires more than zero. */
+  /** Checks that a duration is longer than zero. */
   public static void positive(String name, Duration value) {
     that(value.isPositive(), name, value, "be longer than zero");
   }
 
-  /** Requires 0 or more. */
+  /** Checks that a value is not negative. */
   public static void notNegative(String name, long value) {
     that(value >= 0, name, value, "not be negative");
   }
 
-  /** Requires zero or more. */
+  /** Checks that a duration is not negative. */
   public static void notNegative(String name, Duration value) {
     that(!value.isNegative(), name, value, "not be negative");
   }
 
-  /** Requires as much as another setting, or more. */
+  /** Checks that a value is greater than or equal to another setting. */
   public static void atLeast(String name, long value, String otherName, long other) {
     that(value >= other, name, value, "be at least " + otherName + " " + other);
   }
 
-  /** Requires more than another setting. */
+  /** Checks that a duration is longer than another setting. */
   public static void longer(String name, Duration value, String otherName, Duration other) {
     that(value.compareTo(other) > 0, name, value, "be longer than " + named(otherName, other));
   }
 
-  /** Requires as much as another setting, or less. */
+  /** Checks that a duration is no longer than another setting. */
   public static void notLonger(String name, Duration value, String otherName, Duration other) {
     that(value.compareTo(other) <= 0, name, value, "not be longer than " + named(otherName, other));
   }
@@ -51,9 +51,9 @@ public final class Require {
   }
 
   /**
-   * Requires any condition.
+   * Checks an arbitrary condition.
    *
-   * @param rule continues "it must"
+   * @param rule the text that follows "it must" in the error message
    */
   public static void that(boolean holds, String name, Object value, String rule) {
     if (!holds) {

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Limits: {@link dev.hearsay.domain.limit.Require} checks the settings that state them, and {@link
- * dev.hearsay.domain.limit.BoundedCollections} creates collections that keep to one.
+ * Utilities for enforcing limits. {@link dev.hearsay.domain.limit.Require} validates the settings
+ * that define limits, and {@link dev.hearsay.domain.limit.BoundedCollections} creates collections
+ * that stay within a limit.
  *
- * <p>Any package may use this one, which uses no other.
+ * <p>This package depends on no other package, so any package may use it.
  */
 @InternalApi
 @NullMarked

@@ -9,32 +9,32 @@ import dev.hearsay.domain.id.PkiId;
 import java.util.List;
 
 /**
- * The contents of all gossip messages: one record for each content type of the protocol.
+ * The content of a gossip message. There is one record for each content type in the protocol.
  *
- * <p>Decoding creates a record only if all its mandatory parts are present. Lists are unmodifiable.
- * 64-bit numbers are unsigned.
+ * <p>The decoder creates a record only if all of its required fields are present. Lists are
+ * unmodifiable, and 64-bit numbers are unsigned.
  *
- * <p>A new content needs a field in {@code message.proto} and in the decoder of the module {@code
- * proto}. The compiler then reports every {@code switch} that must handle it. It does not report
- * {@link TagRules#isExempt}, {@link MessageComparator}, the routing rules in {@code
- * domain.routing}, nor the lists of what embedders can publish and subscribe to in {@code
- * application.service}.
+ * <p>To add a content type, add a field to {@code message.proto} and to the decoder in the {@code
+ * proto} module. The compiler then flags every {@code switch} that must handle the new type. You
+ * must check the following by hand: {@link TagRules#isExempt}, {@link MessageComparator}, the
+ * routing rules in {@code domain.routing}, and the lists in {@code application.service} of the
+ * types that applications can publish and subscribe to.
  */
 public sealed interface Content {
 
-  // ---- membership
-  // -------------------------------------------------------------------------------------------------
+  // ---- Membership ----
 
   /**
    * The heartbeat of a peer.
    *
-   * @param membership the author and its endpoint for other organizations
-   * @param time orders the alive messages of one peer
-   * @param identity the author's identity while it is new, else {@link PeerIdentity#NONE}
+   * @param membership the author and its external endpoint
+   * @param time the timestamp that orders the author's heartbeats
+   * @param identity the author's identity for a short time after it starts, and otherwise {@link
+   *     PeerIdentity#NONE}
    */
   record AliveMessage(Member membership, PeerTime time, PeerIdentity identity) implements Content {
 
-    /** The author. */
+    /** Returns the author's PKI-ID. */
     public PkiId author() {
       return membership.pkiId();
     }
@@ -43,19 +43,19 @@ public sealed interface Content {
   /**
    * A peer's description of itself.
    *
-   * @param externalEndpoint the endpoint for other organizations; empty for a peer that is
+   * @param externalEndpoint the endpoint that other organizations use; empty if the peer is
    *     invisible to them
-   * @param metadata arbitrary bytes of the application
-   * @param pkiId the ID of the peer
+   * @param metadata arbitrary application-defined bytes
+   * @param pkiId the peer's PKI-ID
    */
   record Member(Endpoint externalEndpoint, Bytes metadata, PkiId pkiId) {}
 
   /**
-   * Asks for the members that the receiver knows.
+   * A request for the members that the receiver knows.
    *
-   * @param selfInformation a signed alive message of the sender
+   * @param selfInformation the sender's signed heartbeat
    * @param known the {@link dev.hearsay.domain.id.Fingerprint} of the members that the sender
-   *     knows; empty if it sends none, as Fabric does
+   *     knows; empty if the sender omits it, as Fabric does
    */
   record MembershipRequest(Envelope selfInformation, List<Bytes> known) implements Content {
     public MembershipRequest {
@@ -64,10 +64,10 @@ public sealed interface Content {
   }
 
   /**
-   * Answers a membership request.
+   * The response to a membership request.
    *
-   * @param alive signed alive messages of living members
-   * @param dead the last signed alive messages of dead members
+   * @param alive the signed heartbeats of live members
+   * @param dead the last signed heartbeats of dead members
    */
   record MembershipResponse(List<Envelope> alive, List<Envelope> dead) implements Content {
     public MembershipResponse {
@@ -76,58 +76,56 @@ public sealed interface Content {
     }
   }
 
-  // ---- handshake and identities
-  // -----------------------------------------------------------------------------------
+  // ---- Handshake and identities ----
 
   /**
-   * The first message on a stream, in both directions (wire §7).
+   * The handshake, which is the first message in each direction on a stream (wire §7).
    *
-   * @param pkiId the sender
+   * @param pkiId the sender's PKI-ID
    * @param identity the sender's identity
-   * @param tlsCertHash SHA-256 of the TLS certificate that the sender uses on this connection;
-   *     empty without TLS
-   * @param probe whether the sender only wants to learn the identity behind an endpoint
+   * @param tlsCertHash the SHA-256 hash of the TLS certificate that the sender uses on this
+   *     connection; empty without TLS
+   * @param probe whether the sender only wants to learn the identity of the peer at the endpoint
    */
   record ConnEstablish(PkiId pkiId, PeerIdentity identity, Bytes tlsCertHash, boolean probe)
       implements Content {}
 
   /**
-   * The identity of a peer, signed by that peer; sent only within data updates.
+   * A peer's identity, signed by that peer. It is only sent inside a data update.
    *
-   * @param pkiId the owner
+   * @param pkiId the PKI-ID of the identity's owner
    * @param identity the serialized identity
-   * @param metadata sent empty
+   * @param metadata a field that is always sent empty
    */
   record PeerIdentityMessage(PkiId pkiId, PeerIdentity identity, Bytes metadata)
       implements Content {}
 
-  // ---- pull
-  // -------------------------------------------------------------------------------------------------------
+  // ---- Pull ----
 
   /**
-   * One of the four messages of a pull exchange. Their nonce is not that of the surrounding
-   * message.
+   * One of the four messages in a pull exchange. Its nonce is separate from the nonce of the
+   * enclosing message.
    */
   sealed interface Pull extends Content {
-    /** The nonce that all four messages of an exchange share. */
+    /** Returns the nonce that all four messages in an exchange share. */
     long nonce();
 
-    /** The type of the pulled items. */
+    /** Returns the type of the items being pulled. */
     PullType type();
   }
 
   /**
-   * Starts a pull exchange.
+   * The message that starts a pull exchange.
    *
-   * @param metadata the {@link dev.hearsay.domain.id.Fingerprint} of the sender's identities, if it
-   *     pulls identities; empty if it sends none, as Fabric does
+   * @param metadata in an identity pull, the {@link dev.hearsay.domain.id.Fingerprint} of the
+   *     identities that the sender has; empty if the sender omits it, as Fabric does
    */
   record GossipHello(long nonce, Bytes metadata, PullType type) implements Pull {}
 
   /**
-   * Answers a hello with the digests of the available items.
+   * The response to a hello, which lists the digests of the available items.
    *
-   * @param digests raw bytes; not always text
+   * @param digests the digests as raw bytes, which are not always text
    */
   record DataDigest(long nonce, List<Bytes> digests, PullType type) implements Pull {
     public DataDigest {
@@ -136,7 +134,7 @@ public sealed interface Content {
   }
 
   /**
-   * Requests items by digest.
+   * A request for items by digest.
    *
    * @param digests the digests of the requested items
    */
@@ -147,7 +145,7 @@ public sealed interface Content {
   }
 
   /**
-   * Returns the requested items.
+   * The response that contains the requested items.
    *
    * @param data the items' original envelopes
    */
@@ -157,8 +155,7 @@ public sealed interface Content {
     }
   }
 
-  // ---- blocks and state transfer
-  // ----------------------------------------------------------------------------------
+  // ---- Blocks and state transfer ----
 
   /**
    * A block that is gossiped in a channel.
@@ -168,12 +165,12 @@ public sealed interface Content {
   record DataMessage(Payload payload) implements Content {}
 
   /**
-   * A block with its number.
+   * A block and its number.
    *
-   * @param number the block number as claimed by the sender; verification compares it with the
+   * @param number the block number claimed by the sender, which verification compares with the
    *     header
    * @param block the serialized block
-   * @param privateData serialized private data; only in state responses
+   * @param privateData the serialized private data; only present in state transfer responses
    */
   record Payload(long number, Bytes block, List<Bytes> privateData) {
     public Payload {
@@ -182,29 +179,28 @@ public sealed interface Content {
   }
 
   /**
-   * Asks for a range of blocks.
+   * A state transfer request for a range of blocks.
    *
-   * @param first number of the first block
-   * @param last number of the last block, inclusive
+   * @param first the number of the first block
+   * @param last the number of the last block, inclusive
    */
   record RemoteStateRequest(long first, long last) implements Content {}
 
-  /** Returns a range of blocks. */
+  /** A state transfer response that contains a range of blocks. */
   record RemoteStateResponse(List<Payload> payloads) implements Content {
     public RemoteStateResponse {
       payloads = List.copyOf(payloads);
     }
   }
 
-  // ---- channel state
-  // ----------------------------------------------------------------------------------------------
+  // ---- Channel state ----
 
   /**
    * The signed state of a peer in a channel.
    *
-   * @param time orders the state infos of one peer
-   * @param pkiId the author
-   * @param channelMac identifies the channel, but only to peers that know its name
+   * @param time the timestamp that orders the author's StateInfo messages
+   * @param pkiId the author's PKI-ID
+   * @param channelMac a value that identifies the channel, but only to peers that know its name
    * @param properties the state
    */
   record StateInfo(PeerTime time, PkiId pkiId, Bytes channelMac, Properties properties)
@@ -213,8 +209,8 @@ public sealed interface Content {
   /**
    * The state of a peer in a channel.
    *
-   * @param ledgerHeight the number of blocks in its ledger
-   * @param leftChannel whether it has left the channel
+   * @param ledgerHeight the number of blocks in the peer's ledger
+   * @param leftChannel whether the peer has left the channel
    * @param chaincodes the chaincodes that are installed on the peer and committed on the channel
    */
   record Properties(long ledgerHeight, boolean leftChannel, List<Chaincode> chaincodes) {
@@ -223,13 +219,13 @@ public sealed interface Content {
     }
   }
 
-  /** A chaincode of a peer. */
+  /** A chaincode that is installed on a peer. */
   record Chaincode(String name, String version, Bytes metadata) {}
 
   /**
-   * Answers a state info request.
+   * The response to a StateInfo request.
    *
-   * @param elements signed state infos
+   * @param elements the signed StateInfo messages
    */
   record StateInfoSnapshot(List<Envelope> elements) implements Content {
     public StateInfoSnapshot {
@@ -238,41 +234,41 @@ public sealed interface Content {
   }
 
   /**
-   * Asks for the state infos of a channel.
+   * A request for a channel's StateInfo messages.
    *
-   * @param channelMac identifies the channel, computed with the sender's PKI-ID
+   * @param channelMac the MAC that identifies the channel, computed with the sender's PKI-ID
    */
   record StateInfoPullRequest(Bytes channelMac) implements Content {}
 
   /**
-   * A message of the leader election among the peers of an organization in a channel.
+   * A leader election message, exchanged among an organization's peers in a channel.
    *
-   * @param declaration true if the author is the leader; false if it proposes itself
+   * @param declaration true if the author declares itself the leader, false if it proposes itself
+   *     as a candidate
    */
   record LeadershipMessage(PkiId pkiId, PeerTime time, boolean declaration) implements Content {}
 
-  // ---- acknowledgements and private data
-  // --------------------------------------------------------------------------
+  // ---- Acknowledgments and private data ----
 
   /**
-   * Acknowledges the message with the same nonce.
+   * An acknowledgment of the message with the same nonce.
    *
-   * @param error why its processing failed; empty for success
+   * @param error the reason why processing the message failed; empty on success
    */
   record Acknowledgement(String error) implements Content {}
 
-  /** A message without information. It is ignored. */
+  /** A message that carries no information and is ignored. */
   record Empty() implements Content {}
 
   /**
-   * Private data of a transaction, for a peer that is permitted to have it.
+   * A message that carries a transaction's private data to a peer that is authorized to receive it.
    *
-   * @param payload the data
+   * @param payload the private data
    */
   record PrivateDataMessage(PrivatePayload payload) implements Content {}
 
   /**
-   * Private data of a transaction.
+   * The private data of a transaction.
    *
    * @param simulationHeight the ledger height at which the transaction was simulated
    * @param collectionConfigs the serialized collection configuration package
@@ -285,21 +281,21 @@ public sealed interface Content {
       long simulationHeight,
       Bytes collectionConfigs) {}
 
-  /** Requests private data by digest. */
+  /** A request for private data by digest. */
   record RemotePrivateDataRequest(List<PrivateDataDigest> digests) implements Content {
     public RemotePrivateDataRequest {
       digests = List.copyOf(digests);
     }
   }
 
-  /** Returns private data. */
+  /** The response to a private data request. */
   record RemotePrivateDataResponse(List<PrivateDataElement> elements) implements Content {
     public RemotePrivateDataResponse {
       elements = List.copyOf(elements);
     }
   }
 
-  /** Identifies the private data of one collection in one transaction. */
+  /** An identifier for the private data of one collection in one transaction. */
   record PrivateDataDigest(
       String txId, String namespace, String collection, long blockNumber, long positionInBlock) {}
 

@@ -1,32 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.message;
 
-/** Why bytes could not be decoded. */
+/** The reason why bytes could not be decoded. */
 public enum DecodeFailure {
-  /** Not a valid encoding. The rest of the stream cannot be read, either. */
+  /** The bytes are not a valid encoding. The rest of the stream is unreadable too. */
   MALFORMED(true),
   /**
-   * More fields and elements than any valid message has. Decoded, they would need far more memory
-   * than their bytes.
+   * The message has more fields and elements than any valid message. Decoding them would take far
+   * more memory than their encoded size.
    */
   TOO_MANY_PARTS(false),
   /** The envelope has no payload. */
   MISSING_PAYLOAD(false),
-  /** No content, or one that this version does not know. */
+  /** The message has no content, or a content type that this version does not recognize. */
   UNKNOWN_CONTENT(false),
-  /** An alive message without a membership part. */
+  /** A heartbeat has no membership field. */
   MISSING_MEMBERSHIP(false),
-  /** An alive message, state info or leadership message without a timestamp. */
+  /** A heartbeat, StateInfo or leadership message has no timestamp. */
   MISSING_TIMESTAMP(false),
-  /** An alive, state info, leadership, identity or handshake message without a PKI-ID. */
+  /** A heartbeat, StateInfo, leadership, identity or handshake message has no PKI-ID. */
   MISSING_PKI_ID(false),
-  /** A membership request without self information. */
+  /** A membership request does not include the sender's own heartbeat. */
   MISSING_SELF_INFORMATION(false),
-  /** A state info without properties. */
+  /** A StateInfo message has no properties. */
   MISSING_PROPERTIES(false),
-  /** A data message without its payload part. */
+  /** A data message has no payload field. */
   MISSING_BLOCK(false),
-  /** A private data message without its payload part, or an element without its digest. */
+  /** A private data message has no payload field, or a private data element has no digest. */
   MISSING_PRIVATE_DATA(false);
 
   private final boolean fatal;
@@ -35,7 +35,10 @@ public enum DecodeFailure {
     this.fatal = fatal;
   }
 
-  /** Whether the stream is closed, as Fabric does; otherwise only the message is rejected. */
+  /**
+   * Returns whether this failure closes the stream, as it does in Fabric. Otherwise, only the
+   * message is rejected.
+   */
   public boolean endsStream() {
     return fatal;
   }

@@ -2,7 +2,7 @@
 package dev.hearsay.domain.message;
 
 /**
- * The result of decoding: a value, or the reason of the failure.
+ * The result of decoding: either a value or the reason for the failure.
  *
  * @param <T> the type of the value
  */
@@ -15,13 +15,13 @@ public sealed interface Decoded<T> {
    * Decoding failed.
    *
    * @param reason the kind of failure
-   * @param detail one line for a log
+   * @param detail a one-line description for the log
    */
   record Failed<T>(DecodeFailure reason, String detail) implements Decoded<T> {
 
     /**
-     * One line for the detail of a rejection: the name of the failure, which is more precise than
-     * the {@link Rejection} under which it is counted, and its detail.
+     * Returns the failure's name and detail on one line, for use as the detail of a rejection. The
+     * name is more specific than the {@link Rejection} under which the failure is counted.
      */
     public String explanation() {
       return detail.isEmpty() ? reason.name() : reason + ": " + detail;

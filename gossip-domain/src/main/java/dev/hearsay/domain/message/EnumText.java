@@ -4,13 +4,14 @@ package dev.hearsay.domain.message;
 import dev.hearsay.domain.InternalApi;
 import java.util.Locale;
 
-/** Formats enum constants for logs and metric labels. */
+/** A utility that formats enum constants for logs and metric labels. */
 @InternalApi
 public final class EnumText {
   private EnumText() {}
 
   /**
-   * The name in lower case with spaces: {@code IDENTITY_PURGED} becomes {@code identity purged}.
+   * Returns the constant's name in lowercase, with spaces instead of underscores. For example,
+   * {@code IDENTITY_PURGED} becomes {@code identity purged}.
    */
   public static String of(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A serialized message with its signature, exactly as received or created.
+ * A serialized message and its signature, exactly as they were received or created.
  *
- * <p>Envelopes are stored, forwarded and pulled without encoding the payload again, since that
- * would break the signature of messages with unknown fields. The secret can be removed without a
- * change to the rest.
+ * <p>Envelopes are stored, forwarded and pulled without re-encoding the payload, because
+ * re-encoding would break the signature of a message that has unknown fields. The secret can be
+ * removed without affecting the rest of the envelope.
  */
 public final class Envelope {
 
@@ -21,7 +21,10 @@ public final class Envelope {
   private final int weight;
   private int hash;
 
-  /** Created on first use and kept, since the same copy is sent to many peers. */
+  /**
+   * This envelope without its secret. Created lazily and cached, because the same copy is sent to
+   * many peers.
+   */
   private @Nullable Envelope bare;
 
   private Envelope(Bytes payload, Bytes signature, @Nullable SecretEnvelope secret) {
@@ -37,24 +40,24 @@ public final class Envelope {
   }
 
   /**
-   * A message without signature, as point-to-point messages are: the connection authenticates the
-   * sender.
+   * Creates an envelope without a signature. Point-to-point messages are unsigned, because the
+   * connection authenticates the sender.
    */
   public static Envelope unsigned(Bytes payload) {
     return new Envelope(payload, Bytes.EMPTY, null);
   }
 
-  /** A message with a signature over its payload. */
+  /** Creates an envelope with a signature over its payload. */
   public static Envelope signed(Bytes payload, Bytes signature) {
     return new Envelope(payload, signature, null);
   }
 
-  /** This envelope with a secret. */
+  /** Returns a copy of this envelope with the given secret. */
   public Envelope withSecret(SecretEnvelope addition) {
     return new Envelope(payload, signature, addition);
   }
 
-  /** This envelope without its secret, for other organizations. */
+  /** Returns this envelope without its secret, for sending to other organizations. */
   public Envelope withoutSecret() {
     if (secret == null) {
       return this;
@@ -68,10 +71,10 @@ public final class Envelope {
   }
 
   /**
-   * The same envelope without larger arrays behind its parts, for long-term storage; this object if
-   * there are none.
+   * Returns an equal envelope that does not retain larger backing arrays, for long-term storage.
+   * Returns this object if it is already compact.
    */
-  @SuppressWarnings("ReferenceEquality") // compact() returns the same object if nothing is to copy
+  @SuppressWarnings("ReferenceEquality") // compact() returns the same object if it copies nothing.
   public Envelope compact() {
     Bytes ownPayload = payload.compact();
     Bytes ownSignature = signature.compact();
@@ -81,41 +84,51 @@ public final class Envelope {
         : new Envelope(ownPayload, ownSignature, ownSecret);
   }
 
-  /** The serialized message: the signed bytes. */
+  /** Returns the serialized message, which is the data that the signature covers. */
   public Bytes payload() {
     return payload;
   }
 
-  /** The signature over the payload; empty for an unsigned message. */
+  /** Returns the signature over the payload, which is empty for an unsigned message. */
   public Bytes signature() {
     return signature;
   }
 
-  /** The secret, if there is one. */
+  /** Returns the secret, if there is one. */
   public Optional<SecretEnvelope> secret() {
     return Optional.ofNullable(secret);
   }
 
-  /** The size in a queue: the bytes of payload, signature and secret. */
+  /**
+   * Returns the size that counts toward queue limits: the total bytes of the payload, signature and
+   * secret.
+   */
   public int weight() {
     return weight;
   }
 
-  /** A key that is equal for copies of one message: payload and signature, without the secret. */
+  /**
+   * Returns a key that is equal for all copies of a message. It consists of the payload and
+   * signature, without the secret.
+   */
   public Key key() {
     return new Key(payload, signature);
   }
 
-  /** Whether this and {@code other} are copies of one message, with or without a secret. */
+  /**
+   * Returns whether this envelope and {@code other} are copies of the same message, ignoring their
+   * secrets.
+   */
   public boolean isCopyOf(Envelope other) {
     return payload.equals(other.payload) && signature.equals(other.signature);
   }
 
   /**
-   * The signed part of an envelope, which identifies copies before anything is decoded or verified.
+   * The signed part of an envelope, used to detect duplicates before anything is decoded or
+   * verified.
    *
    * @param payload the signed bytes
-   * @param signature the signature over them
+   * @param signature the signature over the payload
    */
   public record Key(Bytes payload, Bytes signature) {
 

@@ -6,20 +6,21 @@ import dev.hearsay.domain.id.ChannelId;
 /**
  * A decoded message.
  *
- * @param nonce correlates requests, answers and acknowledgements; in a request for state infos,
- *     which needs none, the fingerprint of those that are known; 0 otherwise
- * @param channel the channel it belongs to, {@link ChannelId#NONE} for messages that name none
- * @param tag which peers may receive it
+ * @param nonce the number that correlates a request with its response or acknowledgment. A
+ *     StateInfo request needs no nonce, and uses this field for the fingerprint of the StateInfo
+ *     messages that the sender already has. Otherwise 0
+ * @param channel the message's channel, or {@link ChannelId#NONE} if it does not specify one
+ * @param tag the tag that determines which peers may receive the message
  * @param content the content
  */
 public record GossipMessage(long nonce, ChannelId channel, Tag tag, Content content) {
 
-  /** A message without channel and nonce, with the tag that its content requires. */
+  /** Creates a message with no channel or nonce, using the tag that its content requires. */
   public static GossipMessage of(Content content) {
     return of(0, content);
   }
 
-  /** A message without channel, with the tag that its content requires. */
+  /** Creates a message with no channel, using the tag that its content requires. */
   public static GossipMessage of(long nonce, Content content) {
     return new GossipMessage(nonce, ChannelId.NONE, TagRules.tagFor(content), content);
   }

@@ -2,20 +2,20 @@
 package dev.hearsay.domain.message;
 
 /**
- * The send queues between two peers, most urgent first. Order is kept within a lane only, so that a
- * heartbeat never waits behind a block.
+ * The send queues between two peers, in order of decreasing priority. Order is preserved only
+ * within a lane, so that a heartbeat never has to wait behind a block.
  */
 public enum Lane {
-  /** Handshakes, acknowledgements and leadership. */
+  /** Handshakes, acknowledgments and leadership messages. */
   CONTROL,
-  /** Alive messages, membership and identities. */
+  /** Heartbeats, membership messages and identities. */
   MEMBERSHIP,
-  /** State infos, and requests and digests of block pull. */
+  /** StateInfo messages, and the requests and digests used to pull blocks. */
   STATE_INFO,
-  /** Blocks and private data, which are large; lost ones are pulled later. */
+  /** Blocks and private data, which are large. Anything that is lost is pulled later. */
   BLOCKS;
 
-  /** The lane for messages with {@code content}. */
+  /** Returns the lane for messages with the given content. */
   public static Lane of(Content content) {
     return switch (content) {
       case Content.ConnEstablish c -> CONTROL;

@@ -6,20 +6,20 @@ import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
 
 /**
- * Decides which of two messages supersedes the other.
+ * A comparator that decides which of two messages supersedes the other.
  *
- * <p>All numbers are unsigned. Messages of different types or authors do not affect each other.
+ * <p>All numbers are unsigned. Messages with different types or authors do not affect each other.
  */
 @InternalApi
 public final class MessageComparator {
 
   /** The effect of a new message on a stored one. */
   public enum Relation {
-    /** Both are kept. */
+    /** Both messages are kept. */
     NO_ACTION,
-    /** The new one replaces the stored one. */
+    /** The new message replaces the stored message. */
     INVALIDATES,
-    /** The stored one is newer or equal, so the new one is rejected. */
+    /** The new message is rejected, because the stored message is at least as recent. */
     INVALIDATED
   }
 
@@ -28,7 +28,8 @@ public final class MessageComparator {
   /**
    * Creates a comparator for stores that keep a window of blocks.
    *
-   * @param blockCapacity the greatest difference of block numbers at which both blocks are kept
+   * @param blockCapacity the maximum difference between two block numbers for which both blocks are
+   *     kept
    */
   public MessageComparator(long blockCapacity) {
     if (blockCapacity < 0) {
@@ -37,7 +38,7 @@ public final class MessageComparator {
     this.blockCapacity = blockCapacity;
   }
 
-  /** The effect of {@code fresh} on {@code stored}. */
+  /** Returns the effect of {@code fresh} on {@code stored}. */
   public Relation compare(Content fresh, Content stored) {
     return switch (fresh) {
       case Content.AliveMessage a when stored instanceof Content.AliveMessage b ->

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.message;
 
-/** The type of the pulled items. The order is that of the numbers on the wire. */
+/**
+ * The type of the items being pulled. The constants are declared in the order of their wire values.
+ */
 public enum PullType {
-  /** Missing, or a number that this version does not know. Such messages are rejected. */
+  /** The type is missing or unknown to this version. Such messages are rejected. */
   UNDEFINED,
-  /** Blocks of a channel. The digest of a block is its number in decimal digits. */
+  /** The blocks of a channel. A block's digest is its number as a decimal string. */
   BLOCK,
-  /** Identities of peers. The digest of an identity is its PKI-ID. */
+  /** Peer identities. An identity's digest is its PKI-ID. */
   IDENTITY
 }

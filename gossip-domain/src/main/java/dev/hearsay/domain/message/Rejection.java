@@ -3,82 +3,85 @@ package dev.hearsay.domain.message;
 
 /**
  * The reasons for rejecting messages, connections and identities. Each rejection is counted under
- * exactly one of them.
+ * exactly one reason.
  *
- * <p>The groups follow the processing of a message: decode, admit, verify, apply; then connections
- * and queues.
+ * <p>The constants are grouped by the stages of message processing (decode, admit, verify and
+ * apply), followed by connections and queues.
  */
 public enum Rejection {
-  // ---- decode ----
+  // ---- Decode ----
   /** The payload cannot be decoded. The stream is closed. */
   MALFORMED_MESSAGE,
   /** The envelope has no payload. */
   EMPTY_PAYLOAD,
   /** The content is missing, or unknown to this version. */
   UNKNOWN_CONTENT,
-  /** A mandatory part is missing. */
+  /** A required field is missing. */
   MISSING_PART,
-  /** The message is larger than the limit. */
+  /** The message exceeds the size limit. */
   OVERSIZED_MESSAGE,
 
-  // ---- admit ----
+  // ---- Admit ----
   /** The tag is not the one that the content requires. */
   ILLEGAL_TAG,
-  /** A PKI-ID that is not 32 bytes long. */
+  /** A PKI-ID is not 32 bytes long. */
   BAD_PKI_ID_LENGTH,
-  /** A channel name that Fabric does not permit. */
+  /** The channel name is not valid in Fabric. */
   BAD_CHANNEL_NAME,
-  /** A list in the message is longer than the limit. */
+  /** A list in the message exceeds the length limit. */
   TOO_MANY_ELEMENTS,
-  /** The endpoint text is too long, contains control characters, or cannot be dialled. */
+  /** The endpoint is too long, contains control characters, or cannot be dialed. */
   MALFORMED_ENDPOINT,
-  /** An element of a compound message does not have the type that belongs there. */
+  /** An element of a compound message has the wrong type. */
   UNEXPECTED_ELEMENT,
-  /** An alive message that is not newer than the known one. */
+  /** The heartbeat is not newer than the one already stored. */
   STALE_ALIVE,
-  /** Another node uses this node's PKI-ID. */
+  /** Another node is using this node's PKI-ID. */
   OWN_PKI_ID,
-  /** Information about the sender that another peer has signed. */
+  /** Information that should describe the sender was signed by a different peer. */
   SENDER_MISMATCH,
   /** The author's identity is unknown, so the message cannot be verified. */
   UNKNOWN_IDENTITY,
-  /** A channel that was not joined. */
+  /** This node has not joined the channel. */
   UNKNOWN_CHANNEL,
-  /** An answer without a request, or from another peer than the one that was asked. */
+  /** The response matches no request, or came from a peer other than the one that was asked. */
   UNSOLICITED,
   /** The membership table is full. */
   MEMBERSHIP_FULL,
-  /** A block, or a part of a block, that is already known. */
+  /** The block, or block part, is already known. */
   KNOWN_BLOCK,
-  /** A block below the ledger height, or further behind than this node keeps track of. */
+  /** The block is below the ledger height, or too old for this node to track. */
   OLD_BLOCK,
   /**
-   * A block that cannot be verified before the ledger has a configuration that it needs. It is
-   * pulled again then.
+   * The block cannot be verified until the ledger has the configuration that the block depends on.
+   * It is pulled again at that point.
    */
   EARLY_BLOCK,
-  /** A state info that is not newer than the known one. */
+  /** The StateInfo message is not newer than the one already stored. */
   STALE_STATE_INFO,
-  /** A leadership message that is not newer than the known one. */
+  /** The leadership message is not newer than the one already stored. */
   STALE_LEADERSHIP,
-  /** The organization of the sender or author is not in the channel. */
+  /** The sender's or author's organization is not in the channel. */
   NOT_IN_CHANNEL,
   /** A message that is restricted to one organization came from a member of another. */
   NOT_OWN_ORGANIZATION,
   /** The channel MAC does not match the author and the channel. */
   BAD_CHANNEL_MAC,
-  /** The sender has not sent a state info of the channel, so it may not pull its blocks. */
+  /**
+   * The sender has not sent a StateInfo message for the channel, so it may not pull the channel's
+   * blocks.
+   */
   NOT_ELIGIBLE,
   /** This node has left the channel. */
   CHANNEL_LEFT,
   /** The author of an element is not a known member. */
   UNKNOWN_MEMBER,
-  /** A store of the channel is full. */
+  /** One of the channel's stores is full. */
   CHANNEL_FULL,
   /** Too many verifications are pending. The message may arrive again. */
   OVERLOADED,
 
-  // ---- verify ----
+  // ---- Verify ----
   /** No trusted organization accepts the identity. */
   INVALID_IDENTITY,
   /** The identity's organization is not trusted. */
@@ -91,64 +94,72 @@ public enum Rejection {
   PKI_ID_MISMATCH,
   /** A required signature is missing. */
   MISSING_SIGNATURE,
-  /** The signature is not a valid one of the author. */
+  /** The signature is not a valid signature by the author. */
   BAD_SIGNATURE,
-  /** The author does not satisfy the readers policy of the channel, or the signature is invalid. */
+  /** The author does not satisfy the channel's Readers policy, or the signature is invalid. */
   READERS_RULE_NOT_MET,
-  /** The sender may not have private data of this collection. */
+  /** The sender is not authorized to have this collection's private data. */
   COLLECTION_RULE_NOT_MET,
-  /** The configuration of a collection is malformed, or did not come with its private data. */
+  /** A collection's configuration is malformed, or was not included with the private data. */
   BAD_COLLECTION,
-  /** The block is invalid: hashes, number, channel or signatures. */
+  /** The block has an invalid hash, number, channel or signature. */
   BAD_BLOCK,
-  /** A part of a block is malformed, or does not match the manifest that its source signed. */
+  /** A block part is malformed, or does not match the manifest that the block's source signed. */
   BAD_PART,
-  /** A source announced a block, but its parts stopped arriving. The block is fetched whole. */
+  /**
+   * A source announced a block, but its parts stopped arriving. The whole block is fetched instead.
+   */
   INCOMPLETE_BLOCK,
-  /** Members missed most of the parts that a peer was to forward. It gets no share for a while. */
+  /**
+   * Members did not receive most of the parts that a peer was supposed to forward. That peer is not
+   * assigned a share for a while.
+   */
   PARTS_NOT_RELAYED,
-  /** The block does not continue the one before it: it belongs to a fork of the channel. */
+  /** The block does not chain to the previous block, so it belongs to a fork of the channel. */
   WRONG_PREVIOUS_HASH,
-  /** The signature of the secret is missing or invalid. */
+  /** The secret's signature is missing or invalid. */
   BAD_SECRET_SIGNATURE,
 
-  // ---- connections ----
+  // ---- Connections ----
   /** The first message on a stream is not a handshake. */
   HANDSHAKE_EXPECTED,
   /** The handshake did not arrive in time. */
   HANDSHAKE_TIMEOUT,
   /**
-   * The handshake names another TLS certificate than the one in use: it was replayed, or the
-   * connection is relayed.
+   * The handshake refers to a different TLS certificate from the one in use. Either the handshake
+   * was replayed or the connection is being relayed.
    */
   TLS_BINDING_MISMATCH,
-  /** The other side presented no TLS certificate. */
+  /** The remote side presented no TLS certificate. */
   NO_TLS_CERTIFICATE,
-  /** The TLS handshake failed: an untrusted certificate, no common version, or no TLS at all. */
+  /**
+   * The TLS handshake failed because of an untrusted certificate, because there is no common TLS
+   * version, or because the remote side does not use TLS.
+   */
   TLS_HANDSHAKE_FAILED,
   /**
-   * An unexpected peer answered at an endpoint, and it belongs to another organization than the
-   * expected one.
+   * An unexpected peer answered at an endpoint, and it does not belong to the expected
+   * organization.
    */
   UNEXPECTED_PEER,
   /**
-   * The other side has this node's own identity: the node dialled itself, or another node uses its
-   * key.
+   * The remote side has this node's identity. Either the node dialed itself or another node is
+   * using its key.
    */
   SELF_CONNECTION,
-  /** There are too many streams, in total or from one peer. */
+  /** There are too many streams, either in total or from one peer. */
   TOO_MANY_LINKS,
-  /** The organization of a bootstrap or anchor peer is not the one that was expected. */
+  /** A bootstrap or anchor peer does not belong to the expected organization. */
   WRONG_ORGANIZATION,
-  /** The disclosure policy does not permit an answer. The connection is closed. */
+  /** The disclosure policy does not allow a response. The connection is closed. */
   NOT_DISCLOSABLE,
   /** The message arrived on a stream that this node has closed. */
   LINK_ENDED,
 
-  // ---- queues ----
-  /** The send queue of a lane is full. */
+  // ---- Queues ----
+  /** A lane's send queue is full. */
   LANE_FULL,
-  /** Messages of this type are not gossiped, only sent to single peers. */
+  /** Messages of this type cannot be gossiped; they can only be sent to individual peers. */
   NO_ROUTE,
   /** There is no connection to the peer, and none can be opened. */
   UNREACHABLE,
@@ -157,13 +168,16 @@ public enum Rejection {
   /** A subscriber's queue is full. */
   SUBSCRIBER_FULL,
 
-  // ---- private data ----
-  /** Private data were refused by the store, usually because it is full. */
+  // ---- Private data ----
+  /** The store rejected the private data, usually because it is full. */
   NOT_STORED,
   /** Private data could not be read or written. */
   STORE_FAILED;
 
-  /** The name as text: {@code BAD_PKI_ID_LENGTH} becomes {@code bad PKI-ID length}. */
+  /**
+   * Returns the name in readable form. For example, {@code BAD_PKI_ID_LENGTH} becomes {@code bad
+   * PKI-ID length}.
+   */
   public String words() {
     return EnumText.of(this)
         .replace("pki id", "PKI-ID")
@@ -172,9 +186,9 @@ public enum Rejection {
   }
 
   /**
-   * The reason and its detail as one phrase.
+   * Returns the reason and its detail as a single phrase.
    *
-   * @param detail empty if the reason says all
+   * @param detail additional information; empty if the reason is self-explanatory
    */
   public String explained(String detail) {
     if (detail.isEmpty()) {
@@ -183,7 +197,7 @@ public enum Rejection {
     return this == UNREACHABLE ? detail : words() + " (" + detail + ")";
   }
 
-  /** The rejection for a message that could not be decoded. */
+  /** Returns the rejection reason for a message that could not be decoded. */
   public static Rejection of(DecodeFailure failure) {
     return switch (failure) {
       case MALFORMED -> MALFORMED_MESSAGE;

@@ -4,16 +4,20 @@ package dev.hearsay.domain.message;
 import dev.hearsay.domain.id.Bytes;
 
 /**
- * The part of an alive message that only the author's own organization may see: the internal
- * endpoint, with its own signature.
+ * The part of a heartbeat that only the author's organization may see. It contains the internal
+ * endpoint and is signed separately.
  *
  * @param payload the serialized secret
- * @param signature over {@code payload}, with the key of the outer signature
+ * @param signature the signature over {@code payload}, made with the same key as the outer
+ *     signature
  */
 public record SecretEnvelope(Bytes payload, Bytes signature) {
 
-  /** The same secret without a larger array behind it; this object if there is none. */
-  @SuppressWarnings("ReferenceEquality") // compact() returns the same object if nothing is to copy
+  /**
+   * Returns an equal secret that does not retain a larger backing array, or this object if it is
+   * already compact.
+   */
+  @SuppressWarnings("ReferenceEquality") // compact() returns the same object if it copies nothing.
   public SecretEnvelope compact() {
     Bytes ownPayload = payload.compact();
     Bytes ownSignature = signature.compact();
@@ -22,7 +26,10 @@ public record SecretEnvelope(Bytes payload, Bytes signature) {
         : new SecretEnvelope(ownPayload, ownSignature);
   }
 
-  /** Simulations hash envelopes, and how a record is hashed depends on the platform. */
+  /**
+   * Returns a platform-independent hash code. Simulations hash envelopes, and a record's default
+   * hash code varies by platform.
+   */
   @Override
   public int hashCode() {
     return 31 * payload.hashCode() + signature.hashCode();

@@ -2,25 +2,25 @@
 package dev.hearsay.domain.message;
 
 /**
- * A decoded message with its original bytes. Its signature may not be verified yet: see {@code
- * VerifiedMessage} in {@link dev.hearsay.domain.trust}.
+ * A decoded message together with its original bytes. Its signature may not have been verified yet;
+ * see {@code VerifiedMessage} in {@link dev.hearsay.domain.trust}.
  *
  * @param envelope the original bytes, for storing and forwarding
  * @param message the decoded message
  */
 public record SignedMessage(Envelope envelope, GossipMessage message) {
 
-  /** The approximate size of a decoded list element, without the bytes that it refers to. */
+  /** The approximate size of a decoded list element, excluding the bytes that it refers to. */
   private static final int ELEMENT_BYTES = 64;
 
-  /** The content of the message. */
+  /** Returns the content of the message. */
   public Content content() {
     return message.content();
   }
 
   /**
-   * The memory that the message occupies in a queue or store: its bytes plus its decoded list
-   * elements. A list of empty elements is small on the wire but not on the heap.
+   * Returns the memory that the message occupies in a queue or store: its bytes plus its decoded
+   * list elements. A list of empty elements is small on the wire but not on the heap.
    */
   public int weight() {
     return (int) Math.min(Integer.MAX_VALUE, envelope.weight() + ELEMENT_BYTES * elements());

@@ -3,20 +3,22 @@ package dev.hearsay.domain.message;
 
 import dev.hearsay.domain.InternalApi;
 
-/** Defines which contents are signed, and with which identity they are verified. */
+/** The rules for which content types are signed, and which identity is used to verify them. */
 @InternalApi
 public final class SigningRules {
 
-  /** How the authenticity of a content is checked. */
+  /** The way in which a message's authenticity is checked. */
   public enum Proof {
     /**
-     * The author signs. The message is verified with the identity that it contains, or else with
-     * the stored one.
+     * The author signs the message. It is verified with the identity that it contains, if any, and
+     * otherwise with the stored identity.
      */
     AUTHOR,
-    /** The author signs. The message is verified with the identity that it contains. */
+    /** The author signs the message. It is verified with the identity that it contains. */
     CARRIED_IDENTITY,
-    /** The message is unsigned. The messages inside it are signed, and verified one by one. */
+    /**
+     * The message is unsigned. The messages inside it are signed, and are verified individually.
+     */
     ELEMENTS,
     /** The message is unsigned; the block inside carries the orderers' signatures. */
     BLOCK,
@@ -26,7 +28,7 @@ public final class SigningRules {
 
   private SigningRules() {}
 
-  /** How the authenticity of {@code content} is checked. */
+  /** Returns how the authenticity of {@code content} is checked. */
   public static Proof proofOf(Content content) {
     return switch (content) {
       case Content.AliveMessage c -> Proof.AUTHOR;
@@ -53,7 +55,7 @@ public final class SigningRules {
     };
   }
 
-  /** Whether messages with {@code content} are signed. */
+  /** Returns whether messages with the given content are signed. */
   public static boolean isSigned(Content content) {
     return switch (proofOf(content)) {
       case AUTHOR, CARRIED_IDENTITY -> true;

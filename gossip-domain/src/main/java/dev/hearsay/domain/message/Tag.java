@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.message;
 
-/** Which peers may receive a message. The order is that of the numbers on the wire. */
+/**
+ * The set of peers that may receive a message. The constants are declared in the order of their
+ * wire values.
+ */
 public enum Tag {
-  /** No restriction is given. Only acknowledgements are sent like this. */
+  /** No restriction is specified. Only acknowledgments are sent with this tag. */
   UNDEFINED,
-  /** All peers, independent of channels and organizations: membership and identities. */
+  /**
+   * All peers, regardless of channel or organization. Used for membership messages and identities.
+   */
   EMPTY,
-  /** Peers of the author's organization. */
+  /** Peers in the author's organization. */
   ORG_ONLY,
   /** Members of the channel. */
   CHAN_ONLY,
@@ -16,12 +21,12 @@ public enum Tag {
   /** Members of the channel or of the organization. */
   CHAN_OR_ORG;
 
-  /** Whether the message belongs to a channel. */
+  /** Returns whether a message with this tag belongs to a channel. */
   public boolean isChannelRestricted() {
     return this == CHAN_ONLY || this == CHAN_AND_ORG || this == CHAN_OR_ORG;
   }
 
-  /** Whether the message must not leave the organization. */
+  /** Returns whether a message with this tag must stay within the organization. */
   public boolean isOrgRestricted() {
     return this == ORG_ONLY || this == CHAN_AND_ORG;
   }

@@ -4,15 +4,15 @@ package dev.hearsay.domain.message;
 import dev.hearsay.domain.InternalApi;
 import java.util.Optional;
 
-/** Defines the tag of each content. */
+/** The rules that define the tag for each content type. */
 @InternalApi
 public final class TagRules {
 
   private TagRules() {}
 
   /**
-   * Whether a message has the tag that its content requires. True for {@linkplain #isExempt exempt}
-   * contents with any tag.
+   * Returns whether a message has the tag that its content requires. {@linkplain #isExempt Exempt}
+   * content types are legal with any tag.
    */
   public static boolean isLegal(GossipMessage message) {
     return isExempt(message.content())
@@ -20,10 +20,11 @@ public final class TagRules {
   }
 
   /**
-   * Rejects messages that must not be gossiped: those with a wrong tag, and those for a channel
-   * that do not name it.
+   * Checks that a message may be gossiped. It must have the correct tag, and a channel message must
+   * specify its channel.
    *
-   * @throws IllegalArgumentException naming the tag, the content, and what is required
+   * @throws IllegalArgumentException if the check fails; the exception's message states the tag,
+   *     the content type and the requirement
    */
   public static void requireLegal(GossipMessage message) {
     Content content = message.content();
@@ -42,12 +43,12 @@ public final class TagRules {
         .orElse("it must say what is pulled");
   }
 
-  /** Whether a message identifies its channel by a MAC instead of by name. */
+  /** Returns whether a message identifies its channel by a MAC instead of by name. */
   private static boolean hasMac(Content content) {
     return content instanceof Content.StateInfo || content instanceof Content.StateInfoPullRequest;
   }
 
-  /** The tag that {@code content} must have; empty if it is not permitted with any tag. */
+  /** Returns the tag that {@code content} must have, or empty if no tag makes it legal. */
   private static Optional<Tag> requiredTag(Content content) {
     return switch (content) {
       case Content.PeerIdentityMessage identity -> Optional.of(Tag.ORG_ONLY);
@@ -57,8 +58,8 @@ public final class TagRules {
   }
 
   /**
-   * Whether the tag rule does not apply to {@code content}, because the message is handled before
-   * the rule is checked.
+   * Returns whether {@code content} is exempt from the tag rule, because such messages are handled
+   * before the rule is checked.
    */
   public static boolean isExempt(Content content) {
     return switch (content) {
@@ -72,7 +73,7 @@ public final class TagRules {
     };
   }
 
-  /** The tag with which {@code content} is sent. */
+  /** Returns the tag to use when sending {@code content}. */
   public static Tag tagFor(Content content) {
     return switch (content) {
       case Content.AliveMessage c -> Tag.EMPTY;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The messages of the protocol, and the rules that apply to all of them.
+ * The protocol's messages and the rules that apply to all of them.
  *
  * <p>Start with {@link dev.hearsay.domain.message.Envelope}, the serialized form, and {@link
  * dev.hearsay.domain.message.Content}, which lists all content types. {@link
  * dev.hearsay.domain.message.TagRules} and {@link dev.hearsay.domain.message.SigningRules} define
- * who may receive a message and how it is verified; {@link
+ * who may receive a message and how it is verified. {@link
  * dev.hearsay.domain.message.MessageComparator} decides which of two messages supersedes the other.
  * {@link dev.hearsay.domain.port.MessageCodec} decodes and encodes messages.
  */

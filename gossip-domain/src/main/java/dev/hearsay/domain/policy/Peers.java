@@ -6,21 +6,22 @@ import dev.hearsay.domain.id.PeerIdentity;
 import java.util.List;
 
 /**
- * Signers for crypto that knows organizations, but neither roles nor units: all signers are peers.
+ * The signers for a crypto adapter that supports organizations but not roles or organizational
+ * units. Every signer is treated as a peer.
  *
- * @param peers each once, in the order in which they signed
+ * @param peers the distinct signers, in signing order
  */
 public record Peers(List<Peer> peers) implements Signers {
 
   /** A signer. */
   public record Peer(OrgId org, PeerIdentity identity) {}
 
-  /** Keeps an unmodifiable copy. */
+  /** Makes an unmodifiable copy of the list of peers. */
   public Peers {
     peers = List.copyOf(peers);
   }
 
-  /** A single signer. */
+  /** Returns an instance with a single signer. */
   public static Peers one(OrgId org, PeerIdentity identity) {
     return new Peers(List.of(new Peer(org, identity)));
   }

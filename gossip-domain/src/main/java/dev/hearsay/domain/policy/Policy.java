@@ -3,19 +3,19 @@ package dev.hearsay.domain.policy;
 
 import java.util.List;
 
-/** A condition on the signers of something. Immutable. */
+/** An immutable condition that a set of signers must satisfy. */
 public sealed interface Policy {
 
   /**
-   * Fulfilled by signatures.
+   * A policy that is satisfied by signatures.
    *
-   * @param rule which principals must have signed
-   * @param principals the principals to which the rule refers by index
+   * @param rule the rule that determines which principals must have signed
+   * @param principals the principals that the rule refers to by index
    */
   record OfSigners(Rule rule, List<Principal> principals) implements Policy {
 
     /**
-     * Keeps an unmodifiable copy.
+     * Makes an unmodifiable copy of the list of principals.
      *
      * @throws IllegalArgumentException if the rule refers to a principal that does not exist
      */
@@ -24,34 +24,34 @@ public sealed interface Policy {
       rule.requireBelow(principals.size());
     }
 
-    /** Fulfilled by one signature of {@code principal}. */
+    /** Returns a policy that is satisfied by one signature from {@code principal}. */
     public static OfSigners one(Principal principal) {
       return new OfSigners(new Rule.SignedBy(0), List.of(principal));
     }
   }
 
   /**
-   * Fulfilled by policies of the groups directly below.
+   * A policy that is satisfied by the policies of the direct subgroups.
    *
-   * @param policy the name of the policy in each of these groups, or its path from there. A path
-   *     with a slash at its start leads from the group that has this policy: {@code /Org1/Readers}
-   *     exists in Org1 only
-   * @param share how many of the groups must fulfil it
+   * @param policy the name of the policy in each subgroup, or its path relative to the subgroup. A
+   *     path with a leading slash is relative to the group that contains this policy, so {@code
+   *     /Org1/Readers} exists only in Org1
+   * @param share how many of the subgroups must satisfy their policy
    */
   record OfGroups(String policy, Share share) implements Policy {}
 
-  /** How many groups must fulfil a policy. */
+  /** The number of groups that must satisfy a policy. */
   enum Share {
-    /** One. */
+    /** At least one group. */
     ANY,
-    /** Every one. */
+    /** Every group. */
     ALL,
-    /** More than half. */
+    /** More than half of the groups. */
     MAJORITY;
 
     /**
-     * The required number out of {@code groups}; 0 if there are no groups, so the policy is
-     * fulfilled then.
+     * Returns how many of the given number of groups are required. If there are no groups, the
+     * result is 0 and the policy is trivially satisfied.
      */
     int of(int groups) {
       if (groups == 0) {

@@ -7,45 +7,46 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A group of a configuration: its policies and subgroups by name. Immutable.
+ * An immutable configuration group, which holds named policies and subgroups.
  *
- * @param policies by name
- * @param groups by name
+ * @param policies the policies, by name
+ * @param groups the subgroups, by name
  */
 public record PolicyGroup(Map<String, Policy> policies, Map<String, PolicyGroup> groups) {
 
-  /** A group without policies, in which nothing is permitted. */
+  /** A group with no policies, which therefore permits nothing. */
   public static final PolicyGroup EMPTY = new PolicyGroup(new TreeMap<>(), new TreeMap<>());
 
-  /** Keeps ordered, unmodifiable copies. */
+  /** Makes sorted, unmodifiable copies of the maps. */
   public PolicyGroup {
     policies = Collections.unmodifiableMap(new TreeMap<>(policies));
     groups = Collections.unmodifiableMap(new TreeMap<>(groups));
   }
 
-  /** The same group with another policy. */
+  /** Returns a copy of this group with the given policy added or replaced. */
   public PolicyGroup withPolicy(String name, Policy policy) {
     Map<String, Policy> more = new TreeMap<>(policies);
     more.put(name, policy);
     return new PolicyGroup(more, groups);
   }
 
-  /** The same group with another subgroup. */
+  /** Returns a copy of this group with the given subgroup added or replaced. */
   public PolicyGroup withGroup(String name, PolicyGroup group) {
     Map<String, PolicyGroup> more = new TreeMap<>(groups);
     more.put(name, group);
     return new PolicyGroup(policies, more);
   }
 
-  /** The subgroup {@code name}; {@link #EMPTY} if there is none. */
+  /** Returns the subgroup with the given name, or {@link #EMPTY} if there is none. */
   public PolicyGroup group(String name) {
     return groups.getOrDefault(name, EMPTY);
   }
 
   /**
-   * Whether a policy is fulfilled. False if it does not exist.
+   * Returns whether the signers satisfy a policy. Returns false if the policy does not exist.
    *
-   * @param policy the name of a policy of this group, or its path from here: {@code Org1/Readers}
+   * @param policy the name of a policy in this group, or a path relative to this group, such as
+   *     {@code Org1/Readers}
    */
   public boolean isFulfilled(String policy, Signers signers) {
     int slash = policy.indexOf('/');
@@ -69,7 +70,10 @@ public record PolicyGroup(Map<String, Policy> policies, Map<String, PolicyGroup>
     return fulfilled >= share.of(groups.size());
   }
 
-  /** A path that starts here, and not in each subgroup, leads to a policy in one of them only. */
+  /**
+   * Resolves a policy path for one subgroup. A path with a leading slash is relative to this group
+   * rather than to each subgroup, so it matches a policy in only one of the subgroups.
+   */
   private static String pathIn(String group, String path) {
     String start = "/" + group + "/";
     return path.startsWith(start) ? path.substring(start.length()) : path;

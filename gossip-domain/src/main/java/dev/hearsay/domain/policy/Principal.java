@@ -6,10 +6,10 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import java.util.List;
 
-/** A condition on one signer. Immutable. */
+/** An immutable condition on a single signer. */
 public sealed interface Principal {
 
-  /** Whether the signer with index {@code signer} meets this condition. */
+  /** Returns whether the signer at index {@code signer} meets this condition. */
   default boolean isFitBy(int signer, Signers signers) {
     return switch (this) {
       case OfMember member -> signers.fits(signer, member);
@@ -20,10 +20,13 @@ public sealed interface Principal {
     };
   }
 
-  /** A condition that depends on the certificate, so {@link Signers} evaluates it. */
+  /**
+   * A condition that depends on the signer's certificate, and is therefore evaluated by {@link
+   * Signers}.
+   */
   sealed interface OfMember extends Principal {}
 
-  /** A member of an organization in a role. */
+  /** A member of an organization with a specific role. */
   record InRole(OrgId org, Role role) implements OfMember {}
 
   /** The role of a member in its organization. */
@@ -43,25 +46,28 @@ public sealed interface Principal {
   /**
    * A member of an organizational unit.
    *
-   * @param unit as in certificates
-   * @param certifiers the hash over the certificate chain that must have issued the member
+   * @param unit the name of the unit as it appears in certificates
+   * @param certifiers the hash of the certificate chain that must have issued the member's
+   *     certificate
    */
   record InUnit(OrgId org, String unit, Bytes certifiers) implements OfMember {}
 
-  /** Exactly this member. */
+  /** The member with exactly this identity. */
   record Exactly(PeerIdentity identity) implements OfMember {}
 
   /** Any signer with a certificate. */
   record Nominal() implements Principal {}
 
-  /** All of these conditions at once; false if there are none. */
+  /**
+   * A condition that requires all of the given conditions. It is never met if the list is empty.
+   */
   record Combined(List<Principal> principals) implements Principal {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the list of principals. */
     public Combined {
       principals = List.copyOf(principals);
     }
   }
 
-  /** Never met: for anonymous and for unknown principals. */
+  /** A condition that is never met. Used for anonymous and unknown principals. */
   record Nobody() implements Principal {}
 }

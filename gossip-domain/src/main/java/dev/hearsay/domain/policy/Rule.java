@@ -4,33 +4,35 @@ package dev.hearsay.domain.policy;
 import java.util.BitSet;
 import java.util.List;
 
-/** The principals of a policy that must have signed. Immutable. */
+/** An immutable rule that specifies which of a policy's principals must have signed. */
 public sealed interface Rule {
 
   /**
-   * A signer that matches a principal.
+   * A rule that requires a signer that matches a principal.
    *
-   * @param principal its index in the policy's list
+   * @param principal the index of the principal in the policy's list
    */
   record SignedBy(int principal) implements Rule {}
 
   /**
-   * A number of rules, each fulfilled by different signers.
+   * A rule that requires a minimum number of nested rules to be satisfied, each by different
+   * signers.
    *
-   * @param count how many rules must be fulfilled; with 0 or less, always fulfilled
-   * @param rules tried once each, in this order
+   * @param count the number of rules that must be satisfied; if 0 or less, this rule is always
+   *     satisfied
+   * @param rules the nested rules, which are each tried once, in order
    */
   record AtLeast(int count, List<Rule> rules) implements Rule {
-    /** Keeps an unmodifiable copy. */
+    /** Makes an unmodifiable copy of the list of rules. */
     public AtLeast {
       rules = List.copyOf(rules);
     }
   }
 
   /**
-   * Checks that all principals exist.
+   * Checks that every principal this rule refers to exists.
    *
-   * @throws IllegalArgumentException naming one that does not
+   * @throws IllegalArgumentException if a principal does not exist; the message includes its index
    */
   default void requireBelow(int principals) {
     switch (this) {
@@ -46,12 +48,13 @@ public sealed interface Rule {
   }
 
   /**
-   * Whether the rule is fulfilled by signers that no other rule has used. As in Fabric, the first
-   * signer that matches is used and is not released for a later rule, so the order of rules and
-   * signers can decide the result. Rules are evaluated even if enough are fulfilled, and use
-   * signers, too.
+   * Returns whether this rule is satisfied by signers that no other rule has consumed. As in
+   * Fabric, the first matching signer is consumed and is not released for a later rule, so the
+   * result can depend on the order of rules and signers. Even after enough nested rules are
+   * satisfied, the remaining ones are evaluated and consume signers too.
    *
-   * @param taken the used signers; those of this rule are added, unless it fails
+   * @param taken the signers consumed so far; if this rule is satisfied, the signers it consumed
+   *     are added
    */
   default boolean isFulfilled(List<Principal> principals, Signers signers, BitSet taken) {
     return switch (this) {

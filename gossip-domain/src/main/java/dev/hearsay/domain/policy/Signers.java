@@ -2,18 +2,18 @@
 package dev.hearsay.domain.policy;
 
 /**
- * The signers whose signatures are valid, each once, in the order in which they signed. {@code
- * ChannelMspManager} implements it for the certificates of a channel.
+ * The distinct signers whose signatures are valid, in signing order. {@code ChannelMspManager}
+ * implements this interface for a channel's certificates.
  */
 public interface Signers {
 
-  /** The number of signers. */
+  /** Returns the number of signers. */
   int count();
 
   /**
-   * Whether a signer matches a principal.
+   * Returns whether a signer matches a principal.
    *
-   * @param signer an index from 0 to {@link #count()} exclusive
+   * @param signer an index between 0 (inclusive) and {@link #count()} (exclusive)
    */
   boolean fits(int signer, Principal.OfMember principal);
 }

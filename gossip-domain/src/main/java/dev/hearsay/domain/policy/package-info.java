@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Signature policies: a tree of groups, each with named policies, as in Fabric's configurations.
+ * Signature policies, organized as in Fabric's configuration: a tree of groups, each with named
+ * policies.
  *
- * <p>A {@link Policy} is fulfilled either by signatures, or by policies of the groups directly
- * below. {@link Signers} decides whether a signer matches a {@link Principal}, since that depends
- * on certificates.
+ * <p>A {@link Policy} is satisfied either by signatures or by the policies of the direct subgroups.
+ * Whether a signer matches a {@link Principal} depends on certificates, so that decision is
+ * delegated to {@link Signers}.
  */
 @NullMarked
 package dev.hearsay.domain.policy;

@@ -13,49 +13,50 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads what the commit use case needs to know about a serialized block. Thread-safe and stateless:
- * the same bytes always give the same answer.
+ * A parser that extracts the information needed to commit a serialized block. Implementations are
+ * thread-safe and stateless: the same bytes always produce the same result.
  *
  * <p>Not promised: that a block is valid. Signatures and hashes are checked by {@link
  * MessageCryptoService}.
  */
 public interface BlockFormat {
 
-  /** Summarizes a block; empty if the bytes are not a block. Never throws. */
+  /** Returns a summary of a block, or empty if the bytes are not a block. Never throws. */
   Optional<BlockSummary> summarize(Bytes block);
 
   /**
-   * Reads the channel configuration in a block.
+   * Reads the channel configuration from a block.
    *
-   * @return empty if the block contains other transactions
-   * @throws InvalidConfigException if the bytes are not a block, or the configuration is malformed
-   *     or requires something unsupported
+   * @return the configuration, or empty if the block is not a configuration block
+   * @throws InvalidConfigException if the bytes are not a block, or if the configuration is
+   *     malformed or requires an unsupported feature
    */
   Optional<ChannelConfig> configuration(Bytes block);
 
   /**
    * Reads the orderers from a block that {@link #configuration} accepts.
    *
-   * @return empty if the block contains other transactions
+   * @return the ordering service, or empty if the block is not a configuration block
    */
   Optional<OrderingService> orderingService(Bytes block);
 
   /**
-   * Finds the transaction of a configuration block, which proves who agreed to the change.
+   * Extracts the transaction from a configuration block. The transaction proves who approved the
+   * change. Never throws.
    *
-   * @return empty if the block contains other transactions, or is malformed. Never throws
+   * @return the transaction, or empty if the block is malformed or is not a configuration block
    */
   Optional<ConfigTransaction> configTransaction(Bytes block);
 
   /**
    * The metadata of a block.
    *
-   * @param channel the channel of its first transaction
-   * @param number unsigned
+   * @param channel the channel of the block's first transaction
+   * @param number the block number, unsigned
    * @param transactions the number of transactions
    * @param signatures the number of orderer signatures; a genesis block has none
-   * @param lastConfiguration the number of the last configuration block, unsigned; the block's own
-   *     number if it contains a configuration
+   * @param lastConfiguration the number of the latest configuration block, unsigned; for a
+   *     configuration block, its own number
    */
   record BlockSummary(
       ChannelId channel, long number, int transactions, int signatures, long lastConfiguration) {}
@@ -66,32 +67,38 @@ public interface BlockFormat {
    * is malformed. Not thread-safe.
    */
   interface ConfigTransaction {
-    /** The channel that the transaction claims to belong to. */
+    /** Returns the channel that the transaction claims to belong to. */
     ChannelId channel();
 
-    /** The signature of the orderer that created it; empty if its header is invalid. */
+    /**
+     * Returns the signature of the orderer that created the transaction, or empty if the
+     * transaction's header is invalid.
+     */
     Optional<SignedData> signature();
 
-    /** The sequence number of the new configuration, unsigned. */
+    /** Returns the unsigned sequence number of the new configuration. */
     long sequence();
 
-    /** The complete new configuration. */
+    /** Returns the complete new configuration. */
     ConfigElements elements();
 
-    /** The update that led to the new configuration; empty if there is none, as in block 0. */
+    /**
+     * Returns the update that produced the new configuration, or empty if there is none, as in
+     * block 0.
+     */
     Optional<SignedUpdate> lastUpdate();
 
-    /** The MSP ID of the organization whose group has this path. */
+    /** Returns the MSP ID of the organization whose configuration group has the given path. */
     String mspId(String group);
   }
 
   /**
-   * A configuration update, with the signatures of administrators.
+   * A configuration update and the administrators' signatures on it.
    *
-   * @param channel the channel that it is meant for
-   * @param readSet the elements, and their versions, on which it is based
+   * @param channel the channel that the update is intended for
+   * @param readSet the elements that the update is based on, with their versions
    * @param writeSet the elements after the update
-   * @param signatures not verified yet
+   * @param signatures the signatures, which have not been verified yet
    */
   record SignedUpdate(
       ChannelId channel,
@@ -99,7 +106,10 @@ public interface BlockFormat {
       ConfigElements writeSet,
       List<SignedData> signatures) {
 
-    /** The elements that the update writes with a version other than the one that it has read. */
+    /**
+     * Returns the changed elements: those in the write set that do not appear in the read set with
+     * the same version.
+     */
     public List<ConfigElement> changes() {
       return writeSet.all().stream()
           .filter(written ->

@@ -8,11 +8,11 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 public interface BlockHasher {
 
   /**
-   * The hashes that link a block with its neighbors. The default knows no hashes, which omits
-   * {@link SecurityCheck#HASH_CHAIN}.
+   * Returns the hashes that link a block to its neighbors. The default implementation returns no
+   * hashes, which disables {@link SecurityCheck#HASH_CHAIN}.
    *
-   * @param block a block, or a block without its data; it may not have been verified
-   * @return {@link BlockLink#UNKNOWN} if the block is malformed
+   * @param block a block, with or without its data; it may not have been verified
+   * @return the hashes, or {@link BlockLink#UNKNOWN} if the block is malformed
    */
   default BlockLink linkOf(Bytes block) {
     DefaultMethodProbe.signalIfProbe(block);

@@ -5,10 +5,10 @@ import dev.hearsay.domain.id.Bytes;
 import java.util.Optional;
 
 /**
- * A ledger of one channel, from which old blocks are read for other peers.
+ * Read access to the ledger of one channel, used to serve older blocks to other peers.
  *
- * <p>Called outside of the node loop, by several threads at a time, and also after the ledger was
- * closed. May block.
+ * <p>It is called outside the node loop, possibly by several threads concurrently, and even after
+ * the ledger has been closed. Calls may block.
  */
 @FunctionalInterface
 public interface BlockReader {
@@ -16,9 +16,9 @@ public interface BlockReader {
   /**
    * Reads a block.
    *
-   * @param number unsigned
-   * @return the block as it was delivered; empty if this ledger does not have it
-   * @throws RuntimeException if it cannot be read. It then counts as absent
+   * @param number the block number, unsigned
+   * @return the block exactly as it was delivered, or empty if this ledger does not have it
+   * @throws RuntimeException if the block cannot be read, in which case it is treated as missing
    */
   Optional<Bytes> read(long number);
 }

@@ -15,11 +15,12 @@ public interface BlockVerifier {
   BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block);
 
   /**
-   * Verifies a block without its data, as orderers send it on request: that it has the claimed
-   * number, and is signed as the channel's policy requires. The default refuses every header, which
-   * omits {@link SecurityCheck#BLOCK_WITHHOLDING}.
+   * Verifies a block without its data, which orderers send on request. Checks that the block has
+   * the claimed number and is signed as the channel's policy requires. The default implementation
+   * rejects every header, which disables {@link SecurityCheck#BLOCK_WITHHOLDING}.
    *
-   * <p>Not promised: that it belongs to {@code channel}, if the same orderers serve several.
+   * <p>Not promised: that the block belongs to {@code channel}, if the same orderers serve several
+   * channels.
    */
   default BlockVerdict verifyHeader(ChannelId channel, long claimedNumber, Bytes header) {
     DefaultMethodProbe.signalIfProbe(channel);
@@ -27,11 +28,12 @@ public interface BlockVerifier {
   }
 
   /**
-   * The lowest ledger height that includes the configuration that a block says it needs. A block
-   * that is refused at a lower height is reported as early instead of invalid. It is refused either
-   * way, so the default omits no check.
+   * Returns the lowest ledger height that includes the configuration a block claims to depend on. A
+   * block that is rejected while the ledger is below this height is reported as early rather than
+   * invalid. It is rejected either way, so the default implementation disables no security check.
    *
-   * @return unsigned; 0 if no configuration makes the block valid, or if this service does not know
+   * @return the unsigned height, or 0 if no configuration would make the block valid or this
+   *     service cannot tell
    */
   default long verifiableFrom(ChannelId channel, long claimedNumber, Bytes block) {
     return 0;

@@ -12,18 +12,18 @@ import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import java.util.List;
 import java.util.Optional;
 
-/** The role of {@link MessageCryptoService} that matches signers against a channel's policies. */
+/** The role of {@link MessageCryptoService} that checks signers against a channel's policies. */
 public interface ChannelAuthorizer {
 
   /**
-   * Whether {@code signature} over {@code message} satisfies the readers policy of a channel. False
-   * for an unknown channel.
+   * Returns whether {@code signature} over {@code message} satisfies the Readers policy of a
+   * channel. Returns false for an unknown channel.
    */
   boolean verifyByChannel(ChannelId channel, PeerIdentity author, Bytes signature, Bytes message);
 
   /**
-   * Whether a peer satisfies the readers policy of a channel, based on the handshake of its link.
-   * False for an unknown channel.
+   * Returns whether a peer satisfies the Readers policy of a channel, based on the handshake of its
+   * link. Returns false for an unknown channel.
    */
   default boolean isReader(ChannelId channel, ConnectionInfo peer) {
     return verifyByChannel(
@@ -31,8 +31,9 @@ public interface ChannelAuthorizer {
   }
 
   /**
-   * A member of a channel with its roles, for evaluating policies. The default treats every member
-   * as a peer of its organization, which omits {@link SecurityCheck#MEMBER_ROLES}.
+   * Returns a channel member with its roles, for use in policy evaluation. The default
+   * implementation treats every member as a peer of its organization, which disables {@link
+   * SecurityCheck#MEMBER_ROLES}.
    *
    * @param member an identity that {@link #verifyByChannel} accepts in this channel
    */
@@ -42,12 +43,12 @@ public interface ChannelAuthorizer {
   }
 
   /**
-   * The valid members of a channel whose signatures are correct, with their roles: each member
-   * once, in signing order. Administrators and orderers are members, too. An unknown channel has no
-   * members.
+   * Returns the valid channel members whose signatures are correct, with their roles. Each member
+   * appears once, in signing order. Administrators and orderers are members too. An unknown channel
+   * has no members.
    *
-   * @return empty only if this service does not know the roles of members. That is the default, and
-   *     omits {@link SecurityCheck#ADMIN_SIGNATURES}
+   * @return the signers, or empty only if this service cannot determine the roles of members. The
+   *     default implementation returns empty, which disables {@link SecurityCheck#ADMIN_SIGNATURES}
    */
   default Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
     return Optional.empty();

@@ -5,18 +5,18 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * Receives each configuration that a channel accepted, so that crypto applies its rules.
- * Thread-safe.
+ * The port that passes each accepted channel configuration to the crypto adapter, so that the
+ * adapter can enforce its rules. Implementations are thread-safe.
  *
- * <p>Not promised: that a verification that is already running uses the new configuration.
+ * <p>Not promised: that a verification already in progress uses the new configuration.
  */
 public interface ChannelConfigurations {
 
   /**
    * Replaces the configuration of a channel.
    *
-   * @throws IllegalArgumentException if an organization's MSP cannot be used; the former
-   *     configuration stays
+   * @throws IllegalArgumentException if an organization's MSP is unusable; the previous
+   *     configuration remains in effect
    */
   void accept(ChannelConfig config);
 

@@ -6,20 +6,20 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
 
 /**
- * A transport: streams of envelopes to and from other nodes.
+ * A transport that carries streams of envelopes to and from other nodes.
  *
- * <p>It knows nothing of peers, handshakes or messages. Every method returns at once and never
- * throws for network errors; results are reported to the {@link CommListener} given to {@link
- * #start}. All methods but {@link #start} and {@link #close()} are called by one thread, the node
- * loop.
+ * <p>The transport knows nothing about peers, handshakes or messages. Every method returns
+ * immediately and never throws because of a network error. Results are reported to the {@link
+ * CommListener} passed to {@link #start}. All methods except {@link #start} and {@link #close()}
+ * are called from a single thread, the node loop.
  *
- * <p>Not promised: delivery; order between links; a time limit for dials; that a written envelope
- * is ever sent; that the other side notices the end of a link.
+ * <p>Not promised: delivery; ordering across links; a timeout for dials; that a written envelope is
+ * ever sent; that the remote side notices when a link closes.
  */
 public interface Comm extends AutoCloseable {
 
   /**
-   * Starts to accept links and to report to {@code listener}.
+   * Starts accepting links and reporting events to {@code listener}.
    *
    * @throws CommException if the transport cannot start, for example because the port is in use
    */
@@ -27,59 +27,63 @@ public interface Comm extends AutoCloseable {
 
   /**
    * Opens an outbound link. {@link CommListener#linkUp} or {@link CommListener#linkDown} reports
-   * the result. An implementation may ping first, as Fabric's clients do; Fabric's servers do not
-   * require it.
+   * the result. An implementation may send a ping first, as Fabric clients do, but Fabric servers
+   * do not require one.
    *
-   * @param link a new outbound link
+   * @param link the ID of the new outbound link
    * @param endpoint a dialable endpoint
    */
   void dial(LinkId link, Endpoint endpoint);
 
   /**
-   * Permits the link to deliver {@code messages} more. A link starts with none, so excess messages
-   * wait at the sender. Ignored for a link that is down. The sender of a link's first message is
-   * not authenticated yet, so an implementation may have a lower size limit for it.
+   * Allows the link to deliver the given number of additional messages. A new link has no
+   * allowance, and messages beyond the allowance wait at the sender. The call is ignored if the
+   * link is down. An implementation may apply a lower size limit to the first message on a link,
+   * because its sender has not been authenticated yet.
    */
   void request(LinkId link, int messages);
 
   /**
-   * Passes an envelope to the transport, which keeps the order within a link. Ignored for a link
-   * that is down.
+   * Passes an envelope to the transport, which preserves the order of envelopes within a link. The
+   * call is ignored if the link is down.
    *
-   * @return whether more can be written at once; if not, {@link CommListener#writable} follows. The
-   *     envelope is accepted in both cases
+   * @return whether more envelopes can be written immediately; if not, {@link
+   *     CommListener#writable} is called later. The envelope is accepted either way
    */
   boolean write(LinkId link, Envelope envelope);
 
-  /** The size of the largest message that can be written; 100 MiB, as in Fabric, by default. */
+  /**
+   * Returns the maximum size of a message that can be written. The default is 100 MiB, as in
+   * Fabric.
+   */
   default int maxMessageBytes() {
     return 100 * 1024 * 1024;
   }
 
   /**
-   * Completes a link after everything that was written: the other side sees a regular end of
-   * stream.
+   * Closes a link gracefully after everything written so far has been sent. The remote side sees a
+   * normal end of stream.
    */
   void finish(LinkId link);
 
   /**
-   * Closes a link at once.
+   * Closes a link immediately.
    *
-   * @param reason sent to the other side if the transport supports it
+   * @param reason the reason, which is sent to the remote side if the transport supports it
    */
   void abort(LinkId link, String reason);
 
   /**
-   * Checks whether a node serves at {@code endpoint}, without a handshake. {@link
+   * Checks whether a node is listening at {@code endpoint}, without performing a handshake. {@link
    * CommListener#pinged} reports the result.
    *
-   * @param token returned with the result
+   * @param token an identifier that is passed back with the result
    */
   void ping(long token, Endpoint endpoint);
 
   /**
-   * Closes all links and stops serving. After it returns, nothing is reported any more. Further
-   * calls have no effect.
+   * Closes all links and stops listening. No events are reported after this method returns.
+   * Subsequent calls have no effect.
    */
   @Override
   void close();

@@ -6,46 +6,49 @@ import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.Rejection;
 
 /**
- * Receives the events of a transport. Called on the transport's threads; an implementation only
- * queues the event and returns.
+ * A listener for transport events. It is called on the transport's threads, so an implementation
+ * should only queue the event and return.
  *
- * <p>The calls for one link do not overlap: {@link #linkUp} first (for an outbound link possibly
- * never), {@link #linkDown} exactly once and last.
+ * <p>Calls for the same link never overlap. {@link #linkUp} is called first, although an outbound
+ * link may never come up. {@link #linkDown} is called last, exactly once.
  */
 public interface CommListener {
 
-  /** A link is open in both directions. It delivers nothing until {@link Comm#request}. */
+  /**
+   * Reports that a link is open in both directions. The link delivers nothing until {@link
+   * Comm#request} is called.
+   */
   void linkUp(LinkId link, LinkInfo info);
 
-  /** An envelope arrived. It uses up one requested message. */
+  /** Reports that an envelope has arrived. It counts as one of the requested messages. */
   void received(LinkId link, Envelope envelope);
 
-  /** More can be written, after {@link Comm#write} returned false. */
+  /** Reports that the link is writable again after {@link Comm#write} returned false. */
   void writable(LinkId link);
 
   /**
-   * A link ended, or a dial failed.
+   * Reports that a link has closed or a dial has failed.
    *
-   * @param cause the kind of end
-   * @param detail one line for a log
+   * @param cause why the link went down
+   * @param detail a one-line description for the log
    */
   void linkDown(LinkId link, LinkEnd cause, String detail);
 
   /**
-   * A ping ended.
+   * Reports the result of a ping.
    *
-   * @param answered whether a node serves there
-   * @param detail one line for a log: why it failed; empty if it was answered
+   * @param answered whether a node is listening at the endpoint
+   * @param detail a one-line description of the failure for the log; empty if the ping was answered
    */
   void pinged(long token, boolean answered, String detail);
 
   /**
-   * A connection or request was rejected before there was a link. Any remote host can cause this at
-   * any rate, so an implementation that logs must limit the rate.
+   * Reports that a connection or request was rejected before a link was established. Any remote
+   * host can trigger this as often as it likes, so an implementation must rate-limit its logging.
    *
    * @param reason the kind of rejection
    * @param remoteHost the remote socket address without its port
-   * @param detail one line for a log; empty if the reason says all
+   * @param detail a one-line description for the log; empty if the reason is self-explanatory
    */
   void refused(Rejection reason, String remoteHost, String detail);
 }

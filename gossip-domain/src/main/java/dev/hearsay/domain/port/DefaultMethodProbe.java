@@ -5,14 +5,14 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * Detects whether a call ends in a default method of a crypto role, even behind forwarding wrappers
- * and proxies, which reflection cannot see through. The call passes one of the arguments defined
- * here, and the default method responds by throwing. The arguments are compared by reference, so
- * input from the network can never match them.
+ * A probe that detects whether a call reaches a default method of a crypto role. Unlike reflection,
+ * it works through forwarding wrappers and proxies. The caller passes one of the sentinel arguments
+ * defined here, and the default method responds by throwing. The sentinels are compared by
+ * reference, so input from the network can never match them.
  */
 final class DefaultMethodProbe {
 
-  /** A name that is not well formed, so no node can join this channel. */
+  /** A channel with a malformed name, so that no node can ever join it. */
   static final ChannelId CHANNEL = ChannelId.of("SECURITY-CHECK-PROBE");
 
   /** Bytes that are not a block. */
@@ -22,7 +22,10 @@ final class DefaultMethodProbe {
 
   private DefaultMethodProbe() {}
 
-  /** Called by a default method with its argument. Has no effect unless the call is a probe. */
+  /**
+   * Throws if {@code argument} is a sentinel, and otherwise does nothing. Default methods call this
+   * with their argument.
+   */
   @SuppressWarnings("ReferenceEquality")
   static void signalIfProbe(Object argument) {
     if (argument == CHANNEL || argument == BLOCK) {
@@ -30,13 +33,16 @@ final class DefaultMethodProbe {
     }
   }
 
-  /** Whether {@code call} ends in a default method. An adapter may reject it with any exception. */
+  /**
+   * Returns whether {@code call} reaches a default method. An adapter may reject the call with any
+   * exception.
+   */
   static boolean reachesDefault(Runnable call) {
     try {
       call.run();
       return false;
     } catch (RuntimeException thrown) {
-      // Proxies wrap the exceptions of their targets.
+      // Proxies wrap the exceptions that their targets throw.
       Throwable cause = thrown;
       for (int depth = 0; cause != null && depth < MAX_CAUSE_DEPTH; depth++) {
         if (cause instanceof DefaultReached) {
@@ -48,7 +54,7 @@ final class DefaultMethodProbe {
     }
   }
 
-  /** The response of a default method to a probe. */
+  /** The exception that a default method throws in response to a probe. */
   static final class DefaultReached extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -2,33 +2,34 @@
 package dev.hearsay.domain.port;
 
 /**
- * Why an orderer sends no more blocks (orderer delivery §11). An {@link OrdererClient} reports all
- * but {@link #INVALID_BLOCK} and {@link #LAGGING}, for which the node itself ends a delivery.
+ * The reason why an orderer stopped sending blocks (orderer delivery §11). An {@link OrdererClient}
+ * reports all reasons except {@link #INVALID_BLOCK} and {@link #LAGGING}. In those two cases, the
+ * node cancels the delivery itself.
  */
 public enum DeliveryEnd {
   /**
-   * The orderer was not asked: it was not reached, its TLS certificate is not trusted, or this node
-   * could not sign.
+   * The request was never sent, because the orderer was unreachable, its TLS certificate is not
+   * trusted, or this node could not sign the request.
    */
   UNREACHABLE,
-  /** The connection ended without a status, or the orderer sent something unreadable. */
+  /** The connection closed without a status, or the orderer sent an unreadable response. */
   CONNECTION_LOST,
-  /** The orderer sent a block above the size limit. */
+  /** The orderer sent a block that exceeds the size limit. */
   BLOCK_TOO_LARGE,
-  /** The orderer regards the request as answered, although it has no end. */
+  /** The orderer reported the request as complete, even though the request is open-ended. */
   SUCCESS,
-  /** The orderer cannot use the request, for example because its clock differs. */
+  /** The orderer rejected the request as invalid, for example because of clock skew. */
   BAD_REQUEST,
-  /** This node may not read the channel. */
+  /** This node is not allowed to read the channel. */
   FORBIDDEN,
-  /** The orderer does not have the channel, or not yet the requested block. */
+  /** The orderer does not have the channel, or does not have the requested block yet. */
   NOT_FOUND,
-  /** The orderers have no leader, or this one cannot read its blocks. */
+  /** The ordering service has no leader, or this orderer cannot read its blocks. */
   SERVICE_UNAVAILABLE,
-  /** The orderer answered with another status. */
+  /** The orderer responded with some other status. */
   OTHER_STATUS,
-  /** The orderer sent a block that is not valid, or does not continue the ledger. */
+  /** The orderer sent a block that is invalid or does not extend the ledger. */
   INVALID_BLOCK,
-  /** The orderer sent nothing although others have more blocks. */
+  /** The orderer sent nothing, even though other orderers have more blocks. */
   LAGGING
 }

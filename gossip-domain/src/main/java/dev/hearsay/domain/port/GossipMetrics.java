@@ -10,10 +10,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Receives all events of a node, for metrics, logs and live views.
+ * A listener that receives all of a node's events, for metrics, logs and live views.
  *
- * <p>Called on the node loop, on offload threads and on the transport's threads: an implementation
- * is thread-safe, never blocks and never throws.
+ * <p>It is called on the node loop, on offload threads and on the transport's threads. An
+ * implementation must be thread-safe, and must never block or throw.
  */
 @FunctionalInterface
 public interface GossipMetrics {
@@ -22,36 +22,40 @@ public interface GossipMetrics {
   void on(GossipEvent event);
 
   /**
-   * A bootstrap or anchor peer was reached, at the first attempt or after {@link
-   * GossipEvent.SeedUnavailable}. Does nothing unless it is implemented.
+   * Reports that a bootstrap or anchor peer was reached, either on the first attempt or after
+   * {@link GossipEvent.SeedUnavailable}. The default implementation does nothing.
    *
-   * <p>This is no {@link GossipEvent}, since listeners switch over all kinds of them.
+   * <p>This is not a {@link GossipEvent}, because listeners switch exhaustively over the event
+   * types.
    *
-   * @param peer the peer that serves at the endpoint; this node if the endpoint is its own
+   * @param peer the peer listening at the endpoint, which is this node if the endpoint is its own
    */
   default void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {}
 
   /**
-   * Whether a channel's blocks come from an orderer; reported every second while they are fetched,
-   * and when that ends. Does nothing unless it is implemented.
+   * Reports which orderer, if any, is delivering a channel's blocks. Called every second while the
+   * node is fetching blocks, and when it stops fetching. The default implementation does nothing.
    *
-   * @param orderer who sends blocks; {@link Endpoint#NONE} if nobody does
-   * @param lastBlock when the last block came from an orderer, or the fetching began
+   * @param orderer the orderer that is sending blocks, or {@link Endpoint#NONE} if there is none
+   * @param lastBlock when the last block arrived from an orderer, or when fetching began
    */
   default void fetching(ChannelId channel, Endpoint orderer, Instant lastBlock) {}
 
-  /** An orderer sends no more blocks of a channel. Does nothing unless it is implemented. */
+  /**
+   * Reports that an orderer has stopped sending a channel's blocks. The default implementation does
+   * nothing.
+   */
   default void ordererFailed(ChannelId channel, Endpoint orderer, DeliveryEnd cause) {}
 
   /**
-   * Whether the node need not log its events itself, because this listener does, or decides that
-   * nobody needs them. False unless it is implemented.
+   * Returns whether the node can skip logging its events, because this listener either logs them or
+   * has decided that they are not needed. The default is false.
    */
   default boolean replacesLog() {
     return false;
   }
 
-  /** Passes each event to all of {@code listeners}, in order. */
+  /** Returns a listener that passes each event to all of {@code listeners}, in order. */
   static GossipMetrics all(List<? extends GossipMetrics> listeners) {
     List<GossipMetrics> each = List.copyOf(listeners);
     return new GossipMetrics() {

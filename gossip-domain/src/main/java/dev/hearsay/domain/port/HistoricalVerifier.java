@@ -6,22 +6,24 @@ import dev.hearsay.domain.id.ChannelId;
 
 /**
  * The role of {@link MessageCryptoService} that selects an earlier configuration for verifying
- * older blocks. A node needs it after joining with a configuration that its ledger has not reached.
+ * older blocks. A node needs this after it joins a channel with a configuration that its ledger has
+ * not reached yet.
  */
 public interface HistoricalVerifier {
 
   /**
-   * Uses an earlier configuration to verify the older blocks of its channel, and to find the {@link
-   * ChannelAuthorizer#signers signers} of configuration updates. Each call replaces the previous
-   * one, until {@link #verifyPresent} is called. The default keeps using the current configuration,
-   * which omits {@link SecurityCheck#HISTORICAL_CONFIGURATION}.
+   * Uses an earlier configuration to verify the channel's older blocks and to find the {@link
+   * ChannelAuthorizer#signers signers} of configuration updates. Each call replaces the
+   * configuration set by the previous call, and applies until {@link #verifyPresent} is called. The
+   * default implementation keeps using the current configuration, which disables {@link
+   * SecurityCheck#HISTORICAL_CONFIGURATION}.
    *
-   * @param last the number of the last of the older blocks, unsigned
+   * @param last the unsigned number of the last block to verify with the earlier configuration
    */
   default void verifyPast(ChannelConfig earlier, long last) {
     DefaultMethodProbe.signalIfProbe(earlier.channel());
   }
 
-  /** Verifies all blocks of a channel with its current configuration again. */
+  /** Switches back to verifying all of a channel's blocks with its current configuration. */
   default void verifyPresent(ChannelId channel) {}
 }

@@ -12,22 +12,25 @@ import java.util.Optional;
 public interface IdentityValidator {
 
   /**
-   * Computes the PKI-ID of an identity without validating it; empty if the bytes are not an
-   * identity.
+   * Computes the PKI-ID of an identity without validating the identity. Returns empty if the bytes
+   * are not an identity.
    */
   Optional<PkiId> pkiIdOf(PeerIdentity identity);
 
   /**
-   * Checks that a trusted organization issued an identity. Expiry is not checked here: compare
-   * {@link ValidatedIdentity#expiresAt()}.
+   * Checks that an identity was issued by a trusted organization. This method does not check
+   * expiry; the caller must compare {@link ValidatedIdentity#expiresAt()} with the current time.
    */
   IdentityVerdict validate(PeerIdentity identity);
 
-  /** Whether {@code signature} is a signature of {@code author} over {@code message}. */
+  /**
+   * Returns whether {@code signature} is a valid signature by {@code author} over {@code message}.
+   */
   boolean verify(ValidatedIdentity author, Bytes signature, Bytes message);
 
   /**
-   * The name in the certificate of a recently validated peer, for logs; empty if it is not known.
+   * Returns the name in the certificate of a recently validated peer, or empty if the name is
+   * unknown. Intended for logging.
    */
   default Optional<String> nameOf(PkiId peer) {
     return Optional.empty();

@@ -5,7 +5,8 @@ import dev.hearsay.domain.id.Bytes;
 import java.util.Optional;
 
 /**
- * The blocks of one channel, in order. From {@link #first} to {@link #height} none is missing.
+ * The blocks of one channel, in order. There are no gaps between {@link #first} and {@link
+ * #height}.
  *
  * <p>Implement this port to replace the storage of a node that validates configuration updates and
  * commits blocks itself. If your application commits blocks and only wants to receive them from a
@@ -14,55 +15,62 @@ import java.util.Optional;
  * <p><b>Durability differs between the two:</b> {@link #append} is not durable until {@link #force}
  * returns, like {@code BlockSink.appendLater}. {@code BlockSink.append} is durable when it returns.
  *
- * <p>One thread at a time appends. Others may read meanwhile, and wait for nobody.
+ * <p>Only one thread appends at a time. Other threads may read concurrently, and never have to wait
+ * for another thread.
  *
- * <p>All methods that need a disk throw {@link java.io.UncheckedIOException} if it is full or
- * broken. Blocks that were not durable then may be gone: {@link #height} tells. Later calls try
- * again.
+ * <p>Every method that accesses the disk throws {@link java.io.UncheckedIOException} if the disk is
+ * full or has failed. Blocks that were not yet durable may then be lost; check {@link #height} to
+ * find out. Later calls try the disk again.
  *
- * <p>Not promised: that a block is valid, or continues the one before it.
+ * <p>Not promised: that a block is valid, or that it chains to the previous block.
  */
 public interface Ledger extends BlockReader, AutoCloseable {
 
   /**
-   * The number of the first block, unsigned; that of the next one if there is none. Single blocks
-   * below it may be here, too.
+   * Returns the unsigned number of the first block, or the number of the next block if the ledger
+   * is empty. The ledger may also hold individual blocks below this number.
    */
   long first();
 
-  /** The number of the next block, unsigned. */
+  /** Returns the unsigned number of the next block. */
   long height();
 
-  /** The newest block that was appended with a configuration in force; empty if there is none. */
+  /**
+   * Returns the latest appended block whose configuration took effect, or empty if there is none.
+   */
   Optional<Bytes> configuration();
 
   /**
-   * Appends a block <b>without making it durable</b>: a crash may lose it until {@link #force}
-   * returns.
+   * Appends a block <b>without making it durable</b>. The block may be lost in a crash until {@link
+   * #force} returns.
    *
-   * @param number {@link #height()}, or more if nobody has the blocks between: the ledger then
-   *     begins again with this block, and keeps its {@link #configuration}
-   * @param configures whether the next blocks are verified by the configuration in this one; has no
-   *     effect on durability
-   * @throws IllegalArgumentException if the number is lower; nothing is appended
+   * @param number the block number, normally {@link #height()}. It may be higher if no peer has the
+   *     blocks in between, in which case the ledger restarts at this block and keeps its {@link
+   *     #configuration}
+   * @param configures whether subsequent blocks are verified with the configuration in this block;
+   *     has no effect on durability
+   * @throws IllegalArgumentException if the number is below the height; nothing is appended
    */
   void append(long number, Bytes block, boolean configures);
 
   /**
-   * Appends a block whose configuration, if it has one, never comes into force: its transaction is
-   * invalid, or the node has joined with a later one. A ledger that finds out by itself which
-   * configuration is in force must remember this.
+   * Appends a block whose configuration, if it has one, never takes effect, because its transaction
+   * is invalid or the node joined with a later configuration. A ledger that determines the active
+   * configuration on its own must remember to ignore this block's configuration.
    *
-   * @param number as for {@link #append}
+   * @param number the block number, as for {@link #append}
    */
   default void appendInvalidConfiguration(long number, Bytes block) {
     append(number, block, false);
   }
 
-  /** Makes all blocks as durable as this ledger can. */
+  /** Makes all appended blocks as durable as this ledger allows. */
   void force();
 
-  /** Closes the ledger; blocks may be absent then. Further calls have no effect. */
+  /**
+   * Closes the ledger, after which reads may report blocks as missing. Subsequent calls have no
+   * effect.
+   */
   @Override
   void close();
 }

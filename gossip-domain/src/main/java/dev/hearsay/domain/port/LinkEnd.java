@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
-/** Why a link ended. */
+/** The reason why a link went down. */
 public enum LinkEnd {
   /** An outbound link was never established. */
   DIAL_FAILED,
-  /** The other side completed the stream. */
+  /** The remote side closed the stream normally. */
   COMPLETED,
-  /** The stream or its connection failed, or the other side rejected it. */
+  /** The stream or its connection failed, or the remote side rejected it. */
   FAILED,
-  /** The other side sent bytes that are not an envelope. */
+  /** The remote side sent bytes that are not an envelope. */
   GARBAGE,
-  /** The other side sent a message larger than the limit. */
+  /** The remote side sent a message that exceeds the size limit. */
   OVERSIZED,
   /** This node closed the link. */
   CLOSED_HERE

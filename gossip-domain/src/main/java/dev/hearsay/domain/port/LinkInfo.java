@@ -5,21 +5,21 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 
 /**
- * What a transport knows about a link when it opens.
+ * The information that a transport has about a link when the link opens.
  *
- * @param secured whether TLS is in use; without it no certificate hash is sent or checked
- * @param ownTlsHash SHA-256 of the certificate that this node presented on the link; empty without
- *     TLS
- * @param remoteTlsHash SHA-256 of the leaf certificate that the other side presented; empty if it
- *     presented none
- * @param remoteAddress the socket address as text
+ * @param secured whether TLS is in use; without TLS, no certificate hash is sent or checked
+ * @param ownTlsHash the SHA-256 hash of the certificate that this node presented on the link; empty
+ *     without TLS
+ * @param remoteTlsHash the SHA-256 hash of the leaf certificate that the remote side presented;
+ *     empty if it presented none
+ * @param remoteAddress the remote socket address as a string
  */
 public record LinkInfo(
     boolean secured, Bytes ownTlsHash, Bytes remoteTlsHash, String remoteAddress) {
 
   /**
-   * The remote address without its port: the key for rate limits of unauthenticated peers, since
-   * the port differs for each connection.
+   * Returns the remote address without its port. Unauthenticated peers are rate-limited by this
+   * key, because the port is different for every connection.
    */
   public String remoteHost() {
     Endpoint remote = new Endpoint(remoteAddress);

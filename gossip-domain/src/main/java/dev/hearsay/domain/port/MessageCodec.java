@@ -9,13 +9,13 @@ import dev.hearsay.domain.message.Secret;
 import dev.hearsay.domain.message.SignedMessage;
 
 /**
- * Decodes and encodes messages. Thread-safe and stateless.
+ * An encoder and decoder for messages. Implementations are thread-safe and stateless.
  *
- * <p>Decoding never throws: any bytes give a value or a {@link Decoded.Failed}. Decoded values are
- * views of the given bytes. Unknown fields are not decoded; they survive relaying because the
- * original bytes are kept beside the decoded message.
+ * <p>Decoding never throws: any input produces either a value or a {@link Decoded.Failed}. Decoded
+ * values are views of the input bytes. Unknown fields are not decoded, but they survive forwarding
+ * because the original bytes are kept alongside the decoded message.
  *
- * <p>Not promised: a canonical encoding. Two encodings of equal messages may differ.
+ * <p>Not promised: a canonical encoding. Equal messages may be encoded differently.
  */
 public interface MessageCodec {
 
@@ -23,9 +23,10 @@ public interface MessageCodec {
   Decoded<SignedMessage> decode(Envelope envelope);
 
   /**
-   * Encodes a message: the bytes to sign, and the payload of its envelope.
+   * Encodes a message. The result is both the data to sign and the payload of the message's
+   * envelope.
    *
-   * @throws IllegalArgumentException if a required PKI-ID is absent
+   * @throws IllegalArgumentException if a required PKI-ID is missing
    */
   Bytes encode(GossipMessage message);
 

@@ -7,13 +7,13 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 
 /**
- * Validates identities, verifies signatures and blocks, and signs for this node. Thread-safe;
- * called outside of the node loop.
+ * The service that validates identities, verifies signatures and blocks, and signs on behalf of
+ * this node. Implementations must be thread-safe, and are called outside the node loop.
  *
- * <p>An adapter implements this interface. Code that uses it depends on the narrowest of the six
- * role interfaces that it extends.
+ * <p>An adapter implements this interface. Callers depend on the narrowest of the six role
+ * interfaces that it extends.
  *
- * <p>The eight methods of Fabric's {@code MessageCryptoService} are:
+ * <p>The eight methods of Fabric's {@code MessageCryptoService} map to this interface as follows:
  *
  * <ul>
  *   <li>{@code Sign}: {@link #sign}
@@ -27,10 +27,11 @@ import dev.hearsay.domain.message.Rejection;
  *   <li>{@code VerifyBlockAttestation}: {@link #verifyHeader}
  * </ul>
  *
- * <p>Some methods have a default that omits a {@link SecurityCheck}. A node logs a warning for each
- * missing check at startup.
+ * <p>Some methods have a default implementation that disables a {@link SecurityCheck}. At startup,
+ * a node logs a warning for each missing check.
  *
- * <p>Not promised: constant time, and equal signatures for equal bytes.
+ * <p>Not promised: constant-time execution, or that signing the same bytes twice produces the same
+ * signature.
  */
 public interface MessageCryptoService
     extends SigningService,
@@ -41,19 +42,20 @@ public interface MessageCryptoService
         HistoricalVerifier {
 
   /**
-   * A signature, which need not be valid.
+   * Data with a signature that is not necessarily valid.
    *
-   * @param signer who is said to have signed
-   * @param data what was signed
+   * @param signer the claimed signer
+   * @param data the signed data
    * @param signature the signature
    */
   record SignedData(PeerIdentity signer, Bytes data, Bytes signature) {}
 
   /**
-   * The hashes that link a block with its neighbors.
+   * The hashes that link a block to its neighbors.
    *
-   * @param hash the hash of this block, which the next one contains; empty if nothing is known
-   * @param previousHash what this block contains as the hash of the previous one
+   * @param hash the hash of this block, which the next block contains; empty if the hashes are
+   *     unknown
+   * @param previousHash the hash of the previous block, as recorded in this block
    */
   record BlockLink(Bytes hash, Bytes previousHash) {
 
@@ -68,14 +70,14 @@ public interface MessageCryptoService
       previousHash = previousHash.compact();
     }
 
-    /** Whether the hashes are known. */
+    /** Returns whether the hashes are known. */
     public boolean isKnown() {
       return !hash.isEmpty();
     }
 
     /**
-     * Whether the block has zeros in place of the hash of the previous one. Block 1 may have them,
-     * although there is a genesis block.
+     * Returns whether the block's previous hash is all zeros. This is allowed in block 1, even
+     * though a genesis block precedes it.
      */
     public boolean hasZerosAsPrevious() {
       return previousHash.equals(ZEROS);
@@ -84,14 +86,14 @@ public interface MessageCryptoService
 
   /** The result of validating an identity. */
   sealed interface IdentityVerdict {
-    /** A trusted organization issued the identity. */
+    /** The identity was issued by a trusted organization. */
     record Valid(ValidatedIdentity identity) implements IdentityVerdict {}
 
     /**
      * The identity is invalid.
      *
      * @param reason the kind of rejection
-     * @param detail one line for a log
+     * @param detail a one-line description for the log
      */
     record Refused(Rejection reason, String detail) implements IdentityVerdict {}
   }
@@ -104,7 +106,7 @@ public interface MessageCryptoService
     /**
      * The block is invalid.
      *
-     * @param detail one line for a log: which check failed
+     * @param detail a one-line description of the failed check, for the log
      */
     record Refused(String detail) implements BlockVerdict {}
   }

@@ -5,37 +5,40 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs slow work outside of the node loop: signatures, validation of identities, verification of
- * blocks.
+ * An executor that runs slow work outside the node loop, such as signature operations, identity
+ * validation and block verification.
  *
- * <p>Each job has one answer, which returns to the node as an input. Jobs of the same lane answer
- * in the order in which they were submitted; between lanes there is no order. A job must not access
- * the state of the node.
+ * <p>Each job produces one result, which is delivered to the node as an input. Results of jobs in
+ * the same lane are delivered in submission order. There is no ordering across lanes. A job must
+ * not access the node's state.
  *
- * <p>Not promised: a time limit for jobs, and answers after the node has stopped.
+ * <p>Not promised: a timeout for jobs, or delivery of results after the node has stopped.
  *
- * @param <A> the inputs that return
+ * @param <A> the type of the results, which are delivered as inputs
  */
 public interface Offload<A> {
 
   /**
    * Submits a job.
    *
-   * @param lane jobs with equal lanes keep their order
-   * @param job computes the answer, and must return failures as answers. If it throws, the node
-   *     stops
+   * @param lane the ordering key; jobs with equal keys deliver their results in order
+   * @param job the computation, which must return failures as results. If it throws, the node stops
    */
   void submit(Object lane, Supplier<? extends A> job);
 
   /**
-   * Like {@link #submit}, for a job that takes no longer than waking another thread. So the node
-   * may run it itself when it has nothing else to do. The answer returns as an input all the same.
+   * Submits a job like {@link #submit}, but for work that takes no longer than waking another
+   * thread. The node may run such a job itself when it is otherwise idle. The result is still
+   * delivered as an input.
    */
   default void submitShort(Object lane, Supplier<? extends A> job) {
     submit(lane, job);
   }
 
-  /** An offload that applies {@code function} to its answers before {@code target} gets them. */
+  /**
+   * Returns an offload that submits jobs to {@code target} and applies {@code function} to their
+   * results.
+   */
   static <A, B> Offload<A> mapping(Offload<B> target, Function<? super A, ? extends B> function) {
     return new Offload<>() {
       @Override

@@ -5,54 +5,57 @@ import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * Fetches blocks from orderers. Each request starts a delivery, which has a number of its own.
+ * A client that fetches blocks from orderers. Each request starts a delivery, which is identified
+ * by a unique number.
  *
- * <p>Every method returns at once, and reports results to the {@link OrdererListener} given to
- * {@link #start}. It signs requests with the key of this node.
+ * <p>Every method returns immediately, and results are reported to the {@link OrdererListener}
+ * passed to {@link #start}. The client signs requests with this node's key.
  *
- * <p>Not promised: that a block is valid, or even decodable; a time limit, except for connecting;
- * that the end of an orderer is noticed.
+ * <p>Not promised: that a block is valid, or even decodable; any timeout, except when connecting;
+ * that the client notices when an orderer goes down.
  */
 public interface OrdererClient extends AutoCloseable {
 
-  /** Starts to report to {@code listener}. Called once, before any other method. */
+  /** Starts reporting events to {@code listener}. Called once, before any other method. */
   void start(OrdererListener listener);
 
   /**
-   * Requests all blocks of a channel from one number on, also those that do not exist yet.
+   * Requests all blocks of a channel from a given number onward, including blocks that do not exist
+   * yet.
    *
-   * @param delivery a new number
+   * @param delivery a new number that identifies the delivery
    */
   void deliver(long delivery, Orderer orderer, DeliverRequest request);
 
   /**
-   * Permits a delivery to report {@code blocks} more. It starts with none, so that other blocks
-   * wait at the orderer; its end is reported in any case. Ignored if the delivery has ended.
+   * Allows a delivery to report the given number of additional blocks. A new delivery has no
+   * allowance, and blocks beyond the allowance wait at the orderer. The end of a delivery is
+   * reported regardless of the allowance. The call is ignored if the delivery has ended.
    */
   void request(long delivery, int blocks);
 
-  /** Ends a delivery. What arrives at the same moment may still be reported. */
+  /** Cancels a delivery. Events that arrive concurrently may still be reported. */
   void cancel(long delivery);
 
-  /** Ends all deliveries. Nothing is reported after it returns. */
+  /** Cancels all deliveries. No events are reported after this method returns. */
   @Override
   void close();
 
   /**
-   * What an orderer is asked for.
+   * A request for blocks from an orderer.
    *
    * @param first the number of the first block, unsigned
-   * @param content whether blocks come whole
+   * @param content whether to send full blocks or only headers
    */
   record DeliverRequest(ChannelId channel, long first, Content content) {}
 
   /** How much of each block an orderer sends. */
   enum Content {
-    /** Whole blocks. */
+    /** Full blocks. */
     BLOCKS,
     /**
-     * Header and signatures only; blocks with a configuration are whole. Old orderers send all
-     * blocks whole.
+     * Only the header and signatures, except that configuration blocks are sent in full. Older
+     * orderer versions send all blocks in full.
      */
     HEADERS
   }

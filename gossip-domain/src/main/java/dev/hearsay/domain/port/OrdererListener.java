@@ -4,18 +4,23 @@ package dev.hearsay.domain.port;
 import dev.hearsay.domain.id.Bytes;
 
 /**
- * Receives the events of an {@link OrdererClient}. Called on its threads; an implementation only
- * queues the event and returns. The calls for one delivery do not overlap.
+ * A listener for the events of an {@link OrdererClient}. It is called on the client's threads, so
+ * an implementation should only queue the event and return. Calls for the same delivery never
+ * overlap.
  */
 public interface OrdererListener {
 
-  /** A block arrived. It uses up one requested block, and is not verified. */
+  /**
+   * Reports that a block has arrived. It counts as one of the requested blocks, and has not been
+   * verified.
+   */
   void received(long delivery, Bytes block);
 
   /**
-   * A delivery ended, or never began. Reported once, unless it was cancelled.
+   * Reports that a delivery has ended or failed to start. Called once per delivery, unless the
+   * delivery was canceled.
    *
-   * @param detail one line for a log
+   * @param detail a one-line description for the log
    */
   void ended(long delivery, DeliveryEnd cause, String detail);
 }

@@ -7,33 +7,35 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Random numbers; reproducible from a seed in the simulator.
+ * A source of random numbers. In the simulator, the numbers are reproducible from a seed.
  *
- * <p>Each component forks its own labelled stream, so that one more number taken by one component
- * does not change the results of another. Not thread-safe: a stream belongs to one component.
+ * <p>Each component forks its own labeled stream, so that drawing an extra number in one component
+ * does not change the results of another. Streams are not thread-safe, because each belongs to a
+ * single component.
  */
 public interface Randomness {
 
-  /** 64 uniformly distributed bits, for example for a nonce. */
+  /** Returns 64 uniformly distributed bits, for example for a nonce. */
   long nextLong();
 
   /**
-   * A uniformly distributed number from 0 to {@code bound} exclusive.
+   * Returns a uniformly distributed number between 0 (inclusive) and {@code bound} (exclusive).
    *
    * @throws IllegalArgumentException if {@code bound} is not positive
    */
   int nextInt(int bound);
 
-  /** An independent stream for the component called {@code label}. */
+  /** Returns an independent stream for the component named {@code label}. */
   Randomness fork(String label);
 
   /**
-   * Chooses up to {@code count} different elements that satisfy {@code filter}, uniformly and in
+   * Chooses up to {@code count} distinct elements that satisfy {@code filter}, uniformly and in
    * random order.
    *
-   * <p>Elements are picked until there are enough, so the filter is not called for all of them.
+   * <p>Selection stops as soon as there are enough elements, so the filter may not be called for
+   * every candidate.
    *
-   * @param candidates in an order that is the same in every run
+   * @param candidates the elements to choose from, which must be in the same order in every run
    */
   default <T> List<T> choose(Collection<T> candidates, int count, Predicate<? super T> filter) {
     List<T> pool = new ArrayList<>(candidates);

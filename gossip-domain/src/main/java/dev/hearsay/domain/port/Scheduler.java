@@ -5,22 +5,29 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * Returns a timer to the node as an input after a delay.
+ * A scheduler that delivers a timer to the node as an input after a delay.
  *
- * <p>Timers are values, not code, so that they can be recorded and replayed. They cannot be
- * cancelled: the component that set a timer checks when it expires whether it still applies.
+ * <p>Timers are values rather than callbacks, so that they can be recorded and replayed. They
+ * cannot be canceled. Instead, when a timer fires, the component that set it checks whether it
+ * still applies.
  *
- * <p>Not promised: punctuality. A timer never comes early, but may come late.
+ * <p>Not promised: exact timing. A timer never fires early, but may fire late.
  *
- * @param <T> the timers of one component
+ * @param <T> the type of a component's timers
  */
 @FunctionalInterface
 public interface Scheduler<T> {
 
-  /** Returns {@code timer} once, after {@code delay}; at once if the delay is zero or negative. */
+  /**
+   * Schedules {@code timer} to fire once after {@code delay}, or immediately if the delay is zero
+   * or negative.
+   */
   void schedule(Duration delay, T timer);
 
-  /** A scheduler that applies {@code wrap} to its timers before this one gets them. */
+  /**
+   * Returns a scheduler that applies {@code wrap} to each timer and then passes it to this
+   * scheduler.
+   */
   default <R> Scheduler<R> mapping(Function<? super R, ? extends T> wrap) {
     return (delay, timer) -> schedule(delay, wrap.apply(timer));
   }

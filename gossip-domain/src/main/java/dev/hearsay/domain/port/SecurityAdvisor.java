@@ -6,13 +6,16 @@ import dev.hearsay.domain.id.PeerIdentity;
 import java.util.Optional;
 
 /**
- * Finds the organization of an identity. Thread-safe.
+ * A service that determines which organization an identity belongs to. Implementations are
+ * thread-safe.
  *
- * <p>Not promised: an answer for organizations that are not trusted, and that the identity is
- * valid.
+ * <p>Not promised: a result for untrusted organizations, or that the identity is valid.
  */
 public interface SecurityAdvisor {
 
-  /** The organization of {@code identity}; empty if no trusted organization can read it. */
+  /**
+   * Returns the organization of {@code identity}, or empty if no trusted organization can parse the
+   * identity.
+   */
   Optional<OrgId> orgOf(PeerIdentity identity);
 }

@@ -7,9 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The security checks that depend on an optional method of {@link MessageCryptoService}. An adapter
- * that keeps the default of such a method lacks the check. The startup log, {@code hearsay doctor}
- * and the contract test all report what {@link #missingFrom} finds.
+ * The security checks that depend on an optional method of {@link MessageCryptoService}. If an
+ * adapter keeps the default implementation of such a method, the check is missing. The startup log,
+ * {@code hearsay doctor} and the contract test all report the result of {@link #missingFrom}.
  */
 public enum SecurityCheck {
   /** Administrators have signed each configuration update. */
@@ -50,8 +50,9 @@ public enum SecurityCheck {
   }
 
   /**
-   * The checks that an adapter lacks, in declaration order. Calls each optional method once with a
-   * channel or block that does not exist. The adapter may reject these calls with any exception.
+   * Returns the checks that an adapter does not provide, in declaration order. Calls each optional
+   * method once with a nonexistent channel or block. The adapter may reject these calls with any
+   * exception.
    *
    * <p>Not promised: that an implemented method is correct. The contract test verifies that.
    */
@@ -59,7 +60,7 @@ public enum SecurityCheck {
     return Arrays.stream(values()).filter(check -> check.isMissingFrom(crypto)).toList();
   }
 
-  /** Whether an adapter lacks this check; see {@link #missingFrom}. */
+  /** Returns whether this check is missing from an adapter. See {@link #missingFrom}. */
   public boolean isMissingFrom(MessageCryptoService crypto) {
     return DefaultMethodProbe.reachesDefault(() -> probe(crypto));
   }
@@ -83,24 +84,27 @@ public enum SecurityCheck {
     }
   }
 
-  /** The name of this check in messages and in the manual. */
+  /** Returns the name of this check as it appears in messages and in the documentation. */
   public String title() {
     return title;
   }
 
   /**
-   * The method of {@link MessageCryptoService} that an adapter implements to provide this check.
+   * Returns the name of the {@link MessageCryptoService} method that an adapter implements to
+   * provide this check.
    */
   public String method() {
     return method;
   }
 
-  /** What happens without this check, as a clause without a final period. */
+  /** Returns a description of what happens without this check, as a clause with no final period. */
   public String consequence() {
     return consequence;
   }
 
-  /** One line that reports this check as missing, with the consequence and the fix. */
+  /**
+   * Returns a one-line warning that this check is missing, including the consequence and the fix.
+   */
   public String warning() {
     return "the crypto adapter lacks the "
         + title

@@ -7,12 +7,12 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 /** The role of {@link MessageCryptoService} that signs on behalf of this node. */
 public interface SigningService {
 
-  /** The identity of this node. It is valid at startup. */
+  /** Returns this node's identity, which is valid at startup. */
   ValidatedIdentity self();
 
   /**
-   * Signs with this node's key. The node cannot cancel this call, so an implementation that waits
-   * for a device or the network needs its own deadline of a few seconds.
+   * Signs a message with this node's key. The node cannot cancel this call, so an implementation
+   * that waits for a device or the network needs its own timeout of a few seconds.
    *
    * @throws SigningException if the key cannot be used, for example because an HSM does not respond
    */

@@ -6,23 +6,25 @@ import java.util.List;
 
 /**
  * The TLS root certificates that a transport trusts. They can be replaced without a restart.
- * Thread-safe.
+ * Implementations are thread-safe.
  *
- * <p>Not promised: an effect on links that are already open.
+ * <p>Not promised: that a change affects links that are already open.
  */
 public interface TlsTrust {
 
   /**
    * Replaces all trusted certificates.
    *
-   * @param certificates PEM or DER, roots and intermediates
-   * @throws IllegalArgumentException if one cannot be read; nothing is replaced then
+   * @param certificates the root and intermediate certificates, in PEM or DER format
+   * @throws IllegalArgumentException if a certificate cannot be parsed, in which case nothing is
+   *     replaced
    */
   void replaceTrusted(List<Bytes> certificates);
 
   /**
-   * The certificates that the settings of this transport name, in PEM or DER. The node adds them to
-   * each replacement, so that it reaches its own organization without a channel, too.
+   * Returns the certificates specified in this transport's settings, in PEM or DER format. The node
+   * includes them whenever it replaces the trusted certificates, so that it can reach its own
+   * organization even without a channel.
    */
   default List<Bytes> configured() {
     return List.of();

@@ -13,37 +13,40 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Keeps private data that endorsers have sent, until the peers that need them have them. Bounded in
- * bytes over all channels. Thread-safe. Calls may wait for a disk, so the node loop makes none.
+ * A store that holds private data from endorsers until the peers that need the data have received
+ * it. Its total size in bytes is bounded across all channels. Implementations are thread-safe.
+ * Calls may block on disk I/O, so the node loop never calls the store.
  *
- * <p>All methods but {@link #close} throw {@link java.io.UncheckedIOException} if the data cannot
- * be read or written, and {@link IllegalStateException} after the store was closed.
+ * <p>All methods except {@link #close} throw {@link java.io.UncheckedIOException} if the data
+ * cannot be read or written, and {@link IllegalStateException} if the store has been closed.
  *
- * <p>Not promised: that the data belong to a valid transaction, and that they survive the process.
- * Each implementation says whether they do.
+ * <p>Not promised: that the data belongs to a valid transaction, or that it survives a restart.
+ * Each implementation documents whether its data is persistent.
  */
 public interface TransientStore extends AutoCloseable {
 
   /**
-   * Keeps the data of one collection in one transaction. When this method returns {@link
-   * Outcome.Kept}, they are as durable as this store makes them.
+   * Stores the data of one collection in one transaction. When this method returns {@link
+   * Outcome.Kept}, the data is as durable as this store allows.
    *
-   * <p>Several endorsers may send different data of the same transaction: all are kept. The same
-   * data sent again need no more space, and are kept for the longest of their lifetimes.
+   * <p>If several endorsers send different data for the same transaction, every version is kept.
+   * Data that is sent again takes no additional space, and is kept for the longest lifetime it was
+   * given.
    *
-   * <p>If there is not enough space, the data that have been here longest are removed, but only
-   * those of transactions that are in a block. If that does not make enough space, nothing is
-   * removed, and the new data are refused.
+   * <p>If there is not enough space, the oldest data is evicted, but only for transactions that are
+   * already in a block. If that would not free enough space, nothing is evicted and the new data is
+   * rejected.
    */
   Outcome put(ChannelId channel, PrivatePayload data, Lifetime lifetime);
 
   /**
-   * Like {@link #put(ChannelId, PrivatePayload, Lifetime)}, but refuses data that write a key which
-   * was purged after their endorsement: their transaction may be in a block before that.
+   * Stores data like {@link #put(ChannelId, PrivatePayload, Lifetime)}, but rejects it if it writes
+   * a key that was purged after the data was endorsed, because its transaction may be in a block
+   * that precedes the purge.
    *
-   * <p>A store that does not override this refuses none.
+   * <p>The default implementation does not perform this check.
    *
-   * @param writeSets reads the data
+   * @param writeSets the parser for the data
    */
   default Outcome put(
       ChannelId channel, PrivatePayload data, Lifetime lifetime, WriteSets writeSets) {
@@ -51,57 +54,59 @@ public interface TransientStore extends AutoCloseable {
   }
 
   /**
-   * The data of a collection in a transaction, those with the greatest simulation height first;
-   * empty if there are none.
+   * Returns the data of a collection in a transaction, in descending order of simulation height.
+   * The list is empty if there is no such data.
    */
   List<PrivatePayload> find(ChannelId channel, String txId, String namespace, String collection);
 
   /**
-   * The ID of the transaction at a position of a block; empty if this store has no data of it, or
-   * was not told of the block.
+   * Returns the ID of the transaction at a position in a block. Returns empty if this store has no
+   * data for the transaction or was not notified of the block.
    */
   Optional<String> txIdAt(ChannelId channel, long block, long position);
 
   /**
-   * Takes notice of the next block of a channel: remembers the positions of transactions whose data
-   * are here, and removes the data whose lifetime ends with this block. A block may be reported
-   * again.
+   * Notifies the store of the next block in a channel. The store records the positions of the
+   * transactions that it holds data for, and removes the data that expires with this block. The
+   * same block may be reported more than once.
    *
-   * @param block its number, unsigned
-   * @param txIds the IDs of all its transactions, in order
+   * @param block the block number, unsigned
+   * @param txIds the IDs of all transactions in the block, in order
    */
   void committed(ChannelId channel, long block, List<String> txIds);
 
   /**
-   * Removes what the transactions of a block purge: from the data of these transactions and of all
-   * before them. Call {@link #committed} for the block first. A block may be reported again.
+   * Removes the keys that a block's transactions purge, both from the data of those transactions
+   * and from the data of all earlier ones. Call {@link #committed} for the block first. The same
+   * block may be reported more than once.
    *
-   * <p>Data whose transaction is in no block stay whole. If it gets into one, it writes the key
-   * again.
+   * <p>Data whose transaction is not in a block yet is left intact. If that transaction is included
+   * in a later block, it writes the key again.
    *
-   * @param writeSets reads the data, and removes keys from them
-   * @throws UnsupportedOperationException if this store keeps purged data until their lifetime ends
+   * @param writeSets the parser that reads the data and removes keys from it
+   * @throws UnsupportedOperationException if this store keeps purged data until it expires
    */
   default void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot purge private data");
   }
 
-  /** Closes the store. Further calls have no effect. */
+  /** Closes the store. Subsequent calls have no effect. */
   @Override
   void close();
 
   /**
-   * How long data are kept at most.
+   * The maximum time for which data is kept, measured in blocks.
    *
-   * @param height the number of the block with which they are removed, whether their transaction is
-   *     in a block or not; unsigned
-   * @param blockToLive how many blocks after that of their transaction they may still be read; 0 if
-   *     there is no such limit; unsigned
+   * @param height the unsigned number of the block at which the data is removed, whether or not its
+   *     transaction is in a block
+   * @param blockToLive the unsigned number of blocks for which the data remains readable after the
+   *     block that contains its transaction; 0 for no limit
    */
   record Lifetime(long height, long blockToLive) {
 
     /**
-     * The number of the block with which the data of a transaction in {@code block} are removed.
+     * Returns the number of the block at which the data of a transaction in {@code block} is
+     * removed.
      */
     public long endAfter(long block) {
       long end = block + blockToLive + 1;
@@ -111,9 +116,10 @@ public interface TransientStore extends AutoCloseable {
   }
 
   /**
-   * What the transactions of a block purge from a collection.
+   * The keys that a block's transactions purge from a collection.
    *
-   * @param keys the SHA-256 of each key, with the position of the last transaction that purges it
+   * @param keys a map from the SHA-256 hash of each key to the position of the last transaction
+   *     that purges it
    */
   record Purge(String namespace, String collection, Map<Bytes, Long> keys) {
 
@@ -123,35 +129,39 @@ public interface TransientStore extends AutoCloseable {
     }
   }
 
-  /** Reads the keys that transactions write and purge. Thread-safe. */
+  /** A parser for the keys that transactions write and purge. Implementations are thread-safe. */
   interface WriteSets {
 
-    /** What the transactions of a block purge, whether they are valid or not. */
+    /**
+     * Returns the keys that a block's transactions purge, whether or not the transactions are
+     * valid.
+     */
     List<Purge> purges(Bytes block);
 
     /**
-     * The SHA-256 of each key that private data write, found one after the other, up to where the
-     * data are malformed.
+     * Returns a lazy stream of the SHA-256 hashes of the keys that the private data writes. If the
+     * data is malformed, the stream ends at the malformed part.
      */
     Stream<Bytes> keyHashes(Bytes rwset);
 
     /**
-     * The same private data without the writes of some keys; unchanged if they are malformed.
+     * Returns the private data without the writes to certain keys. Malformed data is returned
+     * unchanged.
      *
-     * @param isRemoved decides by the SHA-256 of a key
+     * @param isRemoved a predicate that selects the keys to remove by their SHA-256 hash
      */
     Bytes without(Bytes rwset, Predicate<Bytes> isRemoved);
   }
 
   /** The result of {@link #put}. */
   sealed interface Outcome {
-    /** The data are kept. */
+    /** The data was stored. */
     record Kept() implements Outcome {}
 
     /**
-     * There is no space for the data.
+     * The data was rejected because there is no space for it.
      *
-     * @param detail one line for the endorser and the log
+     * @param detail a one-line description for the endorser and the log
      */
     record Refused(String detail) implements Outcome {}
   }

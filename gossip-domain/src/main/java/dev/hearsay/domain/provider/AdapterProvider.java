@@ -2,18 +2,19 @@
 package dev.hearsay.domain.provider;
 
 /**
- * Creates an adapter for the nodes of the program.
+ * A plugin that creates an adapter for the nodes that the Hearsay CLI runs.
  *
- * @param <T> the adapter
+ * @param <T> the type of the adapter
  */
 public interface AdapterProvider<T> extends NamedProvider {
 
   /**
-   * Creates the adapter of a node.
+   * Creates the adapter for a node.
    *
-   * @throws IllegalArgumentException if it cannot be used with this configuration; the message is
-   *     one line for the operator
-   * @throws dev.hearsay.domain.port.CommException likewise
+   * @throws IllegalArgumentException if the adapter cannot be used with this configuration; the
+   *     exception has a one-line message for the operator
+   * @throws dev.hearsay.domain.port.CommException under the same conditions, also with a one-line
+   *     message
    */
   T create(ConfiguredNode node);
 }

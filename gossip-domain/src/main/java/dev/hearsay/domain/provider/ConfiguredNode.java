@@ -8,43 +8,49 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * What the configuration says of a node, for those who create its adapters. Only the program
- * implements it, so that it may get further methods.
+ * The configuration of a node, as seen by the plugins that create its adapters. Only Hearsay
+ * implements this interface, so methods may be added to it.
  *
- * <p>An adapter that needs more reads it from variables or files of its own.
+ * <p>An adapter that needs additional settings should read them from its own environment variables
+ * or files.
  */
 public interface ConfiguredNode {
 
-  /** The organization of the node. */
+  /** Returns the node's organization. */
   OrgId org();
 
-  /** The folder with the node's certificate and the authorities of its organization. */
+  /**
+   * Returns the directory that contains the node's certificate and its organization's CA
+   * certificates.
+   */
   Path mspFolder();
 
-  /** The folder with the private key of that certificate. */
+  /** Returns the directory that contains the private key for the node's certificate. */
   Path keystore();
 
-  /** The local address at which the node serves; {@code 0.0.0.0} for all. */
+  /** Returns the local address that the node listens on, or {@code 0.0.0.0} for all interfaces. */
   String listenHost();
 
-  /** The port at which the node serves; 0 for any free one. */
+  /** Returns the port that the node listens on, or 0 for any free port. */
   int listenPort();
 
-  /** The files for TLS; empty if the configuration switches it off. */
+  /** Returns the TLS files, or empty if TLS is disabled in the configuration. */
   Optional<TlsCredentials> tls();
 
-  /** The size of the largest message that the node accepts from others. */
+  /** Returns the maximum size of a message that the node accepts from peers. */
   int maxMessageBytes();
 
-  /** Encodes and decodes the messages of the node. */
+  /** Returns the codec that encodes and decodes the node's messages. */
   MessageCodec codec();
 
-  /** The current time. */
+  /** Returns the source of the current time. */
   InstantSource clock();
 
-  /** The folder for what the node keeps; no other node uses it. It may not exist yet. */
+  /**
+   * Returns the node's data directory, which no other node uses. The directory may not exist yet.
+   */
   Path dataFolder();
 
-  /** How much private data the node keeps at most. */
+  /** Returns the maximum number of bytes of private data that the node stores. */
   long maxPrivateDataBytes();
 }

@@ -2,17 +2,18 @@
 package dev.hearsay.domain.provider;
 
 /**
- * Creates the cryptography of a node. If the files with the node's certificates change, the program
- * creates it again.
+ * A plugin that creates the crypto adapter for a node. Hearsay creates a new adapter whenever the
+ * node's certificate files change.
  *
- * <p>Blocks and the organizations of channels have Fabric's formats: {@link
+ * <p>Blocks and channel organizations use Fabric's formats. For example, {@link
  * dev.hearsay.domain.config.ChannelConfig.Organization#msp} is a serialized {@code MSPConfig}.
  */
 public interface CryptoProvider extends AdapterProvider<CryptoAdapter> {
 
   /**
-   * The keys that {@code hearsay demo} generates for it: {@code p256}, {@code p384} or {@code
-   * ed25519}, as {@code hearsay crypto generate --algorithm} has them.
+   * Returns the algorithm of the keys that {@code hearsay demo} generates for this provider: {@code
+   * p256}, {@code p384} or {@code ed25519}. These are the same names that {@code hearsay crypto
+   * generate --algorithm} accepts.
    */
   default String keyAlgorithm() {
     return "p256";

@@ -4,7 +4,8 @@ package dev.hearsay.domain.provider;
 import dev.hearsay.domain.port.GossipMetrics;
 
 /**
- * Creates a listener to all events of the program's node, beside those for its own metrics and log.
- * If it is {@link AutoCloseable}, the program closes it at the end.
+ * A plugin that creates a listener for all of a node's events, in addition to Hearsay's built-in
+ * metrics and log listeners. If the listener is {@link AutoCloseable}, Hearsay closes it on
+ * shutdown.
  */
 public interface MetricsProvider extends AdapterProvider<GossipMetrics> {}

@@ -2,15 +2,14 @@
 package dev.hearsay.domain.provider;
 
 /**
- * Something that the program finds in a jar by its name. Implement one of the subtypes in a public
- * class with a public constructor without parameters.
+ * A plugin that Hearsay loads from a JAR and looks up by name. Implement one of the subinterfaces
+ * in a public class with a public no-argument constructor.
  */
 public interface NamedProvider {
 
   /**
-   * The name by which the configuration and the options of the program choose it, such as {@code
-   * tls-socket}. Upper and lower case are the same. The names that the program has itself are
-   * taken.
+   * Returns the name that selects this plugin in the configuration and in command-line options,
+   * such as {@code tls-socket}. Names are case-insensitive. Hearsay's built-in names are reserved.
    */
   String name();
 }

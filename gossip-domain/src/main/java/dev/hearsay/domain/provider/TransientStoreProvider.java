@@ -3,5 +3,8 @@ package dev.hearsay.domain.provider;
 
 import dev.hearsay.domain.port.TransientStore;
 
-/** Creates the store for the private data of the program's node, which the program closes. */
+/**
+ * A plugin that creates the store for a node's private data. Hearsay is responsible for closing the
+ * store.
+ */
 public interface TransientStoreProvider extends AdapterProvider<TransientStore> {}

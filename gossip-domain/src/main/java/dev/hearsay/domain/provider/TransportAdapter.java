@@ -6,20 +6,21 @@ import dev.hearsay.domain.port.TlsTrust;
 import java.util.function.IntSupplier;
 
 /**
- * The transport of one node, not started yet.
+ * The transport of one node, before it is started.
  *
- * @param comm its links
- * @param trust gets the TLS authorities of the node's channels
- * @param port says at which port it serves; called after its start
+ * @param comm the transport that provides the node's links
+ * @param trust the port that receives the TLS CA certificates of the node's channels
+ * @param port a supplier of the port that the transport listens on; called after the transport has
+ *     started
  */
 public record TransportAdapter(Comm comm, TlsTrust trust, IntSupplier port) {
 
-  /** A transport that has its own TLS authorities. */
+  /** Creates an adapter for a transport that manages its own trusted TLS CAs. */
   public static <T extends Comm & TlsTrust> TransportAdapter of(T transport, IntSupplier port) {
     return new TransportAdapter(transport, transport, port);
   }
 
-  /** A transport that uses no certificates. */
+  /** Creates an adapter for a transport that does not use certificates. */
   public static TransportAdapter withoutTls(Comm comm, IntSupplier port) {
     return new TransportAdapter(comm, certificates -> {}, port);
   }

@@ -2,8 +2,8 @@
 package dev.hearsay.domain.provider;
 
 /**
- * Creates the transport of a node, which the program starts and closes. If the files with the
- * node's certificates change, the program closes the transport and starts a new one at the same
+ * A plugin that creates the transport for a node. Hearsay starts and closes the transport. When the
+ * node's certificate files change, Hearsay closes the transport and starts a new one on the same
  * port.
  */
 public interface TransportProvider extends AdapterProvider<TransportAdapter> {}

@@ -5,24 +5,27 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The time at which an input is handled, on two clocks.
+ * The time at which an input is handled, as read from two clocks.
  *
- * @param elapsedNanos nanoseconds on a monotonic clock, for timeouts; its zero point has no meaning
- * @param wall the time of day, for incarnations and the expiry of certificates; it may jump
+ * @param elapsedNanos nanoseconds on a monotonic clock with an arbitrary origin, used for timeouts
+ * @param wall the wall-clock time, used for incarnations and certificate expiry; it may jump
  */
 public record Now(long elapsedNanos, Instant wall) {
 
-  /** The time that has passed since {@code earlierElapsedNanos}. */
+  /** Returns the time that has passed since {@code earlierElapsedNanos}. */
   public Duration since(long earlierElapsedNanos) {
     return Duration.ofNanos(elapsedNanos - earlierElapsedNanos);
   }
 
-  /** Whether at least {@code duration} has passed since {@code earlierElapsedNanos}. */
+  /** Returns whether at least {@code duration} has passed since {@code earlierElapsedNanos}. */
   public boolean hasPassed(Duration duration, long earlierElapsedNanos) {
     return elapsedNanos - earlierElapsedNanos >= duration.toNanos();
   }
 
-  /** The wall clock in nanoseconds since the epoch, the unit of Fabric's incarnation numbers. */
+  /**
+   * Returns the wall-clock time in nanoseconds since the epoch, which is the unit of Fabric's
+   * incarnation numbers.
+   */
   public long wallNanos() {
     return Math.addExact(Math.multiplyExact(wall.getEpochSecond(), 1_000_000_000L), wall.getNano());
   }

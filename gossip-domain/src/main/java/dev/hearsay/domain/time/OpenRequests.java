@@ -8,12 +8,14 @@ import java.util.Iterator;
 import java.util.Map;
 
 /**
- * The requests that wait for a response, so that responses which nobody asked for can be rejected.
+ * The requests that are waiting for a response. They are tracked so that unsolicited responses can
+ * be rejected.
  *
- * <p>Each request permits one response, for a limited time. Requests with the same key add up, and
- * last as long as the latest. At the limit, the key that was used longest ago is forgotten.
+ * <p>Each request allows one response, for a limited time. Requests with the same key accumulate,
+ * and all of them expire with the most recent one. When the limit is reached, the least recently
+ * requested key is evicted.
  *
- * @param <K> what a response must have in common with its request: the peer, and maybe a nonce
+ * @param <K> the key that matches a response to its request: the peer, and possibly a nonce
  */
 @InternalApi
 public final class OpenRequests<K> {
@@ -24,23 +26,26 @@ public final class OpenRequests<K> {
   private final Map<K, Open> byKey;
 
   /**
-   * Nothing was requested yet.
+   * Creates an instance with no outstanding requests.
    *
-   * @param lifetime after this time a response is too late
+   * @param lifetime how long after a request its response is still accepted
    */
   public OpenRequests(Duration lifetime, int maxKeys) {
     this.lifetime = lifetime;
     this.byKey = BoundedCollections.map(maxKeys);
   }
 
-  /** A request is sent. */
+  /** Records that a request was sent. */
   public void add(K key, Now now) {
     dropExpired(now);
     Open earlier = byKey.remove(key);
     byKey.put(key, new Open(earlier == null ? 1 : earlier.responses() + 1, now.elapsedNanos()));
   }
 
-  /** Whether a response was asked for and is in time. It closes one request. */
+  /**
+   * Consumes one outstanding request for the key, and returns whether the response was both
+   * requested and on time.
+   */
   public boolean accept(K key, Now now) {
     Open open = byKey.get(key);
     if (open == null) {
@@ -54,7 +59,7 @@ public final class OpenRequests<K> {
     return !isExpired(open, now);
   }
 
-  /** The number of keys. Expired ones count until the next request. */
+  /** Returns the number of keys. Expired keys are included until the next request is added. */
   public int size() {
     return byKey.size();
   }

@@ -7,15 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Limits how much work each key may cause, with a token bucket per key.
+ * A rate limiter that uses one token bucket per key to bound the work that each key can cause.
  *
- * <p>A bucket is full at first and refilled at a constant rate. {@link #take} may take more than is
- * left: the key is then rejected until the debt is refilled.
+ * <p>A bucket starts full and refills at a constant rate. {@link #take} may take more tokens than
+ * are left, in which case the key is rejected until the deficit has been refilled.
  *
- * <p>Owned by the node loop. Buckets that are full again are removed, and above the maximum the one
- * that was used least recently.
+ * <p>Confined to the node loop. A bucket is removed once it is full again. If there are too many
+ * buckets, the least recently used one is evicted.
  *
- * @param <K> what has a bucket of its own, such as a peer
+ * @param <K> the type of key that has its own bucket, such as a peer
  */
 @InternalApi
 public final class RateLimiter<K> {
@@ -27,8 +27,8 @@ public final class RateLimiter<K> {
   private final int maxKeys;
 
   /**
-   * When each bucket is full again, in nanoseconds of elapsed time; least recently used first. The
-   * time until then represents the tokens that are missing.
+   * The time at which each bucket will be full again, in nanoseconds on the monotonic clock, with
+   * the least recently used bucket first. The time remaining represents the missing tokens.
    */
   private final SequencedMap<K, Long> fullAt = new LinkedHashMap<>();
 
@@ -44,31 +44,31 @@ public final class RateLimiter<K> {
   }
 
   /**
-   * A limiter that refills {@code tokens} per second.
+   * Creates a limiter that refills at a rate of {@code tokens} per second.
    *
-   * @param burst how many tokens a full bucket holds
-   * @param maxKeys how many buckets are kept
+   * @param burst the capacity of a bucket, in tokens
+   * @param maxKeys the maximum number of buckets to keep
    */
   public static <K> RateLimiter<K> perSecond(long tokens, long burst, int maxKeys) {
     return new RateLimiter<>(SECOND / tokens, burst, maxKeys);
   }
 
   /**
-   * A limiter that refills one token per {@code interval}.
+   * Creates a limiter that refills at a rate of one token per {@code interval}.
    *
-   * @param burst how many tokens a full bucket holds
-   * @param maxKeys how many buckets are kept
+   * @param burst the capacity of a bucket, in tokens
+   * @param maxKeys the maximum number of buckets to keep
    */
   public static <K> RateLimiter<K> every(Duration interval, long burst, int maxKeys) {
     return new RateLimiter<>(interval.toNanos(), burst, maxKeys);
   }
 
-  /** Whether the bucket of {@code key} holds a token. */
+  /** Returns whether the bucket for {@code key} holds at least one token. */
   public boolean permits(K key, Now now) {
     return missingNanos(key, now) + nanosPerToken <= burstNanos;
   }
 
-  /** Takes tokens, even if fewer are left. */
+  /** Takes the given number of tokens, even if that overdraws the bucket. */
   public void take(K key, long tokens, Now now) {
     long taken = (long) (tokens * nanosPerToken);
     fullAt.putLast(key, now.elapsedNanos() + missingNanos(key, now) + taken);
@@ -78,9 +78,9 @@ public final class RateLimiter<K> {
   }
 
   /**
-   * Takes a token if there is one.
+   * Takes a token if one is available.
    *
-   * @return whether there was one
+   * @return whether a token was taken
    */
   public boolean tryTake(K key, Now now) {
     boolean permitted = permits(key, now);
@@ -90,7 +90,7 @@ public final class RateLimiter<K> {
     return permitted;
   }
 
-  /** The number of buckets that are kept. */
+  /** Returns the current number of buckets. */
   public int size() {
     return fullAt.size();
   }

@@ -5,20 +5,22 @@ import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 
 /**
- * What a node assumes about the network where it has no measurement: an uplink of 1 Mbit/s.
- * Timeouts that are derived from it do not expire while data is still flowing on any faster link.
+ * The network speed that a node assumes when it has no measurement: a 1 Mbit/s uplink. Timeouts
+ * derived from this speed do not expire while data is still flowing on any faster link.
  */
 @InternalApi
 public final class SlowLink {
 
-  /** From this size on, bandwidth decides how long a message takes, rather than latency. */
+  /**
+   * The message size at which bandwidth, rather than latency, starts to dominate the transfer time.
+   */
   public static final int LARGE_BYTES = 64 * 1024;
 
   private static final long NANOS_PER_BYTE = 8_000;
 
   private SlowLink() {}
 
-  /** How long the link takes to send so many bytes. */
+  /** Returns how long such a link takes to send the given number of bytes. */
   public static Duration timeFor(long bytes) {
     return Duration.ofNanos(bytes * NANOS_PER_BYTE);
   }

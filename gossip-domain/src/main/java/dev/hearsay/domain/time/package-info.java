@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** Time as a parameter: no class of the domain reads a clock. */
+/** Time as a parameter. No class in the domain reads a clock. */
 @NullMarked
 package dev.hearsay.domain.time;
 

@@ -10,12 +10,12 @@ import dev.hearsay.domain.message.SignedMessage;
 /**
  * A block to verify.
  *
- * @param channel the channel that it must belong to
- * @param message the data message that contains it
+ * @param channel the channel that the block must belong to
+ * @param message the data message that contains the block
  * @param data the content of the message
- * @param route whether it was pushed or requested
- * @param ledgerHeight the ledger has all configurations below, or they were given up; 0 if this
- *     node has no ledger
+ * @param route whether the block was pushed or requested
+ * @param ledgerHeight the height below which every configuration is either in the ledger or was
+ *     skipped; 0 if this node has no ledger
  */
 public record BlockCheck(
     ChannelId channel,
@@ -25,12 +25,12 @@ public record BlockCheck(
     long ledgerHeight)
     implements Check {
 
-  /** The number that the message claims for the block, unsigned. */
+  /** Returns the unsigned block number that the message claims. */
   public long number() {
     return data.payload().number();
   }
 
-  /** The serialized block. */
+  /** Returns the serialized block. */
   public Bytes block() {
     return data.payload().block();
   }
@@ -40,7 +40,10 @@ public record BlockCheck(
     return channel;
   }
 
-  /** This node decides itself how many blocks it requests. */
+  /**
+   * Returns whether the block was pushed. Requested blocks are not rate-limited, because this node
+   * controls how many it requests.
+   */
   @Override
   public boolean isRateLimited() {
     return route == BlockRoute.PUSHED;

@@ -10,33 +10,39 @@ import dev.hearsay.domain.time.RateLimiter;
 import java.util.function.Supplier;
 
 /**
- * Verifies blocks. They are limited in bytes, too, since they are large. Requested blocks have no
- * rate limit.
+ * The verification queue for blocks. Blocks are large, so the queue is limited by bytes as well as
+ * by count. Requested blocks are not rate-limited.
  */
 public class BlockVerificationQueue extends VerificationQueue<BlockCheck, VerifiedBlock> {
 
   private static final int MAX_CHECKS = 4_096;
 
-  /** The rest is for the first block of each further peer. */
+  /**
+   * The number of checks shared among peers. The rest are reserved for the first block from each
+   * additional peer.
+   */
   static final int MAX_SHARED_CHECKS = MAX_CHECKS / 2;
 
-  /** Nearly all of the check of such a block is that of a signature. */
+  /**
+   * The block size up to which the cost of a check is almost entirely the signature verification.
+   */
   private static final int SMALL_BLOCK_BYTES = 32 * 1024;
 
   private final MessageVerifier verifier;
   private final Offload<Completed<VerifiedBlock>> offload;
 
   /**
-   * Blocks have lanes of their own, so that the alive messages of a peer do not wait behind them.
+   * The offload lane for one peer's blocks. Blocks have their own lanes, so that a peer's
+   * heartbeats do not wait behind them.
    */
   private record BlocksFrom(PkiId peer) {}
 
   /**
-   * An empty queue.
+   * Creates an empty queue.
    *
-   * @param pushLimiter how many blocks a peer may push
-   * @param maxSharedBytes the bytes of the blocks that peers share; the first block of each further
-   *     peer is accepted beyond it
+   * @param pushLimiter the limit on how many blocks a peer may push
+   * @param maxSharedBytes the byte budget for blocks, shared among peers; the first block from each
+   *     additional peer is accepted even if it exceeds the budget
    */
   public BlockVerificationQueue(
       MessageVerifier verifier,
@@ -66,7 +72,10 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
     return 1;
   }
 
-  /** The new configuration of the channel may accept what the former one has rejected. */
+  /**
+   * Always returns false, because the channel's new configuration may accept a block that the
+   * previous one rejected.
+   */
   @Override
   boolean stands(VerificationResult<VerifiedBlock> result) {
     return false;

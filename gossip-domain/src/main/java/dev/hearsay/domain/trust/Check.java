@@ -4,18 +4,18 @@ package dev.hearsay.domain.trust;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.SignedMessage;
 
-/** What a {@link VerificationQueue} verifies: a message, or the block in it. */
+/** An item for a {@link VerificationQueue} to verify: either a message or the block inside it. */
 public sealed interface Check permits MessageCheck, BlockCheck {
 
-  /** The message with its original bytes. */
+  /** Returns the message with its original bytes. */
   SignedMessage message();
 
   /**
-   * The channel whose policy must be satisfied; {@link ChannelId#NONE} if the signature of the
-   * author is enough.
+   * Returns the channel whose policy must be satisfied, or {@link ChannelId#NONE} if the author's
+   * signature is enough.
    */
   ChannelId policyOf();
 
-  /** Whether it counts towards the checks that a peer may cause per second. */
+  /** Returns whether this check counts toward the sender's limit on checks per second. */
   boolean isRateLimited();
 }

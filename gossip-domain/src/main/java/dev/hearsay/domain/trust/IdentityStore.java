@@ -6,20 +6,22 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.time.Now;
 import java.util.Optional;
 
-/** The validated identities of peers. {@code IdentityMapper} implements it. */
+/** A store of validated peer identities. {@code IdentityMapper} implements this interface. */
 public interface IdentityStore {
 
-  /** The identity of this node, stored or not. */
+  /** Returns this node's identity, whether or not it is stored. */
   ValidatedIdentity self();
 
-  /** The identity of a peer or of this node, if it is stored. This counts as use. */
+  /**
+   * Returns the stored identity of a peer or of this node, if there is one, and marks it as used.
+   */
   Optional<ValidatedIdentity> get(PkiId peer, Now now);
 
   /**
-   * Stores an identity. One that is already stored under the same PKI-ID is kept, and this does not
-   * count as its use.
+   * Stores an identity. If an identity with the same PKI-ID is already stored, it is kept and is
+   * not marked as used.
    *
-   * @return whether the identity is stored now; if not, the rejection was reported
+   * @return whether the identity is now stored; if not, the rejection has been reported
    */
   boolean put(ValidatedIdentity identity, Now now);
 }

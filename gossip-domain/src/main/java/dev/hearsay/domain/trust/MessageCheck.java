@@ -11,20 +11,20 @@ import dev.hearsay.domain.message.SignedMessage;
  * A message to verify.
  *
  * @param message the message
- * @param claimed the author that the message names
- * @param signer the identity whose key must have signed
+ * @param claimed the author that the message claims
+ * @param signer the identity that must have signed the message
  */
 public record MessageCheck(SignedMessage message, PkiId claimed, Signer signer) implements Check {
 
-  /** The identity whose key must have signed a message. */
+  /** The identity that must have signed a message. */
   public sealed interface Signer {
-    /** An identity that is validated already. */
+    /** An identity that has already been validated. */
     record Known(ValidatedIdentity identity) implements Signer {}
 
-    /** An identity that is part of the message and must be validated first. */
+    /** An identity that is included in the message and must be validated first. */
     record Carried(PeerIdentity identity) implements Signer {}
 
-    /** An identity that must satisfy the readers policy of a channel with this signature. */
+    /** An identity whose signature must satisfy a channel's Readers policy. */
     record Reader(ValidatedIdentity identity, ChannelId channel) implements Signer {}
   }
 
@@ -39,8 +39,8 @@ public record MessageCheck(SignedMessage message, PkiId claimed, Signer signer) 
   }
 
   /**
-   * The same check, with an identity that must be validated again. The readers policy of a channel
-   * does that each time.
+   * Returns the same check, but requires the identity to be validated again. A check against a
+   * channel's Readers policy is returned unchanged, because it always validates the identity.
    */
   MessageCheck validatingAgain() {
     return signer instanceof Signer.Known known

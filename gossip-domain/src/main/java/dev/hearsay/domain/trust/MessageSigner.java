@@ -12,37 +12,40 @@ import dev.hearsay.domain.port.SigningService;
 import java.util.Optional;
 
 /**
- * Encodes and signs messages of this node. Stateless; called outside of the node loop.
+ * A signer that encodes and signs this node's messages. It is stateless and is called outside the
+ * node loop.
  *
  * <p>Signing may throw a {@link dev.hearsay.domain.port.SigningException}.
  */
 public final class MessageSigner {
 
-  /** The lane of the offload for jobs that sign, so that only one thread uses the key at a time. */
+  /**
+   * The offload lane for signing jobs, which ensures that only one thread uses the key at a time.
+   */
   public static final String LANE = "signing";
 
   private final SigningService crypto;
   private final MessageCodec codec;
 
-  /** Creates a signer with this node's key. */
+  /** Creates a signer that uses this node's key. */
   public MessageSigner(SigningService crypto, MessageCodec codec) {
     this.crypto = crypto;
     this.codec = codec;
   }
 
-  /** Encodes and signs {@code draft}. A secret gets its own signature. */
+  /** Encodes and signs {@code draft}. The secret, if present, is signed separately. */
   public SignedMessage sign(GossipMessage draft, Optional<Secret> secret) {
     return signWith(secret.map(this::signSecret), draft);
   }
 
-  /** Encodes and signs {@code draft}, and adds a secret that is signed already. */
+  /** Encodes and signs {@code draft}, and attaches an already signed secret. */
   public SignedMessage signWith(Optional<SecretEnvelope> signedSecret, GossipMessage draft) {
     Bytes payload = codec.encode(draft);
     Envelope envelope = Envelope.signed(payload, crypto.sign(payload));
     return new SignedMessage(signedSecret.map(envelope::withSecret).orElse(envelope), draft);
   }
 
-  /** Encodes and signs a secret. The result may be used until the secret changes. */
+  /** Encodes and signs a secret. The result can be reused until the secret changes. */
   public SecretEnvelope signSecret(Secret secret) {
     Bytes payload = codec.encodeSecret(secret);
     return new SecretEnvelope(payload, crypto.sign(payload));

@@ -19,15 +19,19 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Verifies signed messages. The last verified message of each author is cached. A copy with another
- * secret than the one that is being verified is verified after it.
+ * The verification queue for signed messages. It caches each author's last verified message. If a
+ * copy of a message that is being verified carries a different secret, the copy is verified
+ * afterward.
  */
 public class MessageVerificationQueue extends VerificationQueue<MessageCheck, VerifiedMessage> {
 
   private static final int MAX_CHECKS = 8_192;
   private static final int MAX_CHECKS_FOR_ONE_PEER = MAX_CHECKS / 8;
 
-  /** The rest is for the first message of each further peer. */
+  /**
+   * The number of checks shared among peers. The rest are reserved for the first message from each
+   * additional peer.
+   */
   private static final int MAX_SHARED_CHECKS = MAX_CHECKS - MAX_CHECKS_FOR_ONE_PEER;
 
   private static final int MAX_AUTHORS = 20_000;
@@ -37,9 +41,9 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
   private final VerificationCache cache = new VerificationCache(MAX_AUTHORS);
 
   /**
-   * An empty queue.
+   * Creates an empty queue.
    *
-   * @param rateLimiter how many signature checks a peer may cause
+   * @param rateLimiter the limit on how many signature checks a peer may trigger
    */
   public MessageVerificationQueue(
       MessageVerifier verifier,
@@ -71,7 +75,10 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
     }
   }
 
-  /** A cached signature does not prove that the author may read a channel. */
+  /**
+   * Looks up a check in the cache. Readers policy checks bypass the cache, because a cached
+   * signature does not prove that the author may read a channel.
+   */
   private Optional<VerifiedMessage> cached(MessageCheck check) {
     return check.signer() instanceof Signer.Reader
         ? Optional.empty()
@@ -85,7 +92,8 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
         secret.filter(signed -> cache.hasVerified(check.claimed(), signed)).isPresent();
     int signatures = secret.isPresent() && !secretVerified ? 2 : 1;
     Instant wall = now.wall();
-    // One lane per sender: a flood of forged messages delays only the peer that sends them.
+    // Each sender has its own lane, so a flood of forged messages delays only the peer that sends
+    // them.
     offload.submit(
         from, () -> new Completed<>(key, verifier.verify(check, wall, secretVerified), signatures));
     return signatures;
@@ -120,7 +128,10 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
     }
   }
 
-  /** Whether the result for one copy applies to another one, which may differ in its secret. */
+  /**
+   * Returns whether the result for one copy of a message also applies to another copy, which may
+   * have a different secret.
+   */
   private static boolean holdsFor(
       VerificationResult<VerifiedMessage> result, Envelope verified, Envelope copy) {
     if (verified.secret().equals(copy.secret())) {
@@ -133,8 +144,8 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
   }
 
   /**
-   * Removes the cached message of an author, and repeats its running verifications, because its
-   * identity was removed and may have been revoked.
+   * Removes an author's cached message and repeats any verifications in progress for that author.
+   * Called when the author's identity has been removed, because it may have been revoked.
    */
   public void forget(PkiId author) {
     cache.remove(author);

@@ -19,8 +19,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Verifies a message: its author, its signature and the signature of its secret; or a block by the
- * policy of its channel. Stateless; called outside of the node loop.
+ * A verifier for messages and blocks. For a message, it checks the author, the signature and the
+ * secret's signature. For a block, it checks the channel's policy. It is stateless and is called
+ * outside the node loop.
  */
 public final class MessageVerifier {
 
@@ -34,19 +35,19 @@ public final class MessageVerifier {
   }
 
   /**
-   * Verifies the author, the signature and, if there is one, the secret.
+   * Verifies a message's author, its signature, and its secret if it has one.
    *
-   * @param wall the time of day at which the author's certificate must be valid
+   * @param wall the wall-clock time at which the author's certificate must be valid
    */
   public VerificationResult<VerifiedMessage> verify(MessageCheck request, Instant wall) {
     return verify(request, wall, false);
   }
 
   /**
-   * Verifies the author, the signature and, if there is one, the secret.
+   * Verifies a message's author, its signature, and its secret if it has one.
    *
-   * @param wall the time of day at which the author's certificate must be valid
-   * @param secretVerified whether the same secret was verified before
+   * @param wall the wall-clock time at which the author's certificate must be valid
+   * @param secretVerified whether the same secret has already been verified
    */
   public VerificationResult<VerifiedMessage> verify(
       MessageCheck request, Instant wall, boolean secretVerified) {
@@ -74,7 +75,10 @@ public final class MessageVerifier {
     };
   }
 
-  /** Whether a refused block may be valid by a configuration that the ledger does not have yet. */
+  /**
+   * Returns whether a rejected block might be valid under a configuration that the ledger does not
+   * have yet.
+   */
   private boolean isEarly(BlockCheck check) {
     return check.ledgerHeight() != 0
         && BlockNumbers.isBelow(
@@ -82,7 +86,10 @@ public final class MessageVerifier {
             crypto.verifiableFrom(check.channel(), check.number(), check.block()));
   }
 
-  /** The readers policy covers both identity and signature. */
+  /**
+   * Verifies a message against a channel's Readers policy, which covers both the identity and the
+   * signature.
+   */
   private VerificationResult<VerifiedMessage> verifyReader(
       MessageCheck.Signer.Reader reader, MessageCheck request, Instant wall) {
     ValidatedIdentity author = reader.identity();
@@ -115,7 +122,10 @@ public final class MessageVerifier {
         : new Passed<>(new VerifiedMessage(request.message(), author, null));
   }
 
-  /** The reason to reject a message because of its author, whatever the signature. */
+  /**
+   * Returns the reason, if any, to reject a message because of its author, regardless of the
+   * signature.
+   */
   private static Optional<Failed<VerifiedMessage>> rejectionOf(
       ValidatedIdentity author, MessageCheck request, Instant wall) {
     if (!author.pkiId().equals(request.claimed())) {
@@ -130,7 +140,7 @@ public final class MessageVerifier {
         : Optional.empty();
   }
 
-  /** The reason to reject an envelope without a signature check. */
+  /** Returns the reason, if any, to reject an envelope without checking its signature. */
   private static Optional<Failed<VerifiedMessage>> rejectionOf(Envelope envelope) {
     if (envelope.payload().isEmpty()) {
       return Optional.of(new Failed<>(Rejection.EMPTY_PAYLOAD, ""));
@@ -148,7 +158,8 @@ public final class MessageVerifier {
     if (!secretVerified && !isSigned(author, secret)) {
       return new Failed<>(Rejection.BAD_SECRET_SIGNATURE, "");
     }
-    // A secret that is signed but unreadable counts as empty; the message itself is valid.
+    // A secret that is correctly signed but unreadable is treated as empty. The message itself is
+    // still valid.
     Secret value =
         switch (codec.decodeSecret(secret.payload())) {
           case Decoded.Value<Secret>(Secret readable) -> readable;

@@ -15,13 +15,14 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and signs own messages outside of the node loop, in the order of the requests. A message
- * is signed once, however many peers get it.
+ * A queue that encodes and signs this node's messages outside the node loop, in request order. Each
+ * message is signed once, no matter how many peers receive it.
  *
- * <p>A secret is signed once and used again until it changes, so that peers that know its signature
- * need not verify it again.
+ * <p>A secret is signed once and reused until it changes, so that peers that have seen its
+ * signature do not need to verify it again.
  *
- * <p>Owned by the node loop. Bounded by its callers: each has one message signed at a time.
+ * <p>Confined to the node loop. The queue is bounded by its callers, each of which has at most one
+ * request outstanding.
  */
 public class SigningQueue {
 
@@ -37,35 +38,36 @@ public class SigningQueue {
       BiConsumer<SignedMessage, Now> onSigned,
       BiConsumer<String, Now> onFailed) {}
 
-  /** The result of one job of the offload, for {@link #complete}. */
+  /** The result of an offloaded signing job, to be passed to {@link #complete}. */
   public sealed interface Completed {
-    /** The number of the request. */
+    /** Returns the sequence number of the request. */
     long number();
   }
 
-  /** A message is signed. */
+  /** The message was signed. */
   public record Signed(long number, SignedMessage message) implements Completed {}
 
   /**
    * The key could not be used.
    *
-   * @param detail one line for a log
+   * @param detail a one-line description for the log
    */
   public record Failed(long number, String detail) implements Completed {}
 
-  /** An empty queue. */
+  /** Creates an empty queue. */
   public SigningQueue(MessageSigner signer, Offload<Completed> offload) {
     this.signer = signer;
     this.offload = offload;
   }
 
   /**
-   * Signs a message.
+   * Queues a message for signing.
    *
-   * @param draft the message, complete with its timestamp
-   * @param secret for the own organization only; gets its own signature
-   * @param onSigned gets the signed message
-   * @param onFailed gets one line for a log if the key could not be used
+   * @param draft the complete message, including its timestamp
+   * @param secret the secret, which is for the local organization only and is signed separately
+   * @param onSigned the callback that receives the signed message
+   * @param onFailed the callback that receives a one-line description for the log if the key could
+   *     not be used
    */
   public void sign(
       GossipMessage draft,

@@ -14,21 +14,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last verified message and the last verified secret of each author, so that no signature is
- * checked twice.
+ * A cache of each author's last verified message and last verified secret, which avoids checking a
+ * signature twice.
  *
- * <p>An author signs its secret once and repeats it with every heartbeat, and other organizations
- * remove it when they relay. So a secret is often verified already when its heartbeat is new, and a
- * heartbeat when its secret arrives.
+ * <p>An author signs its secret once and attaches it to every heartbeat, and peers in other
+ * organizations strip it when they forward the heartbeat. As a result, a new heartbeat often
+ * carries a secret that has already been verified, and a secret often arrives with a heartbeat that
+ * has already been verified.
  *
- * <p>Owned by the node loop. Bounded in authors: the one that was added first is removed first. An
- * author whose identity is no longer trusted must be removed at once.
+ * <p>Confined to the node loop. The number of authors is bounded, and they are evicted in insertion
+ * order. An author whose identity is no longer trusted must be removed immediately.
  */
 final class VerificationCache {
 
   private final Map<PkiId, Entry> entries;
 
-  /** Mutable, so that a later message does not change the order of the authors. */
+  /**
+   * An author's cache entry. It is mutable, so that a later message does not change the eviction
+   * order.
+   */
   private static final class Entry {
     private ValidatedIdentity author;
     private Envelope last;
@@ -45,15 +49,14 @@ final class VerificationCache {
     }
   }
 
-  /** An empty cache. */
   VerificationCache(int maxAuthors) {
     Require.positive("maxAuthors", maxAuthors);
     this.entries = BoundedCollections.map(maxAuthors);
   }
 
-  /** Keeps a verified message; without a secret in it, the last verified one stays. */
+  /** Caches a verified message. If the message has no secret, the last verified secret is kept. */
   void put(VerifiedMessage message) {
-    // Compact copies: the original bytes may be part of a much larger message.
+    // Make compact copies, because the original bytes may be part of a much larger message.
     ValidatedIdentity author = message.author().compact();
     Envelope envelope = message.envelope().compact();
     Entry entry = entries.computeIfAbsent(author.pkiId(), ignored -> new Entry(author, envelope));
@@ -65,15 +68,15 @@ final class VerificationCache {
     }
   }
 
-  /** Whether {@code secret} is the last verified one of {@code author}. */
+  /** Returns whether {@code secret} is the last verified secret from {@code author}. */
   boolean hasVerified(PkiId author, SecretEnvelope secret) {
     Entry entry = entries.get(author);
     return entry != null && entry.hasVerified(secret);
   }
 
   /**
-   * Returns a message as verified if its signed bytes are the last verified ones of {@code author},
-   * and so is its secret, if it has one.
+   * Returns the message as verified if its signed bytes match the last verified message from {@code
+   * author}, and its secret, if any, matches the last verified secret.
    */
   Optional<VerifiedMessage> get(PkiId author, SignedMessage message) {
     Entry entry = entries.get(author);
@@ -89,12 +92,11 @@ final class VerificationCache {
         .map(ignored -> new VerifiedMessage(message, entry.author, entry.secret));
   }
 
-  /** Removes an author. */
   void remove(PkiId author) {
     entries.remove(author);
   }
 
-  /** The number of authors. */
+  /** Returns the number of cached authors. */
   int size() {
     return entries.size();
   }

@@ -24,17 +24,17 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * Verifies messages or blocks outside of the node loop, each distinct one once. Copies of one that
- * is being verified wait for its result.
+ * A queue that verifies messages or blocks outside the node loop. Each distinct item is verified
+ * once, and copies that arrive during its verification wait for the result.
  *
- * <p>A peer that causes more than its share of the checks, at a time or per second, gets {@code
- * OVERLOADED} for everything but such copies.
+ * <p>If a peer exceeds its share of concurrent checks or its rate limit, its requests fail with
+ * {@code OVERLOADED}, except for copies of items that are already being verified.
  *
- * <p>Owned by the node loop. Each request is answered exactly once, by {@link #complete} or {@link
- * #deliverReady}, never before {@link #verify} has returned.
+ * <p>Confined to the node loop. Each request receives exactly one result, through {@link #complete}
+ * or {@link #deliverReady}, and never before {@link #verify} has returned.
  *
- * @param <C> what is to be verified
- * @param <V> proves that it was verified
+ * @param <C> the type of item to verify
+ * @param <V> the type that proves an item was verified
  */
 public abstract class VerificationQueue<C extends Check, V> {
 
@@ -46,30 +46,30 @@ public abstract class VerificationQueue<C extends Check, V> {
   private final RateLimiter<PkiId> rateLimiter;
   private final GossipMetrics metrics;
 
-  /** The running checks, each with the requests that wait for its result, the oldest first. */
+  /** The running checks, each with the requests that are waiting for its result, oldest first. */
   private final Map<Key, List<Waiter<C, V>>> running = new LinkedHashMap<>();
 
-  /** The running checks that began before the trusted identities or configurations changed. */
+  /** The running checks that started before the trusted identities or configurations changed. */
   private final Set<Key> outdated = new HashSet<>();
 
   private final Queue<Answer<V>> ready = new ArrayDeque<>();
 
   /**
-   * Equal for equal checks.
+   * The key that identifies duplicate checks.
    *
    * @param envelope the signed bytes and the signature, without the secret
-   * @param policyOf see {@link Check#policyOf}
+   * @param policyOf the channel whose policy must be satisfied; see {@link Check#policyOf}
    */
   public record Key(Envelope.Key envelope, ChannelId policyOf) {}
 
   /**
-   * The result of one job of the offload, for {@link #complete}.
+   * The result of an offloaded verification job, to be passed to {@link #complete}.
    *
-   * @param signatures how many signatures were checked at most
+   * @param signatures an upper bound on the number of signatures that were checked
    */
   public record Completed<V>(Key key, VerificationResult<V> result, int signatures) {}
 
-  /** A request that waits for the result of a check. */
+  /** A request that is waiting for the result of a check. */
   record Waiter<C extends Check, V>(
       C check, PkiId from, Now asked, BiConsumer<VerificationResult<V>, Now> callback) {
 
@@ -78,17 +78,17 @@ public abstract class VerificationQueue<C extends Check, V> {
     }
   }
 
-  /** A result that needed no check. */
+  /** A result that was available without running a check. */
   private record Answer<V>(
       VerificationResult<V> result, BiConsumer<VerificationResult<V>, Now> callback) {}
 
   /**
-   * An empty queue.
+   * Creates an empty queue.
    *
-   * @param content what {@link #fill} calls the running checks
-   * @param maxChecks how many checks may run at a time
-   * @param shares how many of them one peer may cause
-   * @param rateLimiter how many signature checks a peer may cause per second
+   * @param content the name under which {@link #fill} reports the running checks
+   * @param maxChecks the maximum number of concurrent checks
+   * @param shares the limit on each peer's share of those checks
+   * @param rateLimiter the limit on how many signature checks a peer may trigger per second
    */
   VerificationQueue(
       String content,
@@ -103,33 +103,35 @@ public abstract class VerificationQueue<C extends Check, V> {
     this.metrics = metrics;
   }
 
-  // ---- what differs between messages and blocks
+  // ---- Behavior that differs between messages and blocks ----
 
   /**
-   * Starts a check outside of the node loop.
+   * Starts a check outside the node loop.
    *
-   * @return how many signatures it checks at most
+   * @return an upper bound on the number of signatures that the check verifies
    */
   abstract int submit(Key key, C check, PkiId from, Now now);
 
-  /** Whether a result stands although trust has changed while the check ran. */
+  /**
+   * Returns whether a result remains valid even though trust changed while the check was running.
+   */
   abstract boolean stands(VerificationResult<V> result);
 
-  /** The check to run if a result does not stand. */
+  /** Returns the check to run when a result is no longer valid. */
   abstract C again(C check);
 
-  /** Passes a result to the requests that waited for it. */
+  /** Passes a result to the requests that were waiting for it. */
   void answer(List<Waiter<C, V>> waiters, VerificationResult<V> result, Now now) {
     waiters.forEach(waiter -> waiter.callback().accept(result, now));
   }
 
-  // ---- requests
+  // ---- Requests ----
 
   /**
-   * Verifies a message or a block.
+   * Queues a message or block for verification.
    *
-   * @param from the peer that sent it, to whose limits the check counts
-   * @param callback gets the result
+   * @param from the peer that sent the item; the check counts toward that peer's limits
+   * @param callback the callback that receives the result
    */
   public void verify(
       C check, PkiId from, Now now, BiConsumer<VerificationResult<V>, Now> callback) {
@@ -165,14 +167,14 @@ public abstract class VerificationQueue<C extends Check, V> {
     }
   }
 
-  /** Answers a request without a check, at the end of this step. */
+  /** Queues a result that needs no check, for delivery at the end of the current step. */
   void answerLater(VerificationResult<V> result, BiConsumer<VerificationResult<V>, Now> callback) {
     ready.add(new Answer<>(result, callback));
   }
 
-  // ---- results
+  // ---- Results ----
 
-  /** Passes the result of a job to all requests that wait for it. */
+  /** Passes the result of a job to every request that is waiting for it. */
   public void complete(Completed<V> completed, Now now) {
     List<Waiter<C, V>> waiters = running.remove(completed.key());
     if (waiters == null) {
@@ -195,24 +197,26 @@ public abstract class VerificationQueue<C extends Check, V> {
     admit(new Waiter<>(check, waiter.from(), waiter.asked(), waiter.callback()), now);
   }
 
-  /** Answers the requests that needed no check. Called at the end of each step. */
+  /** Delivers the results that needed no check. Called at the end of each step. */
   public void deliverReady(Now now) {
     for (Answer<V> next = ready.poll(); next != null; next = ready.poll()) {
       next.callback().accept(next.result(), now);
     }
   }
 
-  // ---- changes of trust
+  // ---- Trust changes ----
 
   /**
-   * Repeats the running verifications, because the trusted identities or channel configurations
-   * have changed.
+   * Marks all running verifications as outdated so that they are repeated. Called when the trusted
+   * identities or channel configurations change.
    */
   public void invalidatePending() {
     outdated.addAll(running.keySet());
   }
 
-  /** Repeats some of the running verifications. */
+  /**
+   * Marks the running verifications that match the predicate as outdated so that they are repeated.
+   */
   void invalidate(Predicate<C> affected) {
     running.forEach((key, waiters) -> {
       if (affected.test(waiters.getFirst().check())) {
@@ -221,7 +225,7 @@ public abstract class VerificationQueue<C extends Check, V> {
     });
   }
 
-  /** The number of running checks, and its limit. */
+  /** Returns the number of running checks, along with the limit. */
   public ResourceUsage fill() {
     return new ResourceUsage(content, running.size(), maxChecks);
   }

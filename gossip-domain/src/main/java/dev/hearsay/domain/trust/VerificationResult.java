@@ -4,19 +4,19 @@ package dev.hearsay.domain.trust;
 import dev.hearsay.domain.message.Rejection;
 
 /**
- * The result of the verification of a message or a block.
+ * The result of verifying a message or a block.
  *
- * @param <V> proves that it was verified
+ * @param <V> the type that proves an item was verified
  */
 public sealed interface VerificationResult<V> {
 
-  /** A message was signed by its author, or a block satisfies the policy of its channel. */
+  /** The message was signed by its author, or the block satisfies its channel's policy. */
   record Passed<V>(V verified) implements VerificationResult<V> {}
 
   /**
-   * It is rejected.
+   * The message or block was rejected.
    *
-   * @param detail one line for a log
+   * @param detail a one-line description for the log
    */
   record Failed<V>(Rejection reason, String detail) implements VerificationResult<V> {}
 }

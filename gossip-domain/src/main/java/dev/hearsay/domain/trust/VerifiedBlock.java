@@ -7,8 +7,8 @@ import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 
 /**
- * A block that satisfies the policy of its channel. Only {@link MessageVerifier} creates instances,
- * so the receiver of one need not verify it.
+ * A block that satisfies its channel's policy. Only {@link MessageVerifier} creates instances, so
+ * code that receives one does not need to verify it again.
  */
 public final class VerifiedBlock {
 
@@ -20,27 +20,27 @@ public final class VerifiedBlock {
     this.link = link;
   }
 
-  /** The channel. */
+  /** Returns the block's channel. */
   public ChannelId channel() {
     return check.channel();
   }
 
-  /** The number of the block, unsigned. */
+  /** Returns the unsigned block number. */
   public long number() {
     return check.number();
   }
 
-  /** The serialized block. */
+  /** Returns the serialized block. */
   public Bytes block() {
     return check.block();
   }
 
-  /** The hashes that link the block with its neighbours, if they are known. */
+  /** Returns the hashes that link the block to its neighbors, if they are known. */
   public BlockLink link() {
     return link;
   }
 
-  /** The data message that contains it, with its original bytes. */
+  /** Returns the data message that contains the block, with its original bytes. */
   public SignedMessage message() {
     return check.message();
   }

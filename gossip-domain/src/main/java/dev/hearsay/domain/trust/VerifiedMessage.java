@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message whose signature was verified. Only {@link MessageVerifier} and the cache of its results
- * create instances, so the receiver of one need not verify it.
+ * A message whose signature has been verified. Only {@link MessageVerifier} and the cache of its
+ * results create instances, so code that receives one does not need to verify it again.
  */
 public final class VerifiedMessage {
 
@@ -25,27 +25,27 @@ public final class VerifiedMessage {
     this.secret = secret;
   }
 
-  /** The message and its bytes. */
+  /** Returns the message and its bytes. */
   public SignedMessage signed() {
     return signed;
   }
 
-  /** The content of the message. */
+  /** Returns the content of the message. */
   public Content content() {
     return signed.content();
   }
 
-  /** The original bytes. */
+  /** Returns the original bytes. */
   public Envelope envelope() {
     return signed.envelope();
   }
 
-  /** The author, who signed the message. */
+  /** Returns the author who signed the message. */
   public ValidatedIdentity author() {
     return author;
   }
 
-  /** The secret, if there is one; its signature was verified, too. */
+  /** Returns the secret, if there is one. Its signature has also been verified. */
   public Optional<Secret> secret() {
     return Optional.ofNullable(secret);
   }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Verifies and signs messages outside of the node loop.
+ * Verification and signing of messages outside the node loop.
  *
  * <p>A {@link dev.hearsay.domain.trust.VerificationQueue} verifies each distinct message or block
- * once, and limits what each peer can cause. The result is a {@link
+ * once, and limits the work that each peer can trigger. The result is a {@link
  * dev.hearsay.domain.trust.VerifiedMessage} or a {@link dev.hearsay.domain.trust.VerifiedBlock}.
- * {@link dev.hearsay.domain.trust.SigningQueue} signs own messages. {@link
+ * {@link dev.hearsay.domain.trust.SigningQueue} signs this node's messages. {@link
  * dev.hearsay.domain.trust.IdentityStore} provides validated identities.
  */
 @InternalApi
