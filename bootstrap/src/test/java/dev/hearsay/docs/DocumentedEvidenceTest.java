@@ -16,13 +16,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The evidence that the pages in {@code docs/protocol} name exists. */
+/** The evidence that the specification and the threat model cite exists. */
 class DocumentedEvidenceTest {
   private static final Path PROTOCOL = SourceTree.repositoryRoot().resolve("docs/protocol");
   private static final Pattern FABRIC_FILE = Pattern.compile("\\[([^]]+\\.(?:go|yaml))](?![(:])");
   private static final Pattern VECTORS = Pattern.compile("vectors]\\(([^)]+)\\): (`[^\\[]+?`)\\.");
   private static final Pattern TEST_CLASS = Pattern.compile("`(\\w+Test)`");
   private static final Pattern TEST_METHOD = Pattern.compile("`([a-z]+[A-Z]\\w+)`");
+  private static final Pattern CITED_TEST =
+      Pattern.compile("`(\\w+)`\\s+in\\s+\\[\\w+]\\(([^)]+)\\)");
   private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
   private final SourceTree tree = SourceTree.ofTheRepository();
@@ -48,6 +50,17 @@ class DocumentedEvidenceTest {
       String vectors = Files.readString(PROTOCOL.resolve(list.group(1)));
       assertThat(found(NAME, list.group(2))).allMatch(name -> vectors.contains('"' + name + '"'));
     }
+  }
+
+  @Test
+  void everyTestThatTheThreatModelCitesExists() throws IOException {
+    String page = Files.readString(SourceTree.repositoryRoot().resolve("SECURITY.md"));
+    List<MatchResult> citations = CITED_TEST.matcher(page).results().toList();
+
+    assertThat(citations)
+        .hasSizeGreaterThan(25)
+        .allSatisfy(test ->
+            assertThat(tree.text(Path.of(test.group(2)))).contains("void " + test.group(1) + "("));
   }
 
   @Test
