@@ -86,7 +86,7 @@ public record BcCrypto(
       CryptoSettings settings,
       SignatureProvider provider,
       Instant now) {
-    warnOfExpiredAuthorities(folder.configuration(), now);
+    warnAboutExpiredCas(folder.configuration(), now);
     List<Msp> direct =
         settings.trusted().stream()
             .map(org -> Msp.of(MspFolder.organization(org.folder(), org.mspId()), provider))
@@ -108,7 +108,7 @@ public record BcCrypto(
    * Logs a warning for each expired CA. Its members remain valid, but it cannot issue new
    * certificates.
    */
-  private static void warnOfExpiredAuthorities(MspConfiguration configuration, Instant now) {
+  private static void warnAboutExpiredCas(MspConfiguration configuration, Instant now) {
     Stream.of(configuration.authorities(), configuration.tlsAuthorities())
         .flatMap(group -> Stream.concat(group.roots().stream(), group.intermediates().stream()))
         .forEach(part ->

@@ -37,8 +37,8 @@ import java.util.stream.Stream;
  */
 public final class TrustRegistry implements ChannelConfigurations {
 
-  private final OrgId ownOrg;
-  private final MspManager own;
+  private final OrgId localOrg;
+  private final MspManager localMsps;
   private final MspManager direct;
   private final AtomicReference<SortedMap<ChannelId, ChannelMspManager>> channels =
       new AtomicReference<>(Collections.emptySortedMap());
@@ -48,14 +48,15 @@ public final class TrustRegistry implements ChannelConfigurations {
   /**
    * Creates a registry with no channels.
    *
-   * @param own the MSP of the local organization, as configured in the node's MSP directory
+   * @param localMsps the MSP of the local organization, as configured in the node's MSP directory
    * @param direct the organizations that are trusted without a channel
    * @param maxCachedMembers the size of the member cache of each channel, and of the caches for
-   *     {@code own} and {@code direct}
+   *     {@code localMsps} and {@code direct}
    */
-  TrustRegistry(Msp own, Collection<Msp> direct, SignatureProvider provider, int maxCachedMembers) {
-    this.ownOrg = own.org();
-    this.own = new MspManager(List.of(own), maxCachedMembers);
+  TrustRegistry(
+      Msp localMsps, Collection<Msp> direct, SignatureProvider provider, int maxCachedMembers) {
+    this.localOrg = localMsps.org();
+    this.localMsps = new MspManager(List.of(localMsps), maxCachedMembers);
     this.direct = new MspManager(direct, maxCachedMembers);
     this.provider = provider;
     this.maxCachedMembers = maxCachedMembers;
@@ -103,7 +104,7 @@ public final class TrustRegistry implements ChannelConfigurations {
     return ParsedIdentity.parse(identity)
         .filter(parsed ->
             Stream.concat(
-                    Stream.of(own, direct),
+                    Stream.of(localMsps, direct),
                     channels.get().values().stream().map(ChannelMspManager::msps))
                 .anyMatch(msps -> msps.canDeserialize(parsed)))
         .map(ParsedIdentity::org);
@@ -147,7 +148,7 @@ public final class TrustRegistry implements ChannelConfigurations {
     }
 
     Result run() {
-      if (identity.org().equals(ownOrg) && isFinal(own, member -> true)) {
+      if (identity.org().equals(localOrg) && isFinal(localMsps, member -> true)) {
         return best;
       }
       if (isFinal(direct, member -> true)) {
@@ -179,7 +180,7 @@ public final class TrustRegistry implements ChannelConfigurations {
           yield switch (rejected.step()) {
             case DESERIALIZATION -> false;
             case FORMAT -> true;
-            case VALIDATION -> msps == own;
+            case VALIDATION -> msps == localMsps;
           };
         }
       };

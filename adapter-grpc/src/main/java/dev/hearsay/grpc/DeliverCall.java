@@ -221,7 +221,7 @@ final class DeliverCall {
       if (ended) {
         return;
       }
-      if (StatusText.saysTooLarge(status)) {
+      if (StatusText.isMessageTooLarge(status)) {
         end(DeliveryEnd.BLOCK_TOO_LARGE, StatusText.of(status));
       } else if (established) {
         end(

@@ -29,7 +29,7 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
 
   private final LinkEvents events;
   private final SynchronizationContext sends = GrpcTransports.newSynchronizationContext();
-  private final AtomicBoolean waitsForWritable = new AtomicBoolean();
+  private final AtomicBoolean awaitingWritable = new AtomicBoolean();
   private final int maxSendBytes;
   private volatile boolean closing;
 
@@ -88,12 +88,12 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
    * the meantime, either this call or {@code onReady} reports it, but never both.
    */
   private boolean isReadyNow() {
-    waitsForWritable.set(true);
-    return isReady() && waitsForWritable.compareAndSet(true, false);
+    awaitingWritable.set(true);
+    return isReady() && awaitingWritable.compareAndSet(true, false);
   }
 
   final void onReady() {
-    if (waitsForWritable.compareAndSet(true, false)) {
+    if (awaitingWritable.compareAndSet(true, false)) {
       events.writable();
     }
   }

@@ -81,14 +81,14 @@ final class HttpsProxy {
         && (address == null || !address.isLoopbackAddress())
         && Stream.of(exceptions.toLowerCase(Locale.ROOT).split(","))
             .map(String::strip)
-            .noneMatch(exception -> excepts(exception, Endpoint.of(host, target.port())));
+            .noneMatch(exception -> isExcluded(exception, Endpoint.of(host, target.port())));
   }
 
   /**
    * Returns whether a {@code NO_PROXY} entry matches the target's host and, if the entry has a
    * port, the target's port.
    */
-  private static boolean excepts(String element, Endpoint target) {
+  private static boolean isExcluded(String element, Endpoint target) {
     Endpoint withPort = new Endpoint(element);
     return element.equals("*")
         || (withPort.isDialable()

@@ -139,7 +139,7 @@ final class InboundLink extends GrpcLink {
       if (isClosing()) {
         return LinkEnd.CLOSED_HERE;
       }
-      return StatusText.saysTooLarge(status) ? LinkEnd.OVERSIZED : LinkEnd.FAILED;
+      return StatusText.isMessageTooLarge(status) ? LinkEnd.OVERSIZED : LinkEnd.FAILED;
     }
   }
 }

@@ -152,7 +152,7 @@ final class OutboundLink extends GrpcLink {
       if (status.isOk()) {
         return LinkEnd.COMPLETED;
       }
-      return StatusText.saysTooLarge(status) ? LinkEnd.OVERSIZED : LinkEnd.FAILED;
+      return StatusText.isMessageTooLarge(status) ? LinkEnd.OVERSIZED : LinkEnd.FAILED;
     }
   }
 }

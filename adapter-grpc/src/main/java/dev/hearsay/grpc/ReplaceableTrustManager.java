@@ -67,7 +67,7 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable SSLEngine engine)
       throws CertificateException {
     X509ExtendedTrustManager manager = current();
-    String host = UnderscoreHostName.dialledBy(engine);
+    String host = UnderscoreHostName.dialedBy(engine);
     if (host == null) {
       verify(engine, () -> manager.checkServerTrusted(chain, type, engine));
     } else {
@@ -90,7 +90,7 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
     try {
       verification.run();
     } catch (CertificateException e) {
-      if (isOfUnknownAuthority(e) && engine instanceof ReferenceCountedOpenSslEngine) {
+      if (isUnknownCa(e) && engine instanceof ReferenceCountedOpenSslEngine) {
         throw new OpenSslCertificateException(
             e, CertificateVerifier.X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY);
       }
@@ -98,7 +98,7 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
     }
   }
 
-  private static boolean isOfUnknownAuthority(CertificateException refusal) {
+  private static boolean isUnknownCa(CertificateException refusal) {
     return refusal.getCause() instanceof CertPathBuilderException
         || (refusal.getCause() instanceof CertPathValidatorException path
             && path.getReason() == PKIXReason.NO_TRUST_ANCHOR);

@@ -63,7 +63,7 @@ final class StatusText {
   }
 
   /** Returns whether gRPC closed the call because a received message exceeded the size limit. */
-  static boolean saysTooLarge(Status status) {
+  static boolean isMessageTooLarge(Status status) {
     String description = status.getDescription();
     return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
         && description != null

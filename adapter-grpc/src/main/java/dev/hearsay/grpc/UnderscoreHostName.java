@@ -27,7 +27,7 @@ final class UnderscoreHostName {
    * Returns the host that a client is connecting to if its name contains an underscore, or {@code
    * null} otherwise.
    */
-  static @Nullable String dialledBy(@Nullable SSLEngine client) {
+  static @Nullable String dialedBy(@Nullable SSLEngine client) {
     String host = client == null ? null : client.getPeerHost();
     return host == null || host.indexOf('_') < 0 ? null : host;
   }

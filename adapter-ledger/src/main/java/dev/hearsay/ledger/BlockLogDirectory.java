@@ -75,14 +75,14 @@ public final class BlockLogDirectory implements LedgerStore {
       if (Files.isWritable(directory)) {
         return true;
       }
-      warnOfDirectory("access denied");
+      warnUnwritable("access denied");
     } catch (IOException e) {
-      warnOfDirectory(e.getClass().getSimpleName() + ": " + e.getMessage());
+      warnUnwritable(e.getClass().getSimpleName() + ": " + e.getMessage());
     }
     return false;
   }
 
-  private void warnOfDirectory(String reason) {
+  private void warnUnwritable(String reason) {
     LOG.warn(
         "cannot write to {} ({}), so blocks are not stored, and come again after a restart: set"
             + " peer.fileSystemPath to another folder, or hearsay.ledger to off",

@@ -118,7 +118,7 @@ final class BlockLogOrigin {
             .filter(stored -> stored.isKnown() && !stored.hash().equals(start))
             .isPresent();
     if (isOther && !hasDecided) {
-      throw ofAnotherNetwork(joined, "is not that of " + channel.source());
+      throw wrongNetwork(joined, "is not that of " + channel.source());
     }
   }
 
@@ -181,8 +181,8 @@ final class BlockLogOrigin {
     if (link.isKnown() && link.previousHash().equals(start)) {
       return;
     }
-    if (!isSignedAsDemanded(number, block)) {
-      throw ofAnotherNetwork(number, "does not follow " + channel.source());
+    if (!hasRequiredSignatures(number, block)) {
+      throw wrongNetwork(number, "does not follow " + channel.source());
     }
     if (link.isKnown() && !link.hasZerosAsPrevious()) {
       LOG.warn(
@@ -193,7 +193,7 @@ final class BlockLogOrigin {
     }
   }
 
-  private SetupException ofAnotherNetwork(long number, String reason) {
+  private SetupException wrongNetwork(long number, String reason) {
     return new SetupException(
         "%s: %s holds blocks of another network with a channel '%s': block %s %s; move the log away, or name another file"
             .formatted(
@@ -204,7 +204,7 @@ final class BlockLogOrigin {
    * Verifies a block against the join block's configuration. The crypto adapter verifies blocks
    * only for known channels, so the channel is registered temporarily.
    */
-  private boolean isSignedAsDemanded(long number, Bytes block) {
+  private boolean hasRequiredSignatures(long number, Bytes block) {
     try {
       crypto.channels().accept(channel.config());
     } catch (IllegalArgumentException unusable) {

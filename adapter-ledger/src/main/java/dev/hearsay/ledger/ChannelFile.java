@@ -47,11 +47,10 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
    */
   private static final int MEMORY_PER_BYTE = 8;
 
-  private static final String RIGHT_FILE =
+  private static final String CORRECT_FILE_HINT =
       "name the genesis block of the node's channel, or the block that 'peer channel fetch config'"
           + " gets";
-  private static final String REMEDY =
-      "fetch it again, for example with 'peer channel fetch config'";
+  private static final String FIX = "fetch it again, for example with 'peer channel fetch config'";
 
   /**
    * Creates the genesis block of a new channel, checks that a node can read it, and writes it to a
@@ -178,7 +177,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     if (ConfigBlocks.isOfSystemChannel(block)) {
       throw new SetupException(
           "%s: the block belongs to '%s', the system channel of the orderers, which peers cannot join; %s"
-              .formatted(file, headline.channel(), RIGHT_FILE));
+              .formatted(file, headline.channel(), CORRECT_FILE_HINT));
     }
     return headline;
   }
@@ -187,7 +186,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     return FileKind.of(content)
         .map(kind ->
             new SetupException(
-                "%s: contains %s, not a block; %s".formatted(file, kind, RIGHT_FILE)))
+                "%s: contains %s, not a block; %s".formatted(file, kind, CORRECT_FILE_HINT)))
         .orElseGet(() -> error(file, "not a block, or damaged or truncated"));
   }
 
@@ -197,7 +196,8 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
           .orElseThrow(() ->
               new SetupException(
                   "%s: block %s contains no configuration; %s"
-                      .formatted(file, Long.toUnsignedString(headline.number()), RIGHT_FILE)));
+                      .formatted(
+                          file, Long.toUnsignedString(headline.number()), CORRECT_FILE_HINT)));
     } catch (UnusableConfigException unusable) {
       throw new SetupException(
           "%s: the configuration cannot be used: %s; name the newest configuration block, as 'peer channel fetch config' gets it; if it is that one, an administrator of the channel must change it"
@@ -237,7 +237,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   }
 
   private static SetupException error(Path file, String reason) {
-    return new SetupException(file + ": " + reason + "; " + REMEDY);
+    return new SetupException(file + ": " + reason + "; " + FIX);
   }
 
   /**

@@ -82,15 +82,17 @@ final class HttpExchangeExecutor implements Executor {
     oldest.getKey().interrupt();
   }
 
-  /** Stops accepting exchanges, and interrupts any that do not finish within {@code patience}. */
-  void close(Duration patience) {
+  /**
+   * Stops accepting exchanges, and interrupts any that do not finish within {@code gracePeriod}.
+   */
+  void close(Duration gracePeriod) {
     List<Thread> last = stop();
-    Instant end = Instant.now().plus(patience);
+    Instant end = Instant.now().plus(gracePeriod);
     try {
       for (Thread thread : last) {
         thread.join(Duration.between(Instant.now(), end));
       }
-    } catch (InterruptedException hurry) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
     last.forEach(Thread::interrupt);

@@ -63,7 +63,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   private final PrometheusRegistry registry = new PrometheusRegistry();
 
   /** The metrics whose first label is {@link #CHANNEL}. */
-  private final List<StatefulMetric<?, ?>> metricsOfChannels = new ArrayList<>();
+  private final List<StatefulMetric<?, ?>> perChannelMetrics = new ArrayList<>();
 
   // ---- messages
 
@@ -130,7 +130,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
       counter(
           "gossip_membership_duplicate_identities",
           "messages of another node that uses this node's identity");
-  private final Gauge invisibleAbroad =
+  private final Gauge hiddenFromOtherOrgs =
       gauge(
           "gossip_membership_invisible_abroad",
           "1 if this node has no external endpoint, so that other organizations cannot see it");
@@ -308,7 +308,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
       }
       case GossipEvent.MemberForgotten member -> members.remove(member.peer());
       case GossipEvent.DuplicateIdentity ignored -> duplicateIdentities.inc();
-      case GossipEvent.InvisibleAbroad ignored -> invisibleAbroad.set(1);
+      case GossipEvent.InvisibleAbroad ignored -> hiddenFromOtherOrgs.set(1);
       case GossipEvent.IdentityLearned ignored -> identities.inc();
       case GossipEvent.IdentityPurged purged -> {
         identities.dec();
@@ -436,7 +436,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     configuredChannels.computeIfPresent(
         id,
         (ignored, channel) -> {
-          metricsOfChannels.forEach(
+          perChannelMetrics.forEach(
               metric -> metric.removeIf(labels -> labels.getFirst().equals(channel)));
           return null;
         });
@@ -502,7 +502,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
 
   private <M extends StatefulMetric<?, ?>> M withSeriesOfChannels(M metric, String... labels) {
     if (labels.length > 0 && labels[0].equals(CHANNEL)) {
-      metricsOfChannels.add(metric);
+      perChannelMetrics.add(metric);
     }
     return metric;
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PrivateFile {
 
-  private static final Set<PosixFilePermission> FOLDER =
+  private static final Set<PosixFilePermission> DIRECTORY_PERMISSIONS =
       PosixFilePermissions.fromString("rwx------");
   private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
 
@@ -37,13 +37,13 @@ final class PrivateFile {
     }
     Files.createDirectories(above);
     try {
-      Files.createDirectory(folder, attributes(posix, FOLDER));
+      Files.createDirectory(folder, attributes(posix, DIRECTORY_PERMISSIONS));
     } catch (FileAlreadyExistsException exists) {
-      restrict(posix, folder, FOLDER);
+      restrict(posix, folder, DIRECTORY_PERMISSIONS);
     }
     try {
       Files.createFile(file, attributes(posix, FILE));
-      forceNames(folder);
+      syncDirectories(folder);
     } catch (FileAlreadyExistsException exists) {
       restrict(posix, file, FILE);
     }
@@ -53,7 +53,7 @@ final class PrivateFile {
    * Flushes a directory and its ancestors to disk. Otherwise, a new file and all its contents could
    * be lost in a power failure.
    */
-  static void forceNames(@Nullable Path folder) {
+  static void syncDirectories(@Nullable Path folder) {
     for (Path each = folder; each != null; each = each.getParent()) {
       try (FileChannel names = FileChannel.open(each, StandardOpenOption.READ)) {
         names.force(true);

@@ -125,7 +125,7 @@ final class StoreFile {
     }
     store.close();
     Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
-    PrivateFile.forceNames(file.getParent());
+    PrivateFile.syncDirectories(file.getParent());
     return start(file, maxBytes);
   }
 

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * {@code -XX:AOTCache=FILE} start from that cache.
  */
 public final class TrainingRun {
-  private static final int MOST_MINUTES = 5;
+  private static final int TIMEOUT_MINUTES = 5;
 
   private static final String NETWORK =
       "bench dissemination --nodes 4 --blocks 3000 --rate 400 --warmup 2s";
@@ -50,7 +50,7 @@ public final class TrainingRun {
   /** Runs the training workload. Throws an exception if any command other than the node fails. */
   public static void main(String[] args) throws IOException, InterruptedException {
     // This process may run unattended, so make sure that it exits even if something hangs.
-    CompletableFuture.delayedExecutor(MOST_MINUTES, TimeUnit.MINUTES)
+    CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES)
         .execute(() -> Runtime.getRuntime().halt(ExitCodes.GOAL_MISSED));
     try (TemporaryDirectory folder = TemporaryDirectory.create()) {
       new TrainingRun(folder.path()).run();

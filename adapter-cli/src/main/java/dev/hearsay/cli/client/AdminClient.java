@@ -71,14 +71,14 @@ public final class AdminClient implements AutoCloseable {
    * and the response body.
    */
   AdminClient(Endpoint node, Duration queryTimeout) {
-    this(node, "http", HttpClient.newBuilder().sslContext(withoutAuthorities()), queryTimeout);
+    this(node, "http", HttpClient.newBuilder().sslContext(emptySslContext()), queryTimeout);
   }
 
   /**
    * Returns an empty TLS context for plaintext connections. Without it, the JDK would load all of
    * its trusted CAs.
    */
-  private static SSLContext withoutAuthorities() {
+  private static SSLContext emptySslContext() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(new KeyManager[0], new TrustManager[0], null);
@@ -149,7 +149,7 @@ public final class AdminClient implements AutoCloseable {
       }
     } catch (TimeoutException e) {
       response.cancel(true);
-      throw late(queryTimeout, e);
+      throw timedOut(queryTimeout, e);
     } catch (ExecutionException e) {
       throw noResponse(e);
     }
@@ -242,7 +242,7 @@ public final class AdminClient implements AutoCloseable {
         cause);
   }
 
-  private AdminException late(Duration timeout, Exception cause) {
+  private AdminException timedOut(Duration timeout, Exception cause) {
     return new AdminException(
         "%s has not answered within %s s; the node may hang".formatted(node, timeout.toSeconds()),
         cause);
@@ -291,7 +291,7 @@ public final class AdminClient implements AutoCloseable {
     } catch (ConnectException | HttpConnectTimeoutException e) {
       throw noResponse(e);
     } catch (HttpTimeoutException e) {
-      throw late(timeout, e);
+      throw timedOut(timeout, e);
     } catch (ProtocolException e) {
       throw tooLong(e);
     } catch (IOException e) {

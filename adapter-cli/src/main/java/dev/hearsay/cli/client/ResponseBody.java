@@ -25,7 +25,7 @@ final class ResponseBody implements AutoCloseable {
 
   private final InputStream in;
   private final CompletableFuture<Void> limit;
-  private volatile boolean late;
+  private volatile boolean timedOut;
 
   ResponseBody(InputStream in, Duration timeout) {
     this.in = new BufferedInputStream(in);
@@ -37,7 +37,7 @@ final class ResponseBody implements AutoCloseable {
 
   /** Aborts a read that is blocked in another thread. */
   private void interrupt() {
-    late = true;
+    timedOut = true;
     closeInput();
   }
 
@@ -61,7 +61,7 @@ final class ResponseBody implements AutoCloseable {
       requireLength(all.length);
       return all;
     } catch (IOException e) {
-      if (late) {
+      if (timedOut) {
         throw new HttpTimeoutException("the response does not end");
       }
       throw e;

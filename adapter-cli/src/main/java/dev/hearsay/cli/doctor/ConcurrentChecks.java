@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  */
 final class ConcurrentChecks {
   /** The maximum number of concurrent checks. Additional checks are queued. */
-  static final int AT_ONCE = 32;
+  static final int MAX_CONCURRENT = 32;
 
   private ConcurrentChecks() {}
 
@@ -41,7 +41,8 @@ final class ConcurrentChecks {
       throws InterruptedException {
     List<R> answers = new ArrayList<>();
     try (ExecutorService threads =
-        Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("doctor-", 0).factory())) {
+        Executors.newFixedThreadPool(
+            MAX_CONCURRENT, Thread.ofVirtual().name("doctor-", 0).factory())) {
       try {
         for (Future<R> next :
             all.stream().map(one -> threads.submit(() -> question.ask(one))).toList()) {

@@ -111,7 +111,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
     FileChecks files = new FileChecks(settings, clock.instant());
     files.checkCertificates();
-    if (hasEnded(settings)) {
+    if (hasExpiredIdentity(settings)) {
       return new Result("a node that cannot start", List.of(), files.findings());
     }
     try (NodePreview node = definition.preview(channels);
@@ -131,7 +131,7 @@ public final class DoctorCommand implements Callable<Integer> {
    * Returns whether the node's enrollment certificate has expired, which leaves it without an
    * identity for contacting others.
    */
-  private boolean hasEnded(NodeProfile settings) {
+  private boolean hasExpiredIdentity(NodeProfile settings) {
     return settings.certificates().stream()
         .filter(certificate -> certificate.use() == LocalCertificate.Use.ENROLLMENT)
         .anyMatch(certificate -> certificate.isEndedAt(clock.instant()));
@@ -154,10 +154,10 @@ public final class DoctorCommand implements Callable<Integer> {
     javaFaults.ifPresent(faults -> out.println("update Java: " + faults));
     for (Finding finding : result.findings()) {
       out.println();
-      out.println(finding.mistake().key());
+      out.println(finding.problem().key());
       out.println("  seen:        " + finding.evidence());
-      out.println("  consequence: " + finding.mistake().consequence());
-      out.println("  remedy:      " + finding.mistake().remedy());
+      out.println("  consequence: " + finding.problem().consequence());
+      out.println("  remedy:      " + finding.problem().remedy());
     }
     out.flush();
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param evidence a one-line description of what was observed. Parts of it may come from other
  *     peers, so unprintable characters are replaced and long text is truncated
  */
-record Finding(Problem mistake, String evidence) {
+record Finding(Problem problem, String evidence) {
   private static final int MAX_LENGTH = 1_000;
 
   Finding {
@@ -25,10 +25,10 @@ record Finding(Problem mistake, String evidence) {
   /** Returns the fields for JSON output. */
   Map<String, @Nullable Object> toJson() {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    fields.put("mistake", mistake.key());
+    fields.put("mistake", problem.key());
     fields.put("evidence", evidence);
-    fields.put("consequence", mistake.consequence());
-    fields.put("remedy", mistake.remedy());
+    fields.put("consequence", problem.consequence());
+    fields.put("remedy", problem.remedy());
     return fields;
   }
 }

@@ -44,7 +44,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class GossipProbe implements AutoCloseable {
   /** Longer than a dial, a ping and a handshake can take together. */
-  private static final Duration PATIENCE = Duration.ofSeconds(8);
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   private final MessageCryptoService crypto;
   private final InstantSource clock;
@@ -129,7 +129,7 @@ final class GossipProbe implements AutoCloseable {
     try {
       comm.dial(link, endpoint);
       return switch (next(link)) {
-        case Event.Up(LinkInfo info) -> shakeHands(link, info, introduce);
+        case Event.Up(LinkInfo info) -> handshake(link, info, introduce);
         case Event.Down down -> new Answer.NoConnection(down.detail());
         case Event.Received ignored -> throw new IllegalStateException("received before linkUp");
       };
@@ -139,7 +139,7 @@ final class GossipProbe implements AutoCloseable {
     }
   }
 
-  private Answer shakeHands(LinkId link, LinkInfo info, boolean introduce)
+  private Answer handshake(LinkId link, LinkInfo info, boolean introduce)
       throws InterruptedException {
     if (introduce) {
       var ignored = comm.write(link, ownHandshake(info));
@@ -179,9 +179,9 @@ final class GossipProbe implements AutoCloseable {
   /** Returns the next event of a link, or a link-down event on timeout. */
   private Event next(LinkId link) throws InterruptedException {
     Event event =
-        Objects.requireNonNull(events.get(link)).poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        Objects.requireNonNull(events.get(link)).poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     return event == null
-        ? new Event.Down(LinkEnd.CLOSED_HERE, "no answer within " + PATIENCE.toSeconds() + " s")
+        ? new Event.Down(LinkEnd.CLOSED_HERE, "no answer within " + TIMEOUT.toSeconds() + " s")
         : event;
   }
 

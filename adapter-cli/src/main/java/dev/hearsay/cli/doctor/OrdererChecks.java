@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OrdererChecks implements AutoCloseable {
   /** How long to wait for a response after connecting. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
   /** How long to wait for the next block from an orderer that has already responded. */
   private static final Duration NEXT_BLOCK = Duration.ofSeconds(1);
@@ -151,14 +151,14 @@ final class OrdererChecks implements AutoCloseable {
       return self.equals(client.get("/node").get("id"))
           ? Optional.of(
               new Running(
-                  client.ledger(channel.channel()), isInForce(channel, client.get("/channels"))))
+                  client.ledger(channel.channel()), isInEffect(channel, client.get("/channels"))))
           : Optional.empty();
     } catch (AdminException notRunning) {
       return Optional.empty();
     }
   }
 
-  private static boolean isInForce(ChannelFile channel, Map<String, Object> state) {
+  private static boolean isInEffect(ChannelFile channel, Map<String, Object> state) {
     return state.get("channels") instanceof List<?> channels
         && channels.stream()
             .anyMatch(one ->
@@ -191,7 +191,7 @@ final class OrdererChecks implements AutoCloseable {
     }
     Optional<Finding> rejected =
         check(channel, Optional.of(running))
-            .filter(finding -> finding.mistake() == Problem.BLOCKS_REJECTED);
+            .filter(finding -> finding.problem() == Problem.BLOCKS_REJECTED);
     if (rejected.isPresent()) {
       return rejected;
     }
@@ -240,7 +240,7 @@ final class OrdererChecks implements AutoCloseable {
   /** Checks that the node would receive and accept blocks as a leader. */
   private Optional<Finding> check(ChannelFile channel, Optional<Running> running)
       throws InterruptedException {
-    LedgerInfo end = judgedByFile(channel, running);
+    LedgerInfo end = startingPoint(channel, running);
     List<Optional<Finding>> all =
         askUntil(channel, orderer -> check(orderer, channel, end), Optional::isEmpty);
     List<Finding> problems = all.stream().flatMap(Optional::stream).toList();
@@ -249,7 +249,7 @@ final class OrdererChecks implements AutoCloseable {
     }
     String evidence = problems.stream().map(Finding::evidence).collect(Collectors.joining("; "));
     return problems.stream()
-        .map(Finding::mistake)
+        .map(Finding::problem)
         .max(Comparator.naturalOrder())
         .map(last -> new Finding(last, "channel %s: %s".formatted(channel.channel(), evidence)));
   }
@@ -259,7 +259,8 @@ final class OrdererChecks implements AutoCloseable {
       throws InterruptedException {
     Answer answer = ask(orderer, channel, end.height());
     if (answer.end() instanceof Failure(DeliveryEnd cause, String detail)) {
-      return Optional.of(new Finding(mistake(cause, detail), orderer.endpoint() + ": " + detail));
+      return Optional.of(
+          new Finding(problemFor(cause, detail), orderer.endpoint() + ": " + detail));
     }
     return rejection(channel, end, answer.block())
         .map(reason ->
@@ -269,7 +270,7 @@ final class OrdererChecks implements AutoCloseable {
                     .formatted(orderer.endpoint(), Long.toUnsignedString(end.height()), reason)));
   }
 
-  private Problem mistake(DeliveryEnd cause, String detail) {
+  private Problem problemFor(DeliveryEnd cause, String detail) {
     if (TlsCertificate.isRefusedAsClient(node.settings().transport().security(), detail)) {
       return Problem.CERTIFICATE_PURPOSE;
     }
@@ -281,7 +282,7 @@ final class OrdererChecks implements AutoCloseable {
    * configuration in the channel's block file applies to its next block. Otherwise, it is the end
    * of a ledger whose last block is the one in the file.
    */
-  private static LedgerInfo judgedByFile(ChannelFile channel, Optional<Running> running) {
+  private static LedgerInfo startingPoint(ChannelFile channel, Optional<Running> running) {
     BlockHeadline file = channel.headline();
     return running
         .filter(Running::hasFile)
@@ -332,7 +333,8 @@ final class OrdererChecks implements AutoCloseable {
       throws InterruptedException {
     client.deliver(delivery, orderer, request);
     client.request(delivery, 2);
-    Duration patience = node.settings().delivery().patience().connectTimeout().plus(PATIENCE);
+    Duration patience =
+        node.settings().delivery().patience().connectTimeout().plus(RESPONSE_TIMEOUT);
     Answer before =
         await(delivery, patience)
             .orElseGet(() ->

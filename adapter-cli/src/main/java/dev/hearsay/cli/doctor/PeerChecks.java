@@ -59,7 +59,7 @@ final class PeerChecks implements AutoCloseable {
 
   private final NodePreview node;
   private final InstantSource clock;
-  private final GrpcTransports transports = new GrpcTransports(1, ConcurrentChecks.AT_ONCE);
+  private final GrpcTransports transports = new GrpcTransports(1, ConcurrentChecks.MAX_CONCURRENT);
   private final GossipProbe probe;
   private final Map<Endpoint, Contact> contacts = new LinkedHashMap<>();
   private final Set<Endpoint> reported = new HashSet<>();
@@ -195,7 +195,7 @@ final class PeerChecks implements AutoCloseable {
       return;
     }
     for (Finding finding : contact.findings()) {
-      switch (finding.mistake()) {
+      switch (finding.problem()) {
         case PEER_UNREACHABLE, NO_GOSSIP_PEER ->
             add(
                 Problem.OWN_ENDPOINT_UNREACHABLE,
@@ -240,7 +240,7 @@ final class PeerChecks implements AutoCloseable {
     if (reported.add(endpoint)) {
       contact
           .findings()
-          .forEach(finding -> add(finding.mistake(), role + ": " + finding.evidence()));
+          .forEach(finding -> add(finding.problem(), role + ": " + finding.evidence()));
     }
   }
 
@@ -380,14 +380,14 @@ final class PeerChecks implements AutoCloseable {
     if (!server.isIssuedBy(node.tlsRoots())) {
       return ofUnknownAuthority(endpoint, server);
     }
-    return server.isFor(endpoint.host()) ? again(endpoint) : otherHost(endpoint, server);
+    return server.isFor(endpoint.host()) ? retry(endpoint) : otherHost(endpoint, server);
   }
 
   /**
    * Retries a server whose certificate is fine. The first attempt may have timed out, because this
    * process's first handshakes are slow and compete for the CPU.
    */
-  private Contact again(Endpoint endpoint) throws InterruptedException {
+  private Contact retry(Endpoint endpoint) throws InterruptedException {
     return switch (probe.contact(endpoint)) {
       case Answer.Handshake handshake -> identified(endpoint, handshake);
       case Answer.NoHandshake(String detail) -> silent(endpoint, detail);

@@ -29,7 +29,7 @@ final class RemoteNode implements AutoCloseable {
   /** The last known state, which is empty until the first response. */
   private volatile JsonObject network = new JsonObject(Map.of());
 
-  private volatile boolean responds;
+  private volatile boolean responsive;
 
   /**
    * Starts following a node.
@@ -50,7 +50,7 @@ final class RemoteNode implements AutoCloseable {
           refresh();
           client.follow(this::forward);
         } catch (AdminException gone) {
-          responds = false;
+          responsive = false;
           Pacer.pause(RETRY);
         }
       }
@@ -67,7 +67,7 @@ final class RemoteNode implements AutoCloseable {
   /** Fetches the node's current state. */
   void refresh() throws InterruptedException {
     network = new JsonObject(client.get("/network"));
-    responds = true;
+    responsive = true;
   }
 
   /** Returns the nodes that this node knows about. */
@@ -77,7 +77,7 @@ final class RemoteNode implements AutoCloseable {
 
   /** Returns this node's views of the network, or an empty list while it is unresponsive. */
   List<JsonObject> views() {
-    return responds ? network.objects("views") : List.of();
+    return responsive ? network.objects("views") : List.of();
   }
 
   @Override

@@ -19,11 +19,11 @@ final class HangUpSignal implements AutoCloseable {
 
   private final Runnable action;
   private final boolean hadTerminal = hasTerminal();
-  private final @Nullable Object former;
+  private final @Nullable Object previousHandler;
 
   private HangUpSignal(Runnable action) {
     this.action = action;
-    this.former = register();
+    this.previousHandler = register();
   }
 
   /**
@@ -53,8 +53,8 @@ final class HangUpSignal implements AutoCloseable {
 
   @Override
   public void close() {
-    if (former != null) {
-      handle(former);
+    if (previousHandler != null) {
+      handle(previousHandler);
     }
   }
 

@@ -23,25 +23,25 @@ public enum JdkBugs {
   private final String issue;
 
   @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
-  private final List<Runtime.Version> corrected;
+  private final List<Runtime.Version> fixedIn;
 
   /**
    * Describes a bug.
    *
-   * @param corrected the first update of each Java release that fixes the bug, oldest first. Later
+   * @param fixedIn the first update of each Java release that fixes the bug, oldest first. Later
    *     Java releases never had the bug
    */
-  JdkBugs(String effect, String issue, String... corrected) {
+  JdkBugs(String effect, String issue, String... fixedIn) {
     this.effect = effect;
     this.issue = issue;
-    this.corrected = Stream.of(corrected).map(Runtime.Version::parse).toList();
+    this.fixedIn = Stream.of(fixedIn).map(Runtime.Version::parse).toList();
   }
 
   /** Returns the next version that fixes this bug, or empty if {@code java} is not affected. */
-  private Optional<Runtime.Version> correctionFor(Runtime.Version java) {
+  private Optional<Runtime.Version> fixFor(Runtime.Version java) {
     return java.feature() < FIRST_FEATURE
         ? Optional.empty()
-        : corrected.stream()
+        : fixedIn.stream()
             .filter(update -> update.feature() >= java.feature())
             .findFirst()
             .filter(update -> java.compareTo(update) < 0);
@@ -55,9 +55,9 @@ public enum JdkBugs {
    */
   public static Optional<String> describe(Runtime.Version java) {
     List<JdkBugs> faults =
-        Stream.of(values()).filter(fault -> fault.correctionFor(java).isPresent()).toList();
+        Stream.of(values()).filter(fault -> fault.fixFor(java).isPresent()).toList();
     return faults.stream()
-        .flatMap(fault -> fault.correctionFor(java).stream())
+        .flatMap(fault -> fault.fixFor(java).stream())
         .max(Comparator.naturalOrder())
         .map(update ->
             "Java %s has faults that are corrected in %s: %s"

@@ -17,10 +17,10 @@ public final class TextTable {
   private final List<List<String>> rows = new ArrayList<>();
 
   /** The index of the first right-aligned column. Earlier columns are left-aligned. */
-  private final int firstNumber;
+  private final int firstRightAligned;
 
-  private TextTable(List<String> titles, int firstNumber) {
-    this.firstNumber = firstNumber;
+  private TextTable(List<String> titles, int firstRightAligned) {
+    this.firstRightAligned = firstRightAligned;
     addRow(titles);
   }
 
@@ -64,7 +64,8 @@ public final class TextTable {
     StringBuilder line = new StringBuilder();
     for (int i = 0; i < row.size(); i++) {
       String cell = row.get(i);
-      line.append(i < firstNumber ? left(cell, widths[i]) : right(cell, widths[i])).append(GAP);
+      line.append(i < firstRightAligned ? left(cell, widths[i]) : right(cell, widths[i]))
+          .append(GAP);
     }
     return line.toString().stripTrailing();
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class ConcurrentChecksTest {
   private static final List<Integer> NUMBERS =
-      IntStream.range(0, ConcurrentChecks.AT_ONCE).boxed().toList();
+      IntStream.range(0, ConcurrentChecks.MAX_CONCURRENT).boxed().toList();
 
   @Test
   void nobodyWaitsForTheAnswerOfAnother() throws InterruptedException {
@@ -35,11 +35,11 @@ class ConcurrentChecksTest {
   @Test
   void numberOfThoseWhoAreAskedAtOnceIsLimited() throws InterruptedException {
     AtomicInteger asked = new AtomicInteger();
-    CountDownLatch all = new CountDownLatch(ConcurrentChecks.AT_ONCE);
+    CountDownLatch all = new CountDownLatch(ConcurrentChecks.MAX_CONCURRENT);
 
     List<Integer> together =
         ConcurrentChecks.ask(
-            IntStream.range(0, 5 * ConcurrentChecks.AT_ONCE).boxed().toList(),
+            IntStream.range(0, 5 * ConcurrentChecks.MAX_CONCURRENT).boxed().toList(),
             number -> {
               int now = asked.incrementAndGet();
               all.countDown();
@@ -48,7 +48,7 @@ class ConcurrentChecksTest {
               return now;
             });
 
-    assertThat(together).allMatch(now -> now <= ConcurrentChecks.AT_ONCE);
+    assertThat(together).allMatch(now -> now <= ConcurrentChecks.MAX_CONCURRENT);
   }
 
   @Test

@@ -37,7 +37,7 @@ public record BlockHeadline(
   /**
    * The hashing algorithm names for which Fabric uses SHA-256, even though one of them says SHA3.
    */
-  private static final Set<String> OF_FABRIC = Set.of("SHA256", "SHA3_256");
+  private static final Set<String> FABRIC_SHA256_NAMES = Set.of("SHA256", "SHA3_256");
 
   /**
    * Summarizes a block, or returns empty if the block is malformed or its data hash is wrong. The
@@ -51,7 +51,7 @@ public record BlockHeadline(
   private static Optional<BlockHeadline> ofOtherNetwork(Bytes serialized) {
     try {
       return ConfigBlocks.hashingAlgorithm(serialized)
-          .filter(name -> !OF_FABRIC.contains(name))
+          .filter(name -> !FABRIC_SHA256_NAMES.contains(name))
           .flatMap(name ->
               SignatureProvider.hashNamed(name)
                   .map(function -> of(serialized, function))

@@ -89,7 +89,7 @@ public final class CertificateAuthority {
    */
   public static CertificateAuthority root(
       Owner owner, CertificateRequest self, KeyPair keys, KeyAlgorithm algorithm) {
-    return root(owner, self, keys, algorithm.ofAuthorities());
+    return root(owner, self, keys, algorithm.caAlgorithm());
   }
 
   /** Creates a root CA that uses any algorithm supported by the owner's provider. */

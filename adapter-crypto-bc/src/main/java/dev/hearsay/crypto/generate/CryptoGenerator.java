@@ -76,7 +76,7 @@ public final class CryptoGenerator {
    *     library supports the algorithm
    */
   public GeneratedNetwork generate(GeneratorSettings settings, SignatureAlgorithm identities) {
-    Keys keys = keysOfIdentities(identities);
+    Keys keys = identityKeys(identities);
     try (StagedDirectory files = new StagedDirectory(settings.folder())) {
       GeneratedNetwork network =
           network(
@@ -94,7 +94,7 @@ public final class CryptoGenerator {
    * @throws CryptoConfigurationException if the files of a CA cannot be read
    */
   public GeneratedNetwork open(GeneratorSettings settings, SignatureAlgorithm identities) {
-    Keys keys = keysOfIdentities(identities);
+    Keys keys = identityKeys(identities);
     return network(
         settings,
         folder ->
@@ -124,7 +124,7 @@ public final class CryptoGenerator {
             .toList());
   }
 
-  private Keys keysOfIdentities(SignatureAlgorithm identities) {
+  private Keys identityKeys(SignatureAlgorithm identities) {
     return Arrays.stream(KeyAlgorithm.values())
         .filter(ofFabric -> ofFabric.algorithm().equals(identities))
         .findFirst()
@@ -134,9 +134,7 @@ public final class CryptoGenerator {
 
   private Keys keys(KeyAlgorithm algorithm) {
     return new Keys(
-        algorithm.algorithm(),
-        algorithm.ofAuthorities(),
-        libraries.generatorFor(algorithm.scheme()));
+        algorithm.algorithm(), algorithm.caAlgorithm(), libraries.generatorFor(algorithm.scheme()));
   }
 
   private Keys keys(SignatureAlgorithm algorithm) {
@@ -161,7 +159,7 @@ public final class CryptoGenerator {
   private final class OrganizationGenerator {
 
     private final OrganizationFolder folder;
-    private final List<String> furtherHosts;
+    private final List<String> additionalHosts;
     private final Keys identities;
     private final Keys tls = keys(KeyAlgorithm.P256);
     private final StagedDirectory files;
@@ -173,11 +171,11 @@ public final class CryptoGenerator {
 
     OrganizationGenerator(
         OrganizationFolder folder,
-        List<String> furtherHosts,
+        List<String> additionalHosts,
         Keys identities,
         StagedDirectory files) {
       this.folder = folder;
-      this.furtherHosts = furtherHosts;
+      this.additionalHosts = additionalHosts;
       this.identities = identities;
       this.files = files;
       this.plan = folder.plan();
@@ -242,7 +240,7 @@ public final class CryptoGenerator {
     private void writeNode(Member node) {
       List<String> hosts =
           Stream.concat(
-                  Stream.of(node.name(), "localhost", "127.0.0.1", "::1"), furtherHosts.stream())
+                  Stream.of(node.name(), "localhost", "127.0.0.1", "::1"), additionalHosts.stream())
               .toList();
       writeMember(node, folder.role(), "server", hosts);
     }

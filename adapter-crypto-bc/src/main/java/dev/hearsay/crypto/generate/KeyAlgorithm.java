@@ -58,7 +58,7 @@ public enum KeyAlgorithm {
   }
 
   /** Returns the algorithm that a CA uses to sign certificates. */
-  SignatureAlgorithm ofAuthorities() {
+  SignatureAlgorithm caAlgorithm() {
     return this == P384 ? P384_AUTHORITY : algorithm();
   }
 }

@@ -82,7 +82,7 @@ public final class Msp {
   }
 
   private HashFunction identityHash(String name, String where) {
-    HashFunction hash = isOwnHash(name) ? provider.hash() : IDENTITY_HASHES.get(name);
+    HashFunction hash = isCustomHash(name) ? provider.hash() : IDENTITY_HASHES.get(name);
     if (hash == null) {
       throw new CryptoConfigurationException(
           where,
@@ -96,12 +96,12 @@ public final class Msp {
    * Returns whether the name refers to the hash function of a custom algorithm, such as SM3, which
    * an MSP configuration may specify.
    */
-  private boolean isOwnHash(String name) {
+  private boolean isCustomHash(String name) {
     return !provider.hash().equals(HashFunction.SHA256) && name.equals(provider.hash().name());
   }
 
   private HashFamily hashFamily(String name, String where) {
-    return HashFamily.named(isOwnHash(name) ? "" : name)
+    return HashFamily.named(isCustomHash(name) ? "" : name)
         .orElseThrow(() ->
             new CryptoConfigurationException(
                 where, "unknown hash family '" + name + "'", "use SHA2 or SHA3"));

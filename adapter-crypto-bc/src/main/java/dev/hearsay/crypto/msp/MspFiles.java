@@ -38,7 +38,7 @@ record MspFiles(Path folder) {
 
   static final String KEYSTORE = "keystore";
 
-  private static final List<String> SUB_FOLDERS =
+  private static final List<String> SUBDIRECTORIES =
       List.of(
           "cacerts",
           "intermediatecerts",
@@ -223,7 +223,7 @@ record MspFiles(Path folder) {
 
   /** Returns the files in the MSP directory, its standard subdirectories and the keystore. */
   List<Path> all(Path keystore) {
-    return Stream.concat(Stream.of(folder, keystore), SUB_FOLDERS.stream().map(folder::resolve))
+    return Stream.concat(Stream.of(folder, keystore), SUBDIRECTORIES.stream().map(folder::resolve))
         .distinct()
         .flatMap(directory -> files(directory).stream())
         .toList();

@@ -47,15 +47,15 @@ public final class SignatureProvider {
   private final Map<Scheme, Optional<CryptoLibrary>> selected;
 
   /** The custom algorithms, most recently added first. */
-  private final List<CustomAlgorithm> own;
+  private final List<CustomAlgorithm> customAlgorithms;
 
   private SignatureProvider(
       List<CryptoLibrary> libraries,
       Map<Scheme, Optional<CryptoLibrary>> selected,
-      List<CustomAlgorithm> own) {
+      List<CustomAlgorithm> customAlgorithms) {
     this.libraries = libraries;
     this.selected = selected;
-    this.own = own;
+    this.customAlgorithms = customAlgorithms;
   }
 
   /**
@@ -123,12 +123,12 @@ public final class SignatureProvider {
     }
     CustomAlgorithm tested = CustomAlgorithm.test(algorithm, generatorFor(algorithm));
     return new SignatureProvider(
-        libraries, selected, Stream.concat(Stream.of(tested), own.stream()).toList());
+        libraries, selected, Stream.concat(Stream.of(tested), customAlgorithms.stream()).toList());
   }
 
   /** Returns the hash function for PKI-IDs and blocks. */
   public HashFunction hash() {
-    return own.isEmpty() ? HashFunction.SHA256 : own.getFirst().hash();
+    return customAlgorithms.isEmpty() ? HashFunction.SHA256 : customAlgorithms.getFirst().hash();
   }
 
   /**
@@ -287,13 +287,13 @@ public final class SignatureProvider {
   /** Returns a list of the supported identity key types, formatted for error messages. */
   public String supportedKeys() {
     return Stream.concat(
-            own.stream().map(added -> added.supported().algorithm().name()),
+            customAlgorithms.stream().map(added -> added.supported().algorithm().name()),
             Stream.of("P-224, P-256, P-384, P-521 and Ed25519"))
         .collect(Collectors.joining(", "));
   }
 
   private Optional<SupportedAlgorithm> supported(SubjectPublicKeyInfo info, HashFamily family) {
-    return own.stream()
+    return customAlgorithms.stream()
         .filter(added -> added.keys().equals(info.getAlgorithm()))
         .map(CustomAlgorithm::supported)
         .findFirst()
@@ -319,7 +319,7 @@ public final class SignatureProvider {
    */
   public Optional<VerificationKey> authorityKey(
       SubjectPublicKeyInfo info, AlgorithmIdentifier signature) {
-    return own.stream()
+    return customAlgorithms.stream()
         .filter(added -> added.keys().equals(info.getAlgorithm()))
         .filter(added -> added.signatures().equals(signature.getAlgorithm()))
         .findFirst()

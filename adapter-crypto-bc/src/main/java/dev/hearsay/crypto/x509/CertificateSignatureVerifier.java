@@ -48,7 +48,7 @@ public final class CertificateSignatureVerifier {
           PKCSObjectIdentifiers.id_RSASSA_PSS, "RSASSA-PSS");
 
   /** The algorithm that nearly all CAs in Fabric networks use. */
-  private static final AlgorithmIdentifier USUAL =
+  private static final AlgorithmIdentifier ECDSA_WITH_SHA256 =
       new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
 
   private final SignatureProvider libraries;
@@ -121,7 +121,7 @@ public final class CertificateSignatureVerifier {
     if (RSA.containsKey(id)) {
       return verifyRsa(key, algorithm, message, signature);
     }
-    if (algorithm.equals(USUAL) && verifyUsual(key, message, signature)) {
+    if (algorithm.equals(ECDSA_WITH_SHA256) && verifyEcdsaWithSha256(key, message, signature)) {
       return true;
     }
     boolean isWellFormed =
@@ -156,7 +156,7 @@ public final class CertificateSignatureVerifier {
     }
   }
 
-  private boolean verifyUsual(SubjectPublicKeyInfo key, Bytes message, Bytes signature) {
+  private boolean verifyEcdsaWithSha256(SubjectPublicKeyInfo key, Bytes message, Bytes signature) {
     return libraries
         .verificationKey(key, HashFamily.SHA2)
         .filter(usable -> usable.algorithm().signature().equals("SHA256withECDSA"))

@@ -105,8 +105,9 @@ public final class EmbeddedNode implements AutoCloseable {
       @Nullable PrivateKeySource keys,
       @Nullable SignatureAlgorithm algorithm) {
     CryptoSettings settings = CryptoSettings.of(folder, mspId);
-    SignatureProvider ofFabric = SignatureProvider.select(ProviderPreference.AUTO);
-    SignatureProvider provider = algorithm == null ? ofFabric : ofFabric.with(algorithm);
+    SignatureProvider fabricProvider = SignatureProvider.select(ProviderPreference.AUTO);
+    SignatureProvider provider =
+        algorithm == null ? fabricProvider : fabricProvider.with(algorithm);
     BcCrypto crypto =
         keys == null
             ? BcCrypto.open(settings, provider, Instant.now())

@@ -60,7 +60,7 @@ public final class AdminServer implements AutoCloseable {
    * Shorter than {@link #MAX_WAIT_SECONDS}, so that a stalled client times out before the clients
    * waiting behind it do.
    */
-  private static final Duration ARRIVAL = Duration.ofSeconds(5);
+  private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(5);
 
   private static final int MIN_BYTES_PER_MILLI = 4 << 10;
   private static final int MAX_SMALL_BYTES = 64 << 10;
@@ -149,7 +149,7 @@ public final class AdminServer implements AutoCloseable {
           access.isPublic(),
           backend,
           maxBlockBytes,
-          ARRIVAL,
+          RECEIVE_TIMEOUT,
           state);
     } catch (IOException e) {
       throw new SetupException(

@@ -26,7 +26,7 @@ final class MemberHistory<K> {
   synchronized void add(K peer, Decision decision) {
     Deque<Decision> all = Objects.requireNonNullElseGet(decisions.remove(peer), ArrayDeque::new);
     decisions.put(peer, all);
-    if (all.size() > 1 && isThirdOfItsKind(all, decision)) {
+    if (all.size() > 1 && repeatsLastTwo(all, decision)) {
       all.removeLast();
     }
     all.addLast(decision);
@@ -39,7 +39,7 @@ final class MemberHistory<K> {
    * Returns whether a decision repeats the previous two. Only the first and last in a run of
    * identical decisions are kept.
    */
-  private static boolean isThirdOfItsKind(Deque<Decision> all, Decision decision) {
+  private static boolean repeatsLastTwo(Deque<Decision> all, Decision decision) {
     return all.reversed().stream().limit(2).allMatch(decision::isLike);
   }
 

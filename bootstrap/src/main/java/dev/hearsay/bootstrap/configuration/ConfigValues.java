@@ -23,7 +23,7 @@ final class ConfigValues {
 
   private final Path file;
   private final HomeDirectory home;
-  private final KeyCatalog catalogue;
+  private final KeyCatalog catalog;
   private final Map<String, ConfigEntry> entries;
 
   /** The keys and environment variables that are not in the catalog. */
@@ -32,12 +32,12 @@ final class ConfigValues {
   private ConfigValues(
       Path file,
       HomeDirectory home,
-      KeyCatalog catalogue,
+      KeyCatalog catalog,
       Map<String, ConfigEntry> entries,
       List<String> ignored) {
     this.file = file;
     this.home = home;
-    this.catalogue = catalogue;
+    this.catalog = catalog;
     this.entries = entries;
     this.ignored = ignored;
   }
@@ -55,19 +55,19 @@ final class ConfigValues {
   /** Creates the values like {@link #load}, for a file whose entries have already been read. */
   static ConfigValues of(
       Path file, Map<String, ConfigEntry> inFile, Map<String, String> environment) {
-    KeyCatalog catalogue = KeyCatalog.ofFabric();
-    EnvironmentVariables variables = new EnvironmentVariables(environment, catalogue);
+    KeyCatalog catalog = KeyCatalog.ofFabric();
+    EnvironmentVariables variables = new EnvironmentVariables(environment, catalog);
     Map<String, ConfigEntry> entries = new LinkedHashMap<>(inFile);
     entries.putAll(variables.entries());
     List<KeyCatalog.Unknown> unknownKeys =
         entries.values().stream()
             .filter(entry -> !entry.isVariable())
-            .flatMap(entry -> catalogue.unknown(entry.name()).stream())
+            .flatMap(entry -> catalog.unknown(entry.name()).stream())
             .toList();
     List<KeyCatalog.Unknown> unknownVariables = variables.unknown();
     List<String> errors = new ArrayList<>();
-    errors.addAll(misspelt(file + ": unknown key", unknownKeys));
-    errors.addAll(misspelt(EnvironmentVariables.SOURCE + ": unknown variable", unknownVariables));
+    errors.addAll(misspelled(file + ": unknown key", unknownKeys));
+    errors.addAll(misspelled(EnvironmentVariables.SOURCE + ": unknown variable", unknownVariables));
     if (!errors.isEmpty()) {
       throw new SetupException(String.join("; ", errors));
     }
@@ -75,10 +75,10 @@ final class ConfigValues {
         Stream.concat(unknownKeys.stream(), unknownVariables.stream())
             .map(KeyCatalog.Unknown::name)
             .toList();
-    return new ConfigValues(file, new HomeDirectory(environment), catalogue, entries, ignored);
+    return new ConfigValues(file, new HomeDirectory(environment), catalog, entries, ignored);
   }
 
-  private static List<String> misspelt(String what, List<KeyCatalog.Unknown> unknown) {
+  private static List<String> misspelled(String what, List<KeyCatalog.Unknown> unknown) {
     return unknown.stream()
         .filter(KeyCatalog.Unknown::misspelt)
         .map(name ->
@@ -169,7 +169,7 @@ final class ConfigValues {
    */
   List<String> unused() {
     Stream<String> known =
-        catalogue.all().stream()
+        catalog.all().stream()
             .filter(key -> !key.used())
             .flatMap(key -> entry(key).stream())
             .map(ConfigEntry::name);

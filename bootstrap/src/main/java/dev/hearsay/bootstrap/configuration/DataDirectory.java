@@ -59,7 +59,7 @@ public final class DataDirectory {
         .filter(folder -> ownerOf(folder).filter(node.get()::equalsIgnoreCase).isPresent())
         .findFirst()
         .or(() ->
-            ownerOf(named).isEmpty() ? Optional.of(named) : ofEarlierName(mspId, named, folders))
+            ownerOf(named).isEmpty() ? Optional.of(named) : findAbandoned(mspId, named, folders))
         .orElseGet(() -> NumberedFile.unused(named, "-", 2));
   }
 
@@ -68,7 +68,7 @@ public final class DataDirectory {
    * belong to the same organization, because its private data is meant for that organization's
    * peers.
    */
-  private static Optional<Path> ofEarlierName(String mspId, Path named, List<Path> folders) {
+  private static Optional<Path> findAbandoned(String mspId, Path named, List<Path> folders) {
     String prefix = named.getFileName().toString();
     List<Path> left =
         folders.stream()
@@ -162,7 +162,7 @@ public final class DataDirectory {
       return;
     }
     if (Files.notExists(folder)) {
-      tellOfOthers(folder);
+      logOtherDirectories(folder);
     } else if (owner.isPresent() && !owner.get().equalsIgnoreCase(node.get())) {
       LOG.info(
           "the node goes on with the blocks and private data in {}, which {} has stored at this"
@@ -182,7 +182,7 @@ public final class DataDirectory {
     }
   }
 
-  private static void tellOfOthers(Path folder) {
+  private static void logOtherDirectories(Path folder) {
     List<Path> others =
         foldersIn(folder.resolveSibling("")).stream().filter(other -> !isInUse(other)).toList();
     if (!others.isEmpty()) {

@@ -89,8 +89,8 @@ final class DeliverySection {
    */
   private Stream<OrdererOverride> override(AddressOverride written) {
     Endpoint to = endpoint(written.to());
-    List<Bytes> authorities = authorities(written.caCertsFile());
-    if (authorities.isEmpty() && !written.caCertsFile().isEmpty()) {
+    List<Bytes> caCertificates = caCertificates(written.caCertsFile());
+    if (caCertificates.isEmpty() && !written.caCertsFile().isEmpty()) {
       LOG.warn(
           "orderer {} is asked at that address and not at {}: there is no certificate in {}",
           written.from(),
@@ -98,7 +98,7 @@ final class DeliverySection {
           values.resolve(written.caCertsFile()));
       return Stream.empty();
     }
-    return Stream.of(new OrdererOverride(new Endpoint(written.from()), to, authorities));
+    return Stream.of(new OrdererOverride(new Endpoint(written.from()), to, caCertificates));
   }
 
   private Endpoint endpoint(String text) {
@@ -116,7 +116,7 @@ final class DeliverySection {
    * Reads the CA certificates. Also checks the working directory, because that is where Fabric
    * looks.
    */
-  private List<Bytes> authorities(String file) {
+  private List<Bytes> caCertificates(String file) {
     return Stream.of(values.resolve(file), Path.of(file))
         .map(PemFile::read)
         .filter(DeliverySection::hasCertificate)

@@ -15,17 +15,17 @@ final class EnvironmentVariables {
   static final String SOURCE = "environment";
 
   private final Map<String, String> variables;
-  private final KeyCatalog catalogue;
+  private final KeyCatalog catalog;
 
-  EnvironmentVariables(Map<String, String> variables, KeyCatalog catalogue) {
+  EnvironmentVariables(Map<String, String> variables, KeyCatalog catalog) {
     this.variables = variables;
-    this.catalogue = catalogue;
+    this.catalog = catalog;
   }
 
   /** Returns the entries for keys in the catalog, by lowercase path. */
   Map<String, ConfigEntry> entries() {
     Map<String, ConfigEntry> entries = new LinkedHashMap<>();
-    for (Key<?> key : catalogue.all()) {
+    for (Key<?> key : catalog.all()) {
       valueOf(key.variable())
           .map(value -> new ConfigEntry(SOURCE, key.variable(), value))
           .ifPresent(entry -> entries.put(key.folded(), entry));
@@ -38,7 +38,7 @@ final class EnvironmentVariables {
     return variables.keySet().stream()
         .filter(name -> name.startsWith(Key.PREFIX))
         .sorted()
-        .flatMap(name -> catalogue.unknownVariable(name).stream())
+        .flatMap(name -> catalog.unknownVariable(name).stream())
         .toList();
   }
 

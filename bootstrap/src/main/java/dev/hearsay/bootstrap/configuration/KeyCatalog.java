@@ -15,10 +15,10 @@ import java.util.stream.Stream;
  */
 final class KeyCatalog {
   /** The Hearsay-specific section, in which every unknown key is an error. */
-  private static final String OWN = "hearsay.";
+  private static final String HEARSAY_SECTION = "hearsay.";
 
   /** An unknown key is an error if it differs from a known key by at most this many characters. */
-  private static final int MISSPELT_LETTERS = 2;
+  private static final int MAX_EDIT_DISTANCE = 2;
 
   /** Keys and sections that configure other parts of a Fabric peer. */
   private static final List<String> FOREIGN =
@@ -116,7 +116,7 @@ final class KeyCatalog {
   Optional<Unknown> unknown(String path) {
     return find(path).isPresent() || FOREIGN.stream().anyMatch(section -> isIn(section, path, "."))
         ? Optional.empty()
-        : Optional.of(unknown(path, OWN, all().stream().map(Key::path).toList()));
+        : Optional.of(unknown(path, HEARSAY_SECTION, all().stream().map(Key::path).toList()));
   }
 
   /**
@@ -128,7 +128,7 @@ final class KeyCatalog {
     return known.contains(name)
             || FOREIGN.stream().anyMatch(section -> isIn(Key.variable(section), name, "_"))
         ? Optional.empty()
-        : Optional.of(unknown(name, Key.variable(OWN), known));
+        : Optional.of(unknown(name, Key.variable(HEARSAY_SECTION), known));
   }
 
   private static Unknown unknown(String name, String own, List<String> known) {
@@ -136,7 +136,7 @@ final class KeyCatalog {
       return new Unknown(
           name, Nearest.to(name, known.stream().filter(key -> isIn(own, key, "")).toList()), true);
     }
-    Optional<String> meant = Nearest.within(MISSPELT_LETTERS, name, known);
+    Optional<String> meant = Nearest.within(MAX_EDIT_DISTANCE, name, known);
     return new Unknown(name, meant.orElse(""), meant.isPresent());
   }
 

@@ -44,11 +44,11 @@ final class OperationsSection {
     this.values = values;
     this.hasMetricsAddress =
         values.find(PeerKeys.METRICS_ADDRESS).isPresent()
-            && !overrules(PeerKeys.OPERATIONS_ADDRESS, PeerKeys.METRICS_ADDRESS);
+            && !overrides(PeerKeys.OPERATIONS_ADDRESS, PeerKeys.METRICS_ADDRESS);
   }
 
   /** Returns whether {@code key} is set by an environment variable and {@code other} is not. */
-  private boolean overrules(Key<?> key, Key<?> other) {
+  private boolean overrides(Key<?> key, Key<?> other) {
     return values.isVariable(key) && !values.isVariable(other);
   }
 
@@ -70,7 +70,7 @@ final class OperationsSection {
   }
 
   private boolean servesMetrics() {
-    boolean isOnByVariable = overrules(PeerKeys.METRICS_ADDRESS, PeerKeys.METRICS_PROVIDER);
+    boolean isOnByVariable = overrides(PeerKeys.METRICS_ADDRESS, PeerKeys.METRICS_PROVIDER);
     String provider =
         isOnByVariable
             ? PROMETHEUS
@@ -94,7 +94,7 @@ final class OperationsSection {
   }
 
   private HttpAddress withoutMetrics() {
-    if (hasMetricsAddress && !overrules(PeerKeys.METRICS_PROVIDER, PeerKeys.METRICS_ADDRESS)) {
+    if (hasMetricsAddress && !overrides(PeerKeys.METRICS_PROVIDER, PeerKeys.METRICS_ADDRESS)) {
       throw values.invalid(
           PeerKeys.METRICS_ADDRESS, "metrics.provider is disabled", "leave one of the two out");
     }
@@ -108,7 +108,7 @@ final class OperationsSection {
   private HttpAddress metricsAt(Key<String> key) {
     ListenAddress address = listenAddress(key);
     if (hasMetricsAddress
-        && !overrules(PeerKeys.METRICS_ADDRESS, PeerKeys.OPERATIONS_ADDRESS)
+        && !overrides(PeerKeys.METRICS_ADDRESS, PeerKeys.OPERATIONS_ADDRESS)
         && values.find(PeerKeys.OPERATIONS_ADDRESS).isPresent()
         && !listenAddress(PeerKeys.OPERATIONS_ADDRESS).equals(address)) {
       throw values.invalid(

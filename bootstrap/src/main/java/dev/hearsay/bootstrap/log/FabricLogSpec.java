@@ -68,7 +68,7 @@ final class FabricLogSpec {
           List.of("comm", "comm.grpc.server", "comm.tls", "core.comm"));
 
   private final Map<String, Level> levels = new LinkedHashMap<>();
-  private Level others = Level.INFO;
+  private Level defaultLevel = Level.INFO;
 
   /**
    * Parses a specification.
@@ -81,7 +81,7 @@ final class FabricLogSpec {
       int equals = part.indexOf('=');
       Level level = level(part.substring(equals + 1), part);
       if (equals < 0) {
-        others = level;
+        defaultLevel = level;
       } else {
         for (String name : part.substring(0, equals).split(",", -1)) {
           if (!NAME.matcher(name).matches()) {
@@ -107,15 +107,13 @@ final class FabricLogSpec {
   /** Sets the levels of all loggers, including those that the specification does not mention. */
   void apply(LoggerContext logging) {
     Logger root = logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-    root.setLevel(others);
+    root.setLevel(defaultLevel);
     logging.getLoggerList().stream()
         .filter(logger -> logger != root)
         .forEach(logger -> logger.setLevel(null));
     logging.getLogger(TRANSPORT).setLevel(Level.WARN);
     LOGGERS.forEach((own, fabrics) ->
-        logging
-            .getLogger(own)
-            .setLevel(mostDetailed(fabrics.stream().map(this::levelOf).toList())));
+        logging.getLogger(own).setLevel(mostVerbose(fabrics.stream().map(this::levelOf).toList())));
     applyNamedLevels(logging);
     logging.putObject(APPLIED, this);
   }
@@ -160,7 +158,7 @@ final class FabricLogSpec {
     return Stream.concat(
             new TreeMap<>(levels)
                 .entrySet().stream().map(entry -> entry.getKey() + "=" + name(entry.getValue())),
-            Stream.of(name(others)))
+            Stream.of(name(defaultLevel)))
         .collect(Collectors.joining(":"));
   }
 
@@ -168,7 +166,7 @@ final class FabricLogSpec {
     return level.equals(Level.TRACE) ? "payload" : level.toString().toLowerCase(Locale.ROOT);
   }
 
-  private static Level mostDetailed(Collection<Level> levels) {
+  private static Level mostVerbose(Collection<Level> levels) {
     return levels.stream().min(Comparator.comparingInt(Level::toInt)).orElseThrow();
   }
 
@@ -184,6 +182,6 @@ final class FabricLogSpec {
       return level;
     }
     int dot = logger.lastIndexOf('.');
-    return dot < 0 ? others : inherited(logger.substring(0, dot));
+    return dot < 0 ? defaultLevel : inherited(logger.substring(0, dot));
   }
 }

@@ -65,7 +65,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     boolean json = format.equals("json");
     root.addAppender(LineQueue.start(logging, json ? new JsonLineEncoder() : LineQueue.text()));
     if (!setLevels(logging, environment) && classPath.getResource(CONTAINER_LOGS) != null) {
-      showLinesOfTests(logging);
+      enableTestLogging(logging);
     }
     if (!json && !format.isEmpty()) {
       warn(logging, FORMAT, "the only other format is 'json'");
@@ -80,7 +80,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         || classPath.getResource(ClassicConstants.TEST_AUTOCONFIG_FILE) != null;
   }
 
-  private static void showLinesOfTests(LoggerContext logging) {
+  private static void enableTestLogging(LoggerContext logging) {
     logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(Level.INFO);
     for (String library : List.of("dev.hearsay", "io.netty", "org.testcontainers", "tc")) {
       logging.getLogger(library).setLevel(Level.WARN);
@@ -95,7 +95,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     String spec = environment.getOrDefault(SPEC, "");
     boolean set =
         level.isEmpty()
-            ? !spec.isBlank() && setLevelsOfFabric(logging, spec)
+            ? !spec.isBlank() && applyFabricSpec(logging, spec)
             : setLevel(logging, level);
     if (!set) {
       new FabricLogSpec(DEFAULT_SPEC).apply(logging);
@@ -113,7 +113,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     return true;
   }
 
-  private static boolean setLevelsOfFabric(LoggerContext logging, String spec) {
+  private static boolean applyFabricSpec(LoggerContext logging, String spec) {
     try {
       new FabricLogSpec(spec).apply(logging);
       return true;

@@ -80,7 +80,7 @@ final class CertificateExpiry {
   }
 
   /** Returns the expiration time of each certificate, keyed by its use in lowercase. */
-  Map<String, Instant> ends() {
+  Map<String, Instant> expirations() {
     return certificates.stream()
         .collect(
             Collectors.toMap(

@@ -13,13 +13,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Tools write a node's files one at a time, and not always atomically. Changed files are
  * therefore read on the second poll, and adopted only if they are usable together. Until then, the
- * node keeps its current credentials. If the files remain unusable for another {@value #PATIENCE}
- * polls, a single warning is logged. Files that were unusable only because the HSM was unavailable
- * are retried at that same interval. Not thread-safe.
+ * node keeps its current credentials. If the files remain unusable for another {@value
+ * #POLLS_BEFORE_WARNING} polls, a single warning is logged. Files that were unusable only because
+ * the HSM was unavailable are retried at that same interval. Not thread-safe.
  */
 final class CredentialRenewal {
   /** The number of polls for which files may be unusable before a warning is logged. */
-  static final int PATIENCE = 5;
+  static final int POLLS_BEFORE_WARNING = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
@@ -44,7 +44,7 @@ final class CredentialRenewal {
   private boolean hsmUnavailable;
 
   /** The number of polls for which the unusable files have not changed. */
-  private int looks;
+  private int unusablePolls;
 
   /** Reads the files. */
   @FunctionalInterface
@@ -72,20 +72,20 @@ final class CredentialRenewal {
   }
 
   /** Polls the files. Called every few seconds. */
-  void look() {
+  void poll() {
     Bytes current = files.get();
     if (current.equals(used)) {
       settle();
     } else if (current.equals(unusable)) {
-      looks++;
-      if (looks == PATIENCE) {
+      unusablePolls++;
+      if (unusablePolls == POLLS_BEFORE_WARNING) {
         warn();
       }
-      if (hsmUnavailable && looks % PATIENCE == 0) {
-        take(current);
+      if (hsmUnavailable && unusablePolls % POLLS_BEFORE_WARNING == 0) {
+        adopt(current);
       }
     } else if (changed) {
-      take(current);
+      adopt(current);
     } else {
       changed = true;
     }
@@ -98,9 +98,9 @@ final class CredentialRenewal {
       settle();
       LOG.info("the keys and certificates of this node have not changed");
     } else {
-      take(current);
+      adopt(current);
       if (!current.equals(used)) {
-        looks = PATIENCE;
+        unusablePolls = POLLS_BEFORE_WARNING;
         warn();
       }
     }
@@ -119,13 +119,13 @@ final class CredentialRenewal {
   }
 
   /** Adopts the files, unless they are unusable or change while they are being read. */
-  private void take(Bytes current) {
+  private void adopt(Bytes current) {
     Runnable replacement;
     try {
       replacement = loader.load();
     } catch (RuntimeException failure) {
       changed = false;
-      looks = current.equals(unusable) ? looks : 0;
+      unusablePolls = current.equals(unusable) ? unusablePolls : 0;
       unusable = current;
       hsmUnavailable = failure instanceof TokenException hsm && hsm.isTemporary();
       reason = String.valueOf(failure.getMessage());

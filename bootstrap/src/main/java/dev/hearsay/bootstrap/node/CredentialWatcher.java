@@ -63,15 +63,15 @@ final class CredentialWatcher implements AutoCloseable {
     reportDates();
     var ignored =
         thread.scheduleWithFixedDelay(
-            () -> run(this::look), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+            () -> run(this::poll), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
   }
 
   private void reportDates() {
     expiry.replace(files.ownCertificates(), clock.instant());
   }
 
-  private void look() {
-    renewal.look();
+  private void poll() {
+    renewal.poll();
     expiry.check(clock.instant());
   }
 
@@ -94,8 +94,8 @@ final class CredentialWatcher implements AutoCloseable {
   }
 
   /** Returns the expiration time of each certificate, keyed by its use. */
-  Map<String, Instant> ends() {
-    return expiry.ends();
+  Map<String, Instant> expirations() {
+    return expiry.expirations();
   }
 
   /** Stops watching, and waits for any node replacement in progress to finish. */

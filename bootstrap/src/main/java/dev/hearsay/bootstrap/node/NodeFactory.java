@@ -203,7 +203,7 @@ final class NodeFactory implements AutoCloseable {
         }
         GossipService service = node.service();
         contacts.forEach(service::connect);
-        published.repeat(service);
+        published.republish(service);
         AdminBackend admin = new AdminBackend(service, node.publisher(), channels, published);
         int port = transport.port().getAsInt();
         ChannelStatuses statuses =

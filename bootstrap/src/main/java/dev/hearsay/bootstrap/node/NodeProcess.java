@@ -90,7 +90,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
               this::prepareReplacement,
               this::fail);
       NodeFactory.Prepared first = factory.prepare(settings.listen().port());
-      CertificateMetrics.register(metrics, Clock.systemUTC(), credentials::ends);
+      CertificateMetrics.register(metrics, Clock.systemUTC(), credentials::expirations);
       OperationsEndpoint.start(
               settings.operations(),
               process,
@@ -219,10 +219,10 @@ public final class NodeProcess implements NodeLauncher.Launched {
 
   private Runnable prepareReplacement() {
     NodeFactory.Prepared next = factory.prepare(node.port());
-    return () -> replaceBy(next);
+    return () -> replaceWith(next);
   }
 
-  private void replaceBy(NodeFactory.Prepared next) {
+  private void replaceWith(NodeFactory.Prepared next) {
     inUse.writeLock().lock();
     try {
       List<Seed> contacts = node.contacts();

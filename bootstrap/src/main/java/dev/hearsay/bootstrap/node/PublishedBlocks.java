@@ -40,7 +40,7 @@ final class PublishedBlocks {
   }
 
   /** Republishes the blocks through a node. Peers that already have them drop them. */
-  void repeat(GossipService service) {
+  void republish(GossipService service) {
     lock.lock();
     try {
       for (Published block : blocks.all()) {

@@ -30,7 +30,7 @@ record PluginPath(Path folder, String classPath) {
    * Returns the default locations: the {@code plugins} directory next to Hearsay's JAR, and {@code
    * HEARSAY_CLASSPATH}.
    */
-  static PluginPath ofProgram() {
+  static PluginPath defaults() {
     String more = System.getenv(VARIABLE);
     return new PluginPath(program().resolveSibling("plugins"), more == null ? "" : more);
   }

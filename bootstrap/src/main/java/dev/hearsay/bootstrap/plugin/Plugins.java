@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * version is used.
  */
 public final class Plugins {
-  private static final Plugins INSTALLED = new Plugins(PluginPath.ofProgram());
+  private static final Plugins INSTALLED = new Plugins(PluginPath.defaults());
 
   /** The crypto services, which are searched together regardless of which one a JAR declares. */
   private static final List<Class<? extends NamedProvider>> CRYPTO =

@@ -84,6 +84,7 @@ class CertificateExpiryTest {
 
     assertThat(log.contains("ERROR", 2)).isFalse();
     assertThat(log.contains("WARN", 1)).isFalse();
-    assertThat(expiry.ends()).isEqualTo(Map.of("enrollment", END.plus(Duration.ofDays(365))));
+    assertThat(expiry.expirations())
+        .isEqualTo(Map.of("enrollment", END.plus(Duration.ofDays(365))));
   }
 }

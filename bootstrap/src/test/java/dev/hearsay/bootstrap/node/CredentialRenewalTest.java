@@ -41,7 +41,7 @@ class CredentialRenewalTest {
 
   private void look(int times) {
     for (int i = 0; i < times; i++) {
-      renewal.look();
+      renewal.poll();
     }
   }
 
@@ -143,11 +143,11 @@ class CredentialRenewalTest {
               return replacement;
             });
     files = "new";
-    interrupted.look();
-    interrupted.look();
+    interrupted.poll();
+    interrupted.poll();
     assertThat(taken).isEmpty();
 
-    interrupted.look();
+    interrupted.poll();
 
     assertThat(taken).containsExactly("newer");
   }

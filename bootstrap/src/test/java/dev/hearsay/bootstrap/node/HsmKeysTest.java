@@ -186,15 +186,15 @@ class HsmKeysTest {
             });
     SoftHsm.setConnected(false);
     try {
-      renewal.look();
-      renewal.look();
+      renewal.poll();
+      renewal.poll();
     } finally {
       SoftHsm.setConnected(true);
     }
     assertThat(taken).isEmpty();
 
-    for (int look = 0; look < CredentialRenewal.PATIENCE; look++) {
-      renewal.look();
+    for (int look = 0; look < CredentialRenewal.POLLS_BEFORE_WARNING; look++) {
+      renewal.poll();
     }
 
     assertThat(taken).hasSize(1);

@@ -41,7 +41,7 @@ class PublishedBlocksTest {
     List<Object> repeated = new ArrayList<>();
 
     published.add(genesis.channel(), block);
-    published.repeat(nodeThatNotes(repeated));
+    published.republish(nodeThatNotes(repeated));
 
     assertThat(repeated).containsExactly(genesis.channel(), 1L, block);
   }

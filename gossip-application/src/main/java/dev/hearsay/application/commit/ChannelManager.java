@@ -76,8 +76,10 @@ public final class ChannelManager implements AutoCloseable {
 
     /** Returns the failure that stopped the channel from committing blocks, if any. */
     public Optional<Throwable> failure() {
-      CompletableFuture<Void> end = follower.termination().toCompletableFuture();
-      return end.isCompletedExceptionally() ? Optional.of(end.exceptionNow()) : Optional.empty();
+      CompletableFuture<Void> closeAndAwait = follower.termination().toCompletableFuture();
+      return closeAndAwait.isCompletedExceptionally()
+          ? Optional.of(closeAndAwait.exceptionNow())
+          : Optional.empty();
     }
 
     private boolean isStalled() {
@@ -162,7 +164,7 @@ public final class ChannelManager implements AutoCloseable {
     try {
       by.whenJoined().accept(now);
     } catch (RuntimeException | Error failed) {
-      end(List.of(follower));
+      closeAndAwait(List.of(follower));
       throw failed;
     }
     joined.put(channel.start().channel(), now);
@@ -311,11 +313,11 @@ public final class ChannelManager implements AutoCloseable {
     } finally {
       joining.unlock();
     }
-    end(joined.values().stream().map(JoinedChannel::follower).toList());
+    closeAndAwait(joined.values().stream().map(JoinedChannel::follower).toList());
   }
 
   /** Closes the followers and waits until they have stored their last blocks. */
-  private static void end(List<LedgerFollower> followers) {
+  private static void closeAndAwait(List<LedgerFollower> followers) {
     followers.forEach(LedgerFollower::close);
     for (LedgerFollower follower : followers) {
       try {

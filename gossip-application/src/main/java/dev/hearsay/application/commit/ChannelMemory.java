@@ -28,7 +28,7 @@ final class ChannelMemory {
   /**
    * A heap of more than this multiple of the estimate leaves enough room for blocks and garbage.
    */
-  private static final int COMFORTABLE = 2;
+  private static final int HEADROOM_FACTOR = 2;
 
   private ChannelMemory() {}
 
@@ -52,8 +52,8 @@ final class ChannelMemory {
   static void require(List<ChannelConfig> channels) {
     long needed = of(channels);
     long heap = Runtime.getRuntime().maxMemory();
-    if (needed > heap / COMFORTABLE) {
-      require(channels.size(), needed, heap, lastingBytes());
+    if (needed > heap / HEADROOM_FACTOR) {
+      require(channels.size(), needed, heap, longLivedHeapBytes());
     }
   }
 
@@ -62,7 +62,7 @@ final class ChannelMemory {
    * collector divides the heap, less 5%. Without that reserve, the JVM would do little but collect
    * garbage.
    */
-  private static long lastingBytes() {
+  private static long longLivedHeapBytes() {
     long largest =
         ManagementFactory.getMemoryPoolMXBeans().stream()
             .filter(pool -> pool.getType() == MemoryType.HEAP)
@@ -77,7 +77,11 @@ final class ChannelMemory {
       throw new SetupException(
           "%s channels need %s MB of memory, but a heap of %s MB has room for %s MB; start with -Xmx%sm, or with fewer channels"
               .formatted(
-                  channels, needed >> 20, heap >> 20, lasting >> 20, (COMFORTABLE * needed) >> 20));
+                  channels,
+                  needed >> 20,
+                  heap >> 20,
+                  lasting >> 20,
+                  (HEADROOM_FACTOR * needed) >> 20));
     }
   }
 }

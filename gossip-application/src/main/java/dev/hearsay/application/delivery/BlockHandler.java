@@ -74,9 +74,9 @@ final class BlockHandler implements AutoCloseable {
    * Returns the greatest height advertised by a peer in the channel, or 0 if this node has left the
    * channel.
    */
-  long statedHeight() {
+  long advertisedHeight() {
     try {
-      return statedHeight(service, channel());
+      return advertisedHeight(service, channel());
     } catch (UnknownChannelException left) {
       return 0;
     }
@@ -87,7 +87,7 @@ final class BlockHandler implements AutoCloseable {
    *
    * @throws UnknownChannelException if the node has left the channel
    */
-  static long statedHeight(GossipService service, ChannelId channel) {
+  static long advertisedHeight(GossipService service, ChannelId channel) {
     long greatest = 0;
     for (ChannelPeer peer : service.peersOfChannel(channel)) {
       greatest = higher(greatest, peer.properties().ledgerHeight());
@@ -153,7 +153,7 @@ final class BlockHandler implements AutoCloseable {
    */
   private void awaitPeers(long number, boolean isOld) {
     if (!isOld) {
-      pace.readStatedHeights();
+      pace.readAdvertisedHeights();
       if (!pace.isAnyBehind(number)) {
         pace.caughtUp();
         return;

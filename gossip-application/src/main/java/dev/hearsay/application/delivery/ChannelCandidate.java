@@ -137,14 +137,14 @@ final class ChannelCandidate implements AutoCloseable {
     try {
       step.accept(clock.get());
     } catch (UnknownChannelException left) {
-      rest();
+      suspend();
     } catch (RuntimeException failure) {
       LOG.error("channel '{}': the leader election failed, and begins again", channel, failure);
-      rest();
+      suspend();
     }
   }
 
-  private void rest() {
+  private void suspend() {
     election.stop();
     timers
         .<Consumer<Now>>into(this::execute, ledger::abort)
@@ -201,7 +201,7 @@ final class ChannelCandidate implements AutoCloseable {
       long height = view.map(ChannelView::ledgerHeight).orElse(0L);
       return new BlockProgress(
           height,
-          higher(height, BlockHandler.statedHeight(service, channel)),
+          higher(height, BlockHandler.advertisedHeight(service, channel)),
           view.map(ChannelView::pushedBlocks).orElse(0L));
     }
 

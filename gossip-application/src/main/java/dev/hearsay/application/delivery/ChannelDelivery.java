@@ -41,7 +41,7 @@ final class ChannelDelivery {
   private static final int MAX_GROUP = 64;
 
   private static final int KEY_BITS = 32;
-  private static final Duration LAST_BLOCK = Duration.ofSeconds(10);
+  private static final Duration LAST_BLOCK_TIMEOUT = Duration.ofSeconds(10);
 
   private final long key;
   private final BlockHandler handler;
@@ -96,7 +96,7 @@ final class ChannelDelivery {
   }
 
   /** Returns whether this object requested the delivery with the given ID. */
-  boolean hasAskedFor(long delivery) {
+  boolean hasRequested(long delivery) {
     return delivery >>> KEY_BITS == key;
   }
 
@@ -191,7 +191,7 @@ final class ChannelDelivery {
       return;
     }
     try {
-      if (!running.join(LAST_BLOCK)) {
+      if (!running.join(LAST_BLOCK_TIMEOUT)) {
         LOG.error("channel '{}': the ledger does not finish its last block", channel());
       }
     } catch (InterruptedException interrupted) {
@@ -215,7 +215,7 @@ final class ChannelDelivery {
 
     @Override
     public long statedHeight() {
-      return handler.statedHeight();
+      return handler.advertisedHeight();
     }
 
     @Override

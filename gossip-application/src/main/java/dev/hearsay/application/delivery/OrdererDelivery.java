@@ -138,16 +138,16 @@ public final class OrdererDelivery implements AutoCloseable {
   private final class Distributor implements OrdererListener {
     @Override
     public void received(long delivery, Bytes block) {
-      askedBy(delivery).ifPresent(channel -> channel.received(delivery, block));
+      requesterOf(delivery).ifPresent(channel -> channel.received(delivery, block));
     }
 
     @Override
     public void ended(long delivery, DeliveryEnd cause, String detail) {
-      askedBy(delivery).ifPresent(channel -> channel.ended(delivery, cause, detail));
+      requesterOf(delivery).ifPresent(channel -> channel.ended(delivery, cause, detail));
     }
 
-    private Optional<ChannelDelivery> askedBy(long delivery) {
-      return channels.values().stream().filter(channel -> channel.hasAskedFor(delivery)).findAny();
+    private Optional<ChannelDelivery> requesterOf(long delivery) {
+      return channels.values().stream().filter(channel -> channel.hasRequested(delivery)).findAny();
     }
   }
 }

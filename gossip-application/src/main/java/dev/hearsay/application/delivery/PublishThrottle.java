@@ -74,7 +74,7 @@ final class PublishThrottle implements AutoCloseable {
       try (Subscription<IncomingMessage> answers = answers()) {
         while (!closed && isAnySlow(number)) {
           answers.poll(askSlowPeers(number)).ifPresent(this::receive);
-          readStatedHeights();
+          readAdvertisedHeights();
         }
       }
     }
@@ -113,7 +113,7 @@ final class PublishThrottle implements AutoCloseable {
   }
 
   /** Reads the heights in the peers' StateInfos, and stops waiting for dead and stalled peers. */
-  void readStatedHeights() {
+  void readAdvertisedHeights() {
     if (peers.isEmpty()) {
       return;
     }

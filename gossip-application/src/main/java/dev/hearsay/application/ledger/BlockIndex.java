@@ -204,7 +204,7 @@ final class BlockIndex implements AutoCloseable {
   }
 
   /** Truncates the file to remove leftover entries that are no longer needed. */
-  void removeRest() throws IOException {
+  void removeStaleEntries() throws IOException {
     file.truncate(positionOf(end.size() + 2));
   }
 

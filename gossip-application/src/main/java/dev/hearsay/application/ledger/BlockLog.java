@@ -162,15 +162,15 @@ public final class BlockLog implements BlockSink, Ledger {
   private void resume(BiPredicate<Ledger, Bytes> configures) throws IOException {
     Long forced = index.forced();
     long checkpointPosition = index.checkpointPosition();
-    continueBehind(isLedger ? lastEntryInLog() : 0);
+    truncateAfter(isLedger ? lastEntryInLog() : 0);
     checkpoint = end;
     try {
-      readOn(forced == null ? Long.MAX_VALUE : forced, configures);
+      scanRemainder(forced == null ? Long.MAX_VALUE : forced, configures);
     } catch (UnusableBlockLogException damaged) {
       if (forced != null || end <= checkpointPosition) {
         throw damaged;
       }
-      keepRest(damaged);
+      saveCorruptTail(damaged);
     }
     long size = disk.length();
     if (end < size) {
@@ -187,11 +187,12 @@ public final class BlockLog implements BlockSink, Ledger {
       disk.force();
     }
     durable = index.size();
-    remember(false);
-    index.removeRest();
+    recordForcedLength(false);
+    index.removeStaleEntries();
   }
 
-  private void readOn(long forced, BiPredicate<Ledger, Bytes> configures) throws IOException {
+  private void scanRemainder(long forced, BiPredicate<Ledger, Bytes> configures)
+      throws IOException {
     Entry last = index.last();
     new BlockLogScan(file, disk.channel(), end, last == null ? null : last.number(), forced)
         .run(block -> {
@@ -205,7 +206,7 @@ public final class BlockLog implements BlockSink, Ledger {
    * been forced to disk. There is no way to tell if the log was written by an earlier version or a
    * crash has truncated the index.
    */
-  private void keepRest(UnusableBlockLogException damaged) throws IOException {
+  private void saveCorruptTail(UnusableBlockLogException damaged) throws IOException {
     Path rest = FileNames.sibling(file, ".from-" + end);
     try {
       Files.copy(
@@ -261,7 +262,7 @@ public final class BlockLog implements BlockSink, Ledger {
   }
 
   /** Discards all blocks after the given index entry. */
-  private void continueBehind(long place) throws IOException {
+  private void truncateAfter(long place) throws IOException {
     index.truncate(place);
     Entry last = index.last();
     end = last == null ? BlockLogScan.START : last.position() + blockAt(last).length();
@@ -379,7 +380,7 @@ public final class BlockLog implements BlockSink, Ledger {
       disk.write(end, record.encode());
       add(record, configures);
     } catch (IOException failure) {
-      removeRest(failure);
+      truncateTail(failure);
       throw failed("append to", file, failure);
     }
   }
@@ -402,11 +403,11 @@ public final class BlockLog implements BlockSink, Ledger {
       throw failed("write", file, failure);
     }
     durable = index.size();
-    remember(end - checkpoint > CHECKPOINT_BYTES);
+    recordForcedLength(end - checkpoint > CHECKPOINT_BYTES);
   }
 
   /** Records in the index how much of the log is on disk, for use when the log is next opened. */
-  private void remember(boolean isCheckpoint) {
+  private void recordForcedLength(boolean isCheckpoint) {
     try {
       index.setForced(end);
       if (isCheckpoint) {
@@ -426,14 +427,14 @@ public final class BlockLog implements BlockSink, Ledger {
    */
   private void removeUnforced(IOException reason) {
     try {
-      continueBehind(durable);
+      truncateAfter(durable);
     } catch (IOException more) {
       reason.addSuppressed(more);
     }
-    removeRest(reason);
+    truncateTail(reason);
   }
 
-  private void removeRest(IOException reason) {
+  private void truncateTail(IOException reason) {
     try {
       disk.truncate(end);
     } catch (IOException more) {
@@ -500,7 +501,7 @@ public final class BlockLog implements BlockSink, Ledger {
     try (disk;
         index) {
       if (!closed && durable == index.size()) {
-        remember(true);
+        recordForcedLength(true);
       }
       closed = true;
     } catch (IOException failure) {

@@ -29,14 +29,14 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
    * The largest length that is trusted without verification, because a wrong value wastes little
    * memory. For a larger length, the checksum is verified in chunks before any memory is allocated.
    */
-  private static final int BELIEVED_BYTES = 1 << 20;
+  private static final int MAX_UNVERIFIED_BYTES = 1 << 20;
 
-  private static final int PART_BYTES = 1 << 16;
+  private static final int CHUNK_BYTES = 1 << 16;
 
   /**
    * The heap must be at least this many times as large as a block, because several copies are held.
    */
-  private static final int PART_OF_HEAP = 4;
+  private static final int HEAP_DIVISOR = 4;
 
   /** Fills a buffer from a file, starting at the given offset. */
   @FunctionalInterface
@@ -101,12 +101,12 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
   /** Returns whether a length field is plausible enough to allocate memory for the block. */
   static boolean isCredible(int field, long start, Source file) throws IOException {
     int length = lengthIn(field);
-    return length <= BELIEVED_BYTES || isIntact(start, length, file, newPart());
+    return length <= MAX_UNVERIFIED_BYTES || isIntact(start, length, file, newChunkBuffer());
   }
 
   /** Allocates a buffer for {@link #isIntact}. */
-  static ByteBuffer newPart() {
-    return ByteBuffer.allocate(PART_BYTES);
+  static ByteBuffer newChunkBuffer() {
+    return ByteBuffer.allocate(CHUNK_BYTES);
   }
 
   /**
@@ -115,8 +115,8 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
   static boolean isIntact(long start, int length, Source file, ByteBuffer part) throws IOException {
     CRC32C crc = new CRC32C();
     long end = start + HEADER_BYTES + length;
-    for (long at = start; at < end; at += PART_BYTES) {
-      file.read(at, part.clear().limit((int) Math.min(PART_BYTES, end - at)));
+    for (long at = start; at < end; at += CHUNK_BYTES) {
+      file.read(at, part.clear().limit((int) Math.min(CHUNK_BYTES, end - at)));
       crc.update(part.rewind());
     }
     file.read(end, part.clear().limit(TRAILER_BYTES));
@@ -134,10 +134,10 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
     int length = lengthIn(field);
     requireMemory(number, length, Runtime.getRuntime().maxMemory());
     byte[] block = new byte[length];
-    for (int at = 0; at < length; at += PART_BYTES) {
+    for (int at = 0; at < length; at += CHUNK_BYTES) {
       // Read in chunks, because the JDK copies each read through an off-heap buffer of the same
       // size.
-      in.readFully(block, at, Math.min(PART_BYTES, length - at));
+      in.readFully(block, at, Math.min(CHUNK_BYTES, length - at));
     }
     BlockLogRecord record = new BlockLogRecord(number, Bytes.wrap(block), (field & INVALID) != 0);
     return in.readInt() == record.checksum() ? Optional.of(record) : Optional.empty();
@@ -148,7 +148,7 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
    * which must not be reported as corruption.
    */
   static void requireMemory(long number, int length, long heapBytes) throws IOException {
-    if (length > BELIEVED_BYTES && length > heapBytes / PART_OF_HEAP) {
+    if (length > MAX_UNVERIFIED_BYTES && length > heapBytes / HEAP_DIVISOR) {
       throw new IOException(
           "block %s has %s MB, too much for a heap of %s MB: enlarge it with -Xmx"
               .formatted(Long.toUnsignedString(number), length >> 20, heapBytes >> 20));

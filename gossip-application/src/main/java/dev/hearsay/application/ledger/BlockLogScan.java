@@ -206,7 +206,7 @@ final class BlockLogScan {
     int field = bytes.readInt();
     long at = position;
     long checkedBytes = 0;
-    ByteBuffer part = BlockLogRecord.newPart();
+    ByteBuffer part = BlockLogRecord.newChunkBuffer();
     BlockLogRecord.Source source = this::readAt;
     for (int next = bytes.read(); next >= 0; next = bytes.read()) {
       number = number << Byte.SIZE | field >>> (Integer.SIZE - Byte.SIZE);

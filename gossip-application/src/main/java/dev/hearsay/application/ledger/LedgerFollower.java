@@ -121,7 +121,7 @@ public final class LedgerFollower implements AutoCloseable {
   private void run() {
     try {
       for (ChainNews first : blocks) {
-        apply(withThoseThatWait(first));
+        apply(drainBatch(first));
       }
       closeSink();
       if (!failed) {
@@ -152,7 +152,7 @@ public final class LedgerFollower implements AutoCloseable {
    * Collects the pending deliveries into one batch, so that their blocks share the cost of being
    * made durable.
    */
-  private List<ChainNews> withThoseThatWait(ChainNews first) {
+  private List<ChainNews> drainBatch(ChainNews first) {
     List<ChainNews> group = new ArrayList<>(List.of(first));
     try {
       Optional<? extends ChainNews> next = blocks.poll(Duration.ZERO);

@@ -30,7 +30,7 @@ public final class ReorderBuffer {
    * The ranges to skip, from start (inclusive) to end (exclusive). Blocks that are already buffered
    * are not skipped.
    */
-  private final TreeMap<Long, Long> givenUp = new TreeMap<>(BlockNumbers.ORDER);
+  private final TreeMap<Long, Long> skipped = new TreeMap<>(BlockNumbers.ORDER);
 
   private long next;
 
@@ -59,7 +59,7 @@ public final class ReorderBuffer {
 
   /** Skips the missing blocks in a range. The end is exclusive. */
   public void giveUp(long from, long to) {
-    givenUp.merge(from, to, BlockNumbers::higher);
+    skipped.merge(from, to, BlockNumbers::higher);
   }
 
   /** Returns the number of blocks that are waiting for an earlier block. */
@@ -73,7 +73,7 @@ public final class ReorderBuffer {
    */
   public Optional<Item> poll() {
     Item item = ahead.remove(next);
-    while (item == null && passOver()) {
+    while (item == null && skipGap()) {
       item = ahead.remove(next);
     }
     if (item != null) {
@@ -87,14 +87,14 @@ public final class ReorderBuffer {
    *
    * @return whether any blocks were skipped
    */
-  private boolean passOver() {
-    while (!givenUp.isEmpty() && !isBelow(next, givenUp.firstEntry().getValue())) {
-      givenUp.pollFirstEntry();
+  private boolean skipGap() {
+    while (!skipped.isEmpty() && !isBelow(next, skipped.firstEntry().getValue())) {
+      skipped.pollFirstEntry();
     }
-    if (givenUp.isEmpty() || isBelow(next, givenUp.firstKey())) {
+    if (skipped.isEmpty() || isBelow(next, skipped.firstKey())) {
       return false;
     }
-    long end = givenUp.firstEntry().getValue();
+    long end = skipped.firstEntry().getValue();
     next = ahead.isEmpty() || isBelow(end, ahead.firstKey()) ? end : ahead.firstKey();
     return true;
   }

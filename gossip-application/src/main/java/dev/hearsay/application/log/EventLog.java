@@ -120,7 +120,8 @@ public final class EventLog implements GossipMetrics {
       case GossipEvent.SignaturesChecked e -> {}
       case GossipEvent.Rejected e -> rejected(e);
       case GossipEvent.SigningFailed e ->
-          logRarely(ERROR, "signing", "", "cannot sign with the own key: " + printable(e.detail()));
+          logRateLimited(
+              ERROR, "signing", "", "cannot sign with the own key: " + printable(e.detail()));
       case GossipEvent.DialStarted e -> log(DEBUG, "dialling " + printable(e.endpoint()));
       case GossipEvent.DialFailed e ->
           log(DEBUG, "cannot reach " + printable(e.endpoint()) + ": " + printable(e.detail()));
@@ -180,7 +181,7 @@ public final class EventLog implements GossipMetrics {
               "channel %s: skipped %s blocks below %s: no peer has them"
                   .formatted(e.channel(), e.count(), Long.toUnsignedString(e.below())));
       case GossipEvent.SubscriberFailed e ->
-          logRarely(ERROR, "subscriber", "", "a subscriber failed: " + printable(e.detail()));
+          logRateLimited(ERROR, "subscriber", "", "a subscriber failed: " + printable(e.detail()));
       case GossipEvent.SubscriberCutOff e ->
           log(
               ERROR,
@@ -214,7 +215,7 @@ public final class EventLog implements GossipMetrics {
   private void rejected(GossipEvent.Rejected event) {
     Level level = isRoutine(event.reason()) ? DEBUG : WARN;
     if (logger.isEnabledForLevel(level)) {
-      logRarely(
+      logRateLimited(
           level,
           event.reason().name(),
           event.source(),
@@ -236,7 +237,7 @@ public final class EventLog implements GossipMetrics {
 
   private void waiting(GossipEvent.BlocksWaiting event) {
     if (event.count() >= MANY_BLOCKS) {
-      logRarely(
+      logRateLimited(
           WARN,
           "waiting",
           event.channel(),
@@ -266,7 +267,7 @@ public final class EventLog implements GossipMetrics {
     if (unavailableSeeds.add(event.endpoint())) {
       repeats.forget(new Subject("seed", printable(event.endpoint())));
     }
-    logRarely(
+    logRateLimited(
         WARN,
         "seed",
         event.endpoint(),
@@ -291,7 +292,7 @@ public final class EventLog implements GossipMetrics {
   }
 
   private void duplicate(GossipEvent.DuplicateIdentity event) {
-    logRarely(
+    logRateLimited(
         WARN,
         "duplicate",
         event.endpoint(),
@@ -311,7 +312,7 @@ public final class EventLog implements GossipMetrics {
     logger.atLevel(level).log(line);
   }
 
-  private void logRarely(Level level, String what, Object who, String line) {
+  private void logRateLimited(Level level, String what, Object who, String line) {
     if (logger.isEnabledForLevel(level)) {
       repeats
           .tryPass(new Subject(what, printable(who)), elapsedNanos.getAsLong())

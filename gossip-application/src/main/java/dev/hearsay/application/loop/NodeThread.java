@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeThread {
 
   /** The maximum number of steps between updates of the view. */
-  private static final int MAX_STEPS_UNSHOWN = 32;
+  private static final int MAX_STEPS_PER_VIEW_UPDATE = 32;
 
   /** Created in advance, because a failing node may be out of memory. */
   private static final Input STOP = new Input.Commanded(0, new Input.Command.Stop());
@@ -27,7 +27,7 @@ public final class NodeThread {
   private final Supplier<Now> clock;
   private final Consumer<Throwable> onBug;
   private final Thread thread;
-  private volatile @Nullable Throwable foreignBug;
+  private volatile @Nullable Throwable externalFailure;
 
   /**
    * Creates a thread without starting it.
@@ -54,8 +54,8 @@ public final class NodeThread {
 
   /** Stops the node because of a failure on another thread, such as an offload thread. */
   public void fail(Throwable bug) {
-    if (foreignBug == null) {
-      foreignBug = bug;
+    if (externalFailure == null) {
+      externalFailure = bug;
     }
     try {
       queue.putUrgent(STOP);
@@ -71,7 +71,7 @@ public final class NodeThread {
 
   /** Takes the next input. Updates the view before the thread waits. */
   private Input next() {
-    Input next = foreignBug == null ? queue.poll() : STOP;
+    Input next = externalFailure == null ? queue.poll() : STOP;
     if (next == null) {
       node.show();
       next = queue.take();
@@ -83,9 +83,9 @@ public final class NodeThread {
     Throwable bug;
     try {
       runSteps();
-      bug = foreignBug;
+      bug = externalFailure;
     } catch (Throwable thrown) {
-      bug = foreignBug == null ? thrown : foreignBug;
+      bug = externalFailure == null ? thrown : externalFailure;
     }
     try {
       if (bug != null) {
@@ -100,7 +100,7 @@ public final class NodeThread {
     node.start(clock.get());
     for (int steps = 1; !node.view().stopped(); steps++) {
       node.step(next(), clock.get());
-      if (steps % MAX_STEPS_UNSHOWN == 0) {
+      if (steps % MAX_STEPS_PER_VIEW_UPDATE == 0) {
         node.show();
       }
     }

@@ -206,7 +206,7 @@ public final class GossipNode implements DrivenNode {
   @Override
   public void show() {
     NodeView next = snapshot();
-    if (!next.shows(view)) {
+    if (!next.hasSameParts(view)) {
       view = next;
     }
   }

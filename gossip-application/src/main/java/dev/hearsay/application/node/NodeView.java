@@ -48,7 +48,7 @@ public record NodeView(
    * Returns whether both views contain the same objects, compared by identity rather than equality.
    */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are the same objects.
-  boolean shows(NodeView other) {
+  boolean hasSameParts(NodeView other) {
     return alive == other.alive
         && dead == other.dead
         && identities == other.identities

@@ -49,8 +49,8 @@ final class Subscribers {
   private final Rejections rejections;
   private final Scheduler<Long> timers;
   private final Consumer<Now> onAdmissionChanged;
-  private final Map<Long, Subscriber> ofChannels = new LinkedHashMap<>();
-  private final Map<Long, Listener> ofArrivals = new LinkedHashMap<>();
+  private final Map<Long, Subscriber> channelSubscribers = new LinkedHashMap<>();
+  private final Map<Long, Listener> passThroughSubscribers = new LinkedHashMap<>();
 
   /**
    * Creates an empty set of subscribers.
@@ -83,7 +83,7 @@ final class Subscribers {
    * @param past the blocks in the subscriber's channel that were already delivered
    */
   void add(long id, Interest interest, List<BlockRange> past) {
-    ofChannels.put(id, new Subscriber(id, interest));
+    channelSubscribers.put(id, new Subscriber(id, interest));
     for (BlockRange range : past) {
       outputs.accept(new Output.OfBlocks(id, interest.channel(), new BlockEvent.GivenUp(range)));
     }
@@ -91,13 +91,14 @@ final class Subscribers {
 
   /** Adds a subscriber to unverified messages. */
   void addPassThrough(long id, Interest interest) {
-    ofArrivals.put(id, new Listener(id, interest, new UnreadMessages(settings.unreadMessages())));
+    passThroughSubscribers.put(
+        id, new Listener(id, interest, new UnreadMessages(settings.unreadMessages())));
   }
 
   /** Removes a subscriber, if it is still registered. */
   void remove(long id, Now now) {
-    ofArrivals.remove(id);
-    Subscriber gone = ofChannels.remove(id);
+    passThroughSubscribers.remove(id);
+    Subscriber gone = channelSubscribers.remove(id);
     if (gone != null && gone.admission != BlockAdmission.ALL) {
       onAdmissionChanged.accept(now);
     }
@@ -105,11 +106,11 @@ final class Subscribers {
 
   /** Records that a subscriber has read messages. */
   void read(Input.Command.SubscriberRead read, Now now) {
-    Listener listener = ofArrivals.get(read.subscription());
+    Listener listener = passThroughSubscribers.get(read.subscription());
     if (listener != null) {
       listener.unread().read(read.others().items());
     }
-    Subscriber reader = ofChannels.get(read.subscription());
+    Subscriber reader = channelSubscribers.get(read.subscription());
     if (reader != null) {
       reader.others = reader.others.minus(read.others());
       reader.blocks = reader.blocks.minus(read.blocks());
@@ -119,7 +120,7 @@ final class Subscribers {
 
   /** Returns which blocks a channel may accept, as determined by its slowest subscriber. */
   BlockAdmission admission(ChannelId channel) {
-    return ofChannels.values().stream()
+    return channelSubscribers.values().stream()
         .filter(subscriber -> subscriber.interest.coversChannel(channel))
         .map(subscriber -> subscriber.admission)
         .max(Comparator.naturalOrder())
@@ -128,7 +129,7 @@ final class Subscribers {
 
   /** Passes a verified channel message to the channel's subscribers. */
   void delivered(ChannelMessage message, Now now) {
-    for (Subscriber subscriber : ofChannels.values()) {
+    for (Subscriber subscriber : channelSubscribers.values()) {
       if (subscriber.interest.covers(message.channel(), message.content())) {
         deliver(subscriber, message, now);
       }
@@ -140,12 +141,12 @@ final class Subscribers {
     switch (event) {
       case BlockEvent.Delivered(VerifiedBlock block) ->
           delivered(new ChannelMessage(channel, block.message()), now);
-      case BlockEvent.OfRange ofRange -> tell(channel, ofRange);
+      case BlockEvent.OfRange ofRange -> notifySubscribers(channel, ofRange);
     }
   }
 
-  private void tell(ChannelId channel, BlockEvent.OfRange event) {
-    for (Subscriber subscriber : ofChannels.values()) {
+  private void notifySubscribers(ChannelId channel, BlockEvent.OfRange event) {
+    for (Subscriber subscriber : channelSubscribers.values()) {
       if (subscriber.interest.coversChannel(channel)) {
         outputs.accept(new Output.OfBlocks(subscriber.id, channel, event));
       }
@@ -188,7 +189,7 @@ final class Subscribers {
    * receives {@link Output.Lagging}.
    */
   void due(long id) {
-    Subscriber subscriber = ofChannels.get(id);
+    Subscriber subscriber = channelSubscribers.get(id);
     if (subscriber != null) {
       subscriber.watched = false;
       if (subscriber.admission != BlockAdmission.ALL) {
@@ -206,7 +207,7 @@ final class Subscribers {
   boolean passThrough(ReceivedMessage message) {
     boolean wanted = false;
     ChannelId channel = message.signed().message().channel();
-    for (Listener listener : ofArrivals.values()) {
+    for (Listener listener : passThroughSubscribers.values()) {
       if (listener.interest().covers(channel, message.content())) {
         wanted = true;
         offer(listener, message);
@@ -232,7 +233,7 @@ final class Subscribers {
     Load bound = maxUnreadBlocks.plus(inVerification).plus(new Load(1, 0));
     int blocks = 0;
     int others = 0;
-    for (Subscriber subscriber : ofChannels.values()) {
+    for (Subscriber subscriber : channelSubscribers.values()) {
       boolean ofOneChannel = !subscriber.interest.channel().isNone();
       blocks = Math.max(blocks, ofOneChannel ? subscriber.blocks.items() : 0);
       others = Math.max(others, subscriber.others.items());

@@ -99,7 +99,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   private volatile CompletableFuture<Void> late = CompletableFuture.completedFuture(null);
 
   /** Whether the store processed the last block successfully. */
-  private volatile boolean works;
+  private volatile boolean storeHealthy;
 
   private PrivateDataHandler(
       GossipService service,
@@ -325,10 +325,10 @@ public final class PrivateDataHandler implements AutoCloseable {
     }
     CompletableFuture<Void> call =
         CompletableFuture.runAsync(
-            () -> waiting.forEach(this::tellStore), Thread::startVirtualThread);
+            () -> waiting.forEach(this::notifyStore), Thread::startVirtualThread);
     try {
       call.get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      works = true;
+      storeHealthy = true;
     } catch (TimeoutException tooLong) {
       late = call;
       blockMissed(channel, "it takes longer than " + STORE_TIMEOUT);
@@ -343,7 +343,7 @@ public final class PrivateDataHandler implements AutoCloseable {
         .on(new GossipEvent.PrivateDataHandled(channel, PrivateDataStep.PURGE, elapsed));
   }
 
-  private void tellStore(WaitingBlock block) {
+  private void notifyStore(WaitingBlock block) {
     store.committed(block.channel(), block.number(), block.txIds());
     if (!block.purges().isEmpty()) {
       store.purge(
@@ -352,8 +352,8 @@ public final class PrivateDataHandler implements AutoCloseable {
   }
 
   private void blockMissed(ChannelId channel, String reason) {
-    if (works) {
-      works = false;
+    if (storeHealthy) {
+      storeHealthy = false;
       service
           .metrics()
           .on(new GossipEvent.Rejected(Rejection.STORE_FAILED, "channel " + channel, reason));
@@ -363,7 +363,7 @@ public final class PrivateDataHandler implements AutoCloseable {
   /** Stops handling messages. The store may be closed afterward. */
   @Override
   public void close() {
-    works = false;
+    storeHealthy = false;
     pushes.close();
     requests.close();
   }

@@ -11,7 +11,7 @@ import java.util.Map;
 final class InputNames {
 
   /** The original names of renamed classes. */
-  private static final Map<String, String> FIRST_NAMES =
+  private static final Map<String, String> ORIGINAL_NAMES =
       Map.of(
           "MessageVerified", "Checked",
           "BlockVerified", "BlockChecked",
@@ -35,6 +35,6 @@ final class InputNames {
   /** Returns the name of an input, command or result class. */
   static String of(Class<?> type) {
     String name = type.getSimpleName();
-    return FIRST_NAMES.getOrDefault(name, name);
+    return ORIGINAL_NAMES.getOrDefault(name, name);
   }
 }

@@ -75,7 +75,7 @@ final class RecordWriter {
    * Returns whether the writer has stopped accepting frames, because the last frame was queued or
    * the stream failed.
    */
-  boolean isOver() {
+  boolean isFinished() {
     return over;
   }
 

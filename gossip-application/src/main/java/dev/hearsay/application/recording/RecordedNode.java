@@ -137,7 +137,7 @@ final class RecordedNode implements DrivenNode {
    * @return whether the entry was written
    */
   private boolean write(Entry entry) {
-    if (writer.isOver()) {
+    if (writer.isFinished()) {
       stop();
       return false;
     }

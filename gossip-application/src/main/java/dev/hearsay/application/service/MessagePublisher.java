@@ -32,31 +32,31 @@ final class MessagePublisher {
   private final MessageCryptoService crypto;
   private final MessageSigner signer;
   private final CommandSender commands;
-  private final long maxOpenBytes;
-  private final AtomicLong openBytes = new AtomicLong();
+  private final long maxInFlightBytes;
+  private final AtomicLong inFlightBytes = new AtomicLong();
 
   MessagePublisher(NodePorts ports, CommandSender commands, long maxUnpushedBytes) {
     this.codec = ports.codec();
     this.crypto = ports.crypto();
     this.signer = new MessageSigner(ports.crypto(), ports.codec());
     this.commands = commands;
-    this.maxOpenBytes = Math.multiplyExact(OPEN_BYTES_FACTOR, maxUnpushedBytes);
+    this.maxInFlightBytes = Math.multiplyExact(OPEN_BYTES_FACTOR, maxUnpushedBytes);
   }
 
   CompletionStage<Void> gossip(GossipMessage message) {
     requireGossiped(message);
     SignedMessage encoded = encode(message);
     int bytes = encoded.envelope().weight();
-    long before = openBytes.getAndAdd(bytes);
-    if (before > maxOpenBytes) {
-      openBytes.addAndGet(-bytes);
+    long before = inFlightBytes.getAndAdd(bytes);
+    if (before > maxInFlightBytes) {
+      inFlightBytes.addAndGet(-bytes);
       return CompletableFuture.failedStage(
           new RejectedExecutionException(
               before + " bytes are not pushed yet: await the stages of gossip"));
     }
     return commands
         .execute(new Command.Gossip(encoded, linkOf(message.content())))
-        .whenComplete((done, failure) -> openBytes.addAndGet(-bytes));
+        .whenComplete((done, failure) -> inFlightBytes.addAndGet(-bytes));
   }
 
   private BlockLink linkOf(Content content) {

@@ -67,7 +67,7 @@ public final class RunningNode implements GossipService {
   private static final long STOP_MILLIS = 5_000;
 
   /** An upper bound on the size of a StateInfo, excluding its chaincodes. */
-  private static final int MAX_BYTES_BESIDE_CHAINCODES = 1_024;
+  private static final int STATE_INFO_OVERHEAD_BYTES = 1_024;
 
   private final NodePorts ports;
   private final NodeRuntime runtime;
@@ -176,7 +176,7 @@ public final class RunningNode implements GossipService {
         new SubscriptionQueues(
             settings.service(), ports.metrics(), pending, commands, sending, this::hasEnded);
     this.maxChaincodeBytes =
-        settings.channels().limits().maxStateInfoBytes() - MAX_BYTES_BESIDE_CHAINCODES;
+        settings.channels().limits().maxStateInfoBytes() - STATE_INFO_OVERHEAD_BYTES;
     this.maxMetadataBytes = settings.discovery().limits().maxMetadataBytes();
     SystemTime clock = new SystemTime();
     NodeInbox inbox = new Inbox(self.identity().pkiId());
@@ -185,7 +185,7 @@ public final class RunningNode implements GossipService {
             loop.offload().create(inbox),
             loop.timers().create(inbox),
             loop.randomness(),
-            this::said);
+            this::onOutput);
     this.node = maker.make(settings, self, ports, environment, clock.get());
     node.readBlocksFrom(ledgers::of);
     this.thread =
@@ -284,7 +284,7 @@ public final class RunningNode implements GossipService {
   /**
    * Routes the node's outputs to pending commands and subscriptions. Called on the node's thread.
    */
-  private void said(Output output) {
+  private void onOutput(Output output) {
     if (output instanceof Output.Replied(long ticket, Reply reply)) {
       pending.replied(ticket, reply);
     } else {

@@ -35,8 +35,8 @@ final class SubscriptionQueues {
   private final CommandSender commands;
   private final IncomingMessage.Answers answers;
   private final BooleanSupplier ended;
-  private final Map<Long, Route<ChannelMessage>> ofChannels = new ConcurrentHashMap<>();
-  private final Map<Long, Route<ReceivedMessage>> ofArrivals = new ConcurrentHashMap<>();
+  private final Map<Long, Route<ChannelMessage>> channelRoutes = new ConcurrentHashMap<>();
+  private final Map<Long, Route<ReceivedMessage>> passThroughRoutes = new ConcurrentHashMap<>();
 
   /** Routes one subscription's messages and other block events to its queue. */
   private record Route<M>(SubscriptionQueue<?> queue, Consumer<M> put, Consumer<ChainNews> news) {
@@ -65,8 +65,8 @@ final class SubscriptionQueues {
     long id = pending.next();
     ReadReceipts receipts = new ReadReceipts(settings);
     SubscriptionQueue<ChannelMessage> queue =
-        new SubscriptionQueue<>(filter.predicate(), listener(id, ofChannels));
-    ofChannels.put(
+        new SubscriptionQueue<>(filter.predicate(), listener(id, channelRoutes));
+    channelRoutes.put(
         id,
         new Route<>(
             queue, message -> queue.put(message, receipt(id, receipts, message)::markRead)));
@@ -82,14 +82,14 @@ final class SubscriptionQueues {
   <N extends ChainNews> Subscription<N> acceptBlocks(ChannelId channel, Class<N> kind) {
     long id = pending.next();
     ReadReceipts receipts = new ReadReceipts(settings);
-    SubscriptionQueue<N> queue = new SubscriptionQueue<>(news -> true, listener(id, ofChannels));
+    SubscriptionQueue<N> queue = new SubscriptionQueue<>(news -> true, listener(id, channelRoutes));
     Consumer<ChainNews> put =
         news -> {
           if (kind.isInstance(news)) {
             queue.put(kind.cast(news), () -> {});
           }
         };
-    ofChannels.put(
+    channelRoutes.put(
         id,
         new Route<>(
             queue, message -> put.accept(delivery(message, receipt(id, receipts, message))), put));
@@ -118,8 +118,8 @@ final class SubscriptionQueues {
     long id = pending.next();
     ReadReceipts receipts = new ReadReceipts(settings);
     SubscriptionQueue<IncomingMessage> queue =
-        new SubscriptionQueue<>(filter.predicate(), listener(id, ofArrivals));
-    ofArrivals.put(
+        new SubscriptionQueue<>(filter.predicate(), listener(id, passThroughRoutes));
+    passThroughRoutes.put(
         id,
         new Route<>(
             queue,
@@ -167,12 +167,12 @@ final class SubscriptionQueues {
   /** Routes an output from the node to its subscription. */
   void accept(Output output) {
     switch (output) {
-      case Output.Delivered(long id, ChannelMessage message) -> put(ofChannels.get(id), message);
+      case Output.Delivered(long id, ChannelMessage message) -> put(channelRoutes.get(id), message);
       case Output.OfBlocks(long id, ChannelId channel, BlockEvent.OfRange event) ->
           put(id, news(channel, event));
       case Output.Lagging(long id) -> cutOffIfUnread(id);
       case Output.PassedThrough(long id, ReceivedMessage message) ->
-          put(ofArrivals.get(id), message);
+          put(passThroughRoutes.get(id), message);
       case Output.Replied reply -> throw new IllegalArgumentException("for a command: " + reply);
     }
   }
@@ -187,7 +187,7 @@ final class SubscriptionQueues {
   }
 
   private void put(long subscription, ChainNews news) {
-    Route<?> route = ofChannels.get(subscription);
+    Route<?> route = channelRoutes.get(subscription);
     if (route != null) {
       route.news().accept(news);
     }
@@ -195,9 +195,9 @@ final class SubscriptionQueues {
 
   /** Ends a subscription if nothing has been read from it since the last call. */
   private void cutOffIfUnread(long subscription) {
-    Route<?> route = ofChannels.get(subscription);
+    Route<?> route = channelRoutes.get(subscription);
     if (route != null && route.queue().cutOffIfUnread()) {
-      ofChannels.remove(subscription);
+      channelRoutes.remove(subscription);
       commands.send(new Command.Unsubscribe(subscription));
       metrics.on(new GossipEvent.SubscriberCutOff(settings.readerPatience()));
     }
@@ -214,7 +214,7 @@ final class SubscriptionQueues {
 
   /** Ends all subscriptions because the node has stopped. */
   void endAll() {
-    ofChannels.values().forEach(route -> route.queue().end());
-    ofArrivals.values().forEach(route -> route.queue().end());
+    channelRoutes.values().forEach(route -> route.queue().end());
+    passThroughRoutes.values().forEach(route -> route.queue().end());
   }
 }

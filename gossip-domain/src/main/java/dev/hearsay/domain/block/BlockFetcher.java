@@ -199,7 +199,7 @@ final class BlockFetcher {
    * has started, because the peers might otherwise request it.
    */
   void announce(Now now) {
-    lazyPush.tell(now);
+    lazyPush.advertise(now);
   }
 
   /**
@@ -310,9 +310,9 @@ final class BlockFetcher {
 
   private void fetchWhatIsOverdue(Now now) {
     MissingBlocks.Due due = missing.gapDue();
-    boolean comesByRange =
-        due.isFarBehind() ? stateTransfer.farBehind(now) : stateTransfer.isBringing();
-    if (gate.mayPull() && !comesByRange) {
+    boolean isArrivingByRange =
+        due.isFarBehind() ? stateTransfer.farBehind(now) : stateTransfer.isDelivering();
+    if (gate.mayPull() && !isArrivingByRange) {
       switch (due.need()) {
         case NONE -> {}
         case SOON -> pull.startRoundSoon(now);
@@ -335,7 +335,7 @@ final class BlockFetcher {
 
     @Override
     public boolean wants(long number, Now now) {
-      return gate.wants(number) && !stateTransfer.isBringing() && !isInTransit(number, now);
+      return gate.wants(number) && !stateTransfer.isDelivering() && !isInTransit(number, now);
     }
 
     @Override
@@ -355,7 +355,7 @@ final class BlockFetcher {
 
     @Override
     public boolean isBehind() {
-      return gate.mayPull() && missing.isOverdue() && !stateTransfer.isBringing();
+      return gate.mayPull() && missing.isOverdue() && !stateTransfer.isDelivering();
     }
 
     @Override

@@ -30,7 +30,7 @@ final class BlockRequests {
   /** The number of timeouts to wait before asking an unresponsive peer for the same block again. */
   private static final int TIMEOUTS_BEFORE_REPEAT = 4;
 
-  private record Question(PkiId peer, long number) {}
+  private record PeerBlock(PkiId peer, long number) {}
 
   /** A single request message, which may ask for several blocks. */
   private static final class Request {
@@ -57,7 +57,7 @@ final class BlockRequests {
 
   private final LookAhead lookAhead;
   private final TransferTimeEstimate responseTime = new TransferTimeEstimate();
-  private final Map<Question, Request> questions = BoundedCollections.map(REMEMBERED);
+  private final Map<PeerBlock, Request> byPeerAndBlock = BoundedCollections.map(REMEMBERED);
   private final Map<Long, Request> latest = BoundedCollections.map(REMEMBERED);
   private final Map<PkiId, Request> latestToPeer = BoundedCollections.map(REMEMBERED);
 
@@ -70,14 +70,14 @@ final class BlockRequests {
     Request request = new Request(numbers.size(), now.elapsedNanos());
     latestToPeer.put(peer, request);
     for (long number : numbers) {
-      Request samePeer = questions.remove(new Question(peer, number));
+      Request samePeer = byPeerAndBlock.remove(new PeerBlock(peer, number));
       Request anyPeer = latest.remove(number);
       request.isRepeated |= samePeer != null && !samePeer.isAnswered;
       if (anyPeer != null && !anyPeer.isAnswered) {
         int peers = anyPeer.peersAsked + (samePeer == null ? 1 : 0);
         request.peersAsked = Math.max(request.peersAsked, peers);
       }
-      questions.put(new Question(peer, number), request);
+      byPeerAndBlock.put(new PeerBlock(peer, number), request);
       latest.put(number, request);
     }
   }
@@ -89,7 +89,7 @@ final class BlockRequests {
    * @param bytes the size of the whole response
    */
   void answered(PkiId peer, long number, long bytes, Now now) {
-    Request request = questions.get(new Question(peer, number));
+    Request request = byPeerAndBlock.get(new PeerBlock(peer, number));
     if (request != null && !request.isAnswered) {
       request.isAnswered = true;
       if (!request.isRepeated) {
@@ -110,12 +110,12 @@ final class BlockRequests {
    * Returns whether the block was requested from the peer and has not been received from it yet.
    */
   boolean wasSent(PkiId peer, long number) {
-    return questions.containsKey(new Question(peer, number));
+    return byPeerAndBlock.containsKey(new PeerBlock(peer, number));
   }
 
   /** Records that a peer returned a block. Any further copy from that peer is unsolicited. */
   void received(PkiId peer, long number) {
-    questions.remove(new Question(peer, number));
+    byPeerAndBlock.remove(new PeerBlock(peer, number));
   }
 
   /**
@@ -131,7 +131,7 @@ final class BlockRequests {
 
   /** Returns whether the peer recently failed to answer a request for the block. */
   boolean hasFailed(PkiId peer, long number, Now now) {
-    Request request = questions.get(new Question(peer, number));
+    Request request = byPeerAndBlock.get(new PeerBlock(peer, number));
     return request != null
         && !request.isAnswered
         && !now.hasPassed(

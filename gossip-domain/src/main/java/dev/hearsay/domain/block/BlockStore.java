@@ -94,8 +94,8 @@ final class BlockStore {
   }
 
   /** Returns the highest block numbers in descending order. */
-  List<Long> newest(int most) {
-    return window.newest(most).stream().map(Item::number).toList();
+  List<Long> newest(int limit) {
+    return window.newest(limit).stream().map(Item::number).toList();
   }
 
   /** Returns the digests to offer to a peer that is missing nothing below {@code height}. */

@@ -260,7 +260,7 @@ public final class ChannelBlocks {
     if (fetcher.hasOnlyPulled(number)
         && store.get(number).filter(message.envelope()::equals).isPresent()) {
       fetcher.pushedLate(number);
-      pushOn(message, number, from, now);
+      forward(message, number, from, now);
     }
   }
 
@@ -268,7 +268,7 @@ public final class ChannelBlocks {
    * Forwards a block. If the sender is outside the prefix tree, this node becomes the block's root,
    * as if it had published the block.
    */
-  private void pushOn(SignedMessage block, long number, PkiId from, Now now) {
+  private void forward(SignedMessage block, long number, PkiId from, Now now) {
     List<Reachable> tree = peers.inTree();
     if (tree.stream().noneMatch(member -> member.pkiId().equals(from))) {
       parts.offer(block, number, from, tree.size(), now);
@@ -432,9 +432,9 @@ public final class ChannelBlocks {
       fetcher.pushedWhole(number, copy.envelope().weight(), now);
     }
     if (copy.isPushed()) {
-      pushOn(block.message(), number, copy.from(), now);
+      forward(block.message(), number, copy.from(), now);
     } else {
-      pusher.ifPresent(peer -> pushOn(block.message(), number, peer, now));
+      pusher.ifPresent(peer -> forward(block.message(), number, peer, now));
     }
     fetcher.announce(now);
   }
@@ -446,7 +446,7 @@ public final class ChannelBlocks {
     }
     duplicatePushes.nextBlock();
     long from = delivered.height();
-    givenUp(from, delivered.add(number), now);
+    reportSkipped(from, delivered.add(number), now);
     chain.add(number, link);
     keep(number, envelope, now);
     fetcher.stored(number, envelope.weight(), now);
@@ -470,7 +470,7 @@ public final class ChannelBlocks {
     listener.accept(new BlockEvent.Withdrawn(fork), now);
   }
 
-  private void givenUp(long from, long count, Now now) {
+  private void reportSkipped(long from, long count, Now now) {
     if (count != 0) {
       long below = delivered.floor();
       reports.skipped(below, count);
@@ -582,7 +582,7 @@ public final class ChannelBlocks {
     @Override
     public void giveUpBelow(long bound, Now now) {
       long from = delivered.height();
-      givenUp(from, delivered.giveUpBelow(bound), now);
+      reportSkipped(from, delivered.giveUpBelow(bound), now);
     }
   }
 }

@@ -181,9 +181,9 @@ final class ExpectedBlocks {
   /**
    * Returns the requests that are due, as a list of block numbers per peer in ascending order.
    *
-   * @param anybody a function that chooses a peer outside the given set
+   * @param fallbackPeer a function that chooses a peer outside the given set
    */
-  Map<PkiId, List<Long>> ask(Function<Set<PkiId>, Optional<PkiId>> anybody, Now now) {
+  Map<PkiId, List<Long>> ask(Function<Set<PkiId>, Optional<PkiId>> fallbackPeer, Now now) {
     Map<PkiId, List<Long>> due = new LinkedHashMap<>();
     byNumber.keySet().removeIf(number -> !gate.wants(number));
     long free = MAX_IN_FLIGHT - byNumber.values().stream().filter(b -> b.isInFlight(now)).count();
@@ -201,7 +201,7 @@ final class ExpectedBlocks {
         wait(block, RECHECK, now);
         continue;
       }
-      Optional<PkiId> owner = nextOwner(block, anybody);
+      Optional<PkiId> owner = nextOwner(block, fallbackPeer);
       if (owner.isEmpty()) {
         byNumber.remove(number);
       } else {
@@ -216,12 +216,12 @@ final class ExpectedBlocks {
   }
 
   private static Optional<PkiId> nextOwner(
-      Expected block, Function<Set<PkiId>, Optional<PkiId>> anybody) {
+      Expected block, Function<Set<PkiId>, Optional<PkiId>> fallbackPeer) {
     if (block.asked.size() == MAX_ATTEMPTS) {
       return Optional.empty();
     }
     Optional<PkiId> owner = block.owners.stream().findFirst();
-    return owner.isPresent() || !block.proven ? owner : anybody.apply(block.asked);
+    return owner.isPresent() || !block.proven ? owner : fallbackPeer.apply(block.asked);
   }
 
   /** Returns the time until {@link #ask} may have work to do, or empty if no block is expected. */

@@ -75,14 +75,14 @@ final class LazyPush {
   private final Set<Long> onlyPulled = BoundedCollections.set(MAX_PULLED);
 
   /** Whether no new block has arrived for a while. */
-  private boolean isPause = true;
+  private boolean isIdle = true;
 
   /** Whether there are blocks that have not been advertised yet. */
-  private boolean hasUntold;
+  private boolean hasUnadvertised;
 
   private long heldNanos;
-  private boolean questionScheduled;
-  private long questionNanos;
+  private boolean requestScheduled;
+  private long requestDueNanos;
 
   /**
    * Creates an instance that expects no blocks yet.
@@ -137,8 +137,8 @@ final class LazyPush {
   }
 
   /**
-   * Records a new block, which proves that all earlier blocks exist. The block is {@linkplain #tell
-   * advertised} separately, once it is being forwarded.
+   * Records a new block, which proves that all earlier blocks exist. The block is {@linkplain
+   * #advertise advertised} separately, once it is being forwarded.
    *
    * @return the peer, if any, that pushed the block while it was being pulled, in which case the
    *     block must be forwarded
@@ -186,17 +186,17 @@ final class LazyPush {
    * again when the next pause begins. No digests are needed in between, because each block proves
    * that the earlier blocks exist.
    */
-  void tell(Now now) {
+  void advertise(Now now) {
     if (peers.inTree().isEmpty()) {
       return;
     }
     heldNanos = now.elapsedNanos();
-    if (isPause) {
-      isPause = false;
+    if (isIdle) {
+      isIdle = false;
       awaitPause(PAUSE);
-      nameNewest(now);
+      advertiseNewest(now);
     } else {
-      hasUntold = true;
+      hasUnadvertised = true;
     }
   }
 
@@ -206,28 +206,28 @@ final class LazyPush {
 
   /** Checks whether a pause has begun and, if so, advertises any blocks not yet advertised. */
   void digestDue(Now now) {
-    isPause = now.hasPassed(PAUSE, heldNanos);
-    if (!isPause) {
+    isIdle = now.hasPassed(PAUSE, heldNanos);
+    if (!isIdle) {
       awaitPause(PAUSE.minus(now.since(heldNanos)));
-    } else if (hasUntold) {
-      hasUntold = false;
-      nameNewest(now);
+    } else if (hasUnadvertised) {
+      hasUnadvertised = false;
+      advertiseNewest(now);
     }
   }
 
-  private void nameNewest(Now now) {
-    List<Reachable> circle = peers.inTree();
-    List<Long> newest = circle.isEmpty() ? List.of() : store.newest(MAX_NAMES);
+  private void advertiseNewest(Now now) {
+    List<Reachable> ring = peers.inTree();
+    List<Long> newest = ring.isEmpty() ? List.of() : store.newest(MAX_NAMES);
     if (newest.isEmpty()) {
       return;
     }
     DataDigest digest =
         new DataDigest(NO_HELLO, newest.stream().map(BlockName::of).toList(), PullType.BLOCK);
-    int size = circle.size();
+    int size = ring.size();
     int told = Math.min(FANOUT, size);
     int first = (int) Long.remainderUnsigned(BlockNumbers.scatter(newest.getFirst()), size);
     for (int step = 0; step < told; step++) {
-      send(circle.get((first + step * size / told) % size).address(), digest, now);
+      send(ring.get((first + step * size / told) % size).address(), digest, now);
     }
   }
 
@@ -235,7 +235,7 @@ final class LazyPush {
 
   /** Sends any requests that are due. */
   void questionDue(Now now) {
-    questionScheduled = false;
+    requestScheduled = false;
     ask(now);
   }
 
@@ -250,7 +250,7 @@ final class LazyPush {
               .ifPresent(peer ->
                   send(peer.address(), new DataRequest(NO_HELLO, names, PullType.BLOCK), now));
         });
-    scheduleQuestion(now);
+    scheduleRequest(now);
   }
 
   private Optional<PkiId> randomPeerExcept(Set<PkiId> asked, List<Reachable> tree) {
@@ -263,13 +263,13 @@ final class LazyPush {
     return tree.stream().filter(known -> known.pkiId().equals(peer)).findFirst();
   }
 
-  private void scheduleQuestion(Now now) {
+  private void scheduleRequest(Now now) {
     expected
         .untilDue(now)
-        .filter(rest -> !questionScheduled || now.elapsedNanos() + rest.toNanos() < questionNanos)
+        .filter(rest -> !requestScheduled || now.elapsedNanos() + rest.toNanos() < requestDueNanos)
         .ifPresent(rest -> {
-          questionScheduled = true;
-          questionNanos = now.elapsedNanos() + rest.toNanos();
+          requestScheduled = true;
+          requestDueNanos = now.elapsedNanos() + rest.toNanos();
           timers.schedule(rest, new BlockTimer.QuestionDue());
         });
   }
@@ -327,6 +327,6 @@ final class LazyPush {
         rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "not a block number: " + name);
       }
     }
-    scheduleQuestion(now);
+    scheduleRequest(now);
   }
 }

@@ -136,7 +136,7 @@ final class StateTransfer {
    * Returns whether state transfer is delivering the missing blocks, so no other fetching is
    * needed.
    */
-  boolean isBringing() {
+  boolean isDelivering() {
     return active && isServed && !requests.isEmpty();
   }
 

@@ -47,7 +47,7 @@ public final class StateTransferResponder {
   static final int MAX_READS = 2;
   static final int MAX_WAITING = 1_000;
   static final long MAX_UNSENT_BYTES = 64L * 1024 * 1024;
-  static final int MAX_WAITING_OF_ONE_PEER = 50;
+  static final int MAX_WAITING_PER_PEER = 50;
 
   private final RangeReader reader;
   private final Messenger messenger;
@@ -126,7 +126,7 @@ public final class StateTransferResponder {
   private boolean mayWait(PkiId peer) {
     return waiting.size() < MAX_WAITING
         && waiting.stream().filter(other -> other.peer().equals(peer)).count()
-            < MAX_WAITING_OF_ONE_PEER;
+            < MAX_WAITING_PER_PEER;
   }
 
   private void startReads() {

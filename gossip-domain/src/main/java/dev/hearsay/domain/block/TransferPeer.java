@@ -38,7 +38,7 @@ final class TransferPeer {
   private int answersWithSpan;
   private int answersBeforeGrowth = ANSWERS_BEFORE_GROWTH;
   private boolean grown;
-  private int silences;
+  private int timeouts;
   private boolean hasAnswered;
 
   private int pauses;
@@ -68,8 +68,8 @@ final class TransferPeer {
    * Returns the number of timeouts since the peer's last response, excluding any first attempt with
    * a doubled span.
    */
-  int silences() {
-    return silences;
+  int timeouts() {
+    return timeouts;
   }
 
   /** Returns whether the peer has ever returned blocks. */
@@ -98,7 +98,7 @@ final class TransferPeer {
   /** Records that the peer returned at least the first block of a range. */
   void answered(RemoteStateRequest range) {
     hasAnswered = true;
-    silences = 0;
+    timeouts = 0;
     pauses = 0;
     present = lower(present, range.first());
     if (range.last() - range.first() == span) {
@@ -115,7 +115,7 @@ final class TransferPeer {
 
   /** Records that the peer's response did not include the first block of a range. */
   void lacks(long first, Now now) {
-    silences = 0;
+    timeouts = 0;
     pauses = 0;
     absentBelow = higher(absentBelow(now), first + 1);
     absentNanos = now.elapsedNanos();
@@ -129,7 +129,7 @@ final class TransferPeer {
           Math.min(answersBeforeGrowth * LATER_GROWTH_FACTOR, MAX_ANSWERS_BEFORE_GROWTH);
       grown = false;
     } else {
-      silences++;
+      timeouts++;
     }
     if (range.first() == range.last()) {
       pause(now);

@@ -51,17 +51,17 @@ final class TransferPeers {
   /**
    * Returns the next request for a missing range, or empty if no peer can be asked right now.
    *
-   * @param most the maximum number of blocks to request
+   * @param limit the maximum number of blocks to request
    * @param inFlight the outstanding requests
    */
-  Optional<Target> next(BlockRange missing, long most, RangeRequests inFlight, Now now) {
+  Optional<Target> next(BlockRange missing, long limit, RangeRequests inFlight, Now now) {
     List<Reachable> suitable = best(missing, missing.from() + 1, now);
     if (suitable.isEmpty() && inFlight.isEmpty()) {
       return search(missing, now);
     }
     return anyOf(suitable, peer -> !inFlight.isAsked(peer.pkiId()))
         .map(peer -> {
-          long span = lower(of(peer).span(), lower(most, missing.to() - missing.from()) - 1);
+          long span = lower(of(peer).span(), lower(limit, missing.to() - missing.from()) - 1);
           return new Target(peer, new RemoteStateRequest(missing.from(), missing.from() + span));
         });
   }
@@ -101,15 +101,15 @@ final class TransferPeers {
    * Returns the best peers to ask among those that may have blocks of the gap below {@code end}.
    */
   private List<Reachable> best(BlockRange gap, long end, Now now) {
-    List<Reachable> own = able(peers.ofOwnOrgAbove(gap.from()), end, now);
-    List<Reachable> others = able(peers.ofOtherOrgsAbove(gap.from()), end, now);
+    List<Reachable> own = available(peers.ofOwnOrgAbove(gap.from()), end, now);
+    List<Reachable> others = available(peers.ofOtherOrgsAbove(gap.from()), end, now);
     int fewest =
         Stream.concat(own.stream(), others.stream())
-            .mapToInt(peer -> of(peer).silences())
+            .mapToInt(peer -> of(peer).timeouts())
             .min()
             .orElse(0);
     return Stream.of(own, others)
-        .map(group -> group.stream().filter(peer -> of(peer).silences() == fewest).toList())
+        .map(group -> group.stream().filter(peer -> of(peer).timeouts() == fewest).toList())
         .filter(group -> !group.isEmpty())
         .findFirst()
         .map(group -> withAllBlocks(group, now))
@@ -125,7 +125,7 @@ final class TransferPeers {
     return complete.isEmpty() ? group : complete;
   }
 
-  private List<Reachable> able(List<Reachable> candidates, long end, Now now) {
+  private List<Reachable> available(List<Reachable> candidates, long end, Now now) {
     return candidates.stream()
         .filter(peer -> mayHaveBelow(end, peer, now) && of(peer).pauseLeft(now).isZero())
         .toList();

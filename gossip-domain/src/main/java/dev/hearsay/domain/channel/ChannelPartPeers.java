@@ -22,13 +22,13 @@ import java.util.function.BiConsumer;
  */
 final class ChannelPartPeers implements PartPeers {
 
-  private final ChannelSession joining;
+  private final ChannelSession session;
   private final ChannelNode node;
   private final ChannelPeers peers;
 
-  ChannelPartPeers(ChannelSession joining, ChannelPeers peers) {
-    this.joining = joining;
-    this.node = joining.node();
+  ChannelPartPeers(ChannelSession session, ChannelPeers peers) {
+    this.session = session;
+    this.node = session.node();
     this.peers = peers;
   }
 
@@ -65,7 +65,7 @@ final class ChannelPartPeers implements PartPeers {
       GossipMessage draft,
       BiConsumer<SignedMessage, Now> onSigned,
       BiConsumer<String, Now> onFailed) {
-    joining.sign(draft, onSigned, onFailed);
+    session.sign(draft, onSigned, onFailed);
   }
 
   @Override
@@ -82,6 +82,6 @@ final class ChannelPartPeers implements PartPeers {
     }
     MessageCheck check =
         new MessageCheck(message, author, new MessageCheck.Signer.Known(identity.get()));
-    joining.verifyWhileJoined(check, from, now, callback);
+    session.verifyWhileJoined(check, from, now, callback);
   }
 }

@@ -48,7 +48,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
   private final BlockMemory blockMemory = new BlockMemory();
   private final ChannelDirectory directory = new ChannelDirectory(ChannelMac::of);
   private final UnjoinedChannels unjoined;
-  private long joinings;
+  private long sessionCount;
   private boolean stopped;
   private List<ChannelView> views = List.of();
   private long viewsOf;
@@ -143,11 +143,11 @@ public final class ChannelState implements ChannelAudience.Lookup {
   private void join(ChannelConfig config, Optional<GossipChannel> earlier, Now now) {
     earlier.ifPresentOrElse(
         GossipChannel::replace, () -> directory.makeRoom(node.limits().maxChannels()));
-    joinings++;
+    sessionCount++;
     ChannelId name = config.channel();
     GossipChannel channel =
         new GossipChannel(
-            new ChannelSession(node, name, joinings),
+            new ChannelSession(node, name, sessionCount),
             config,
             earlier.map(GossipChannel::incarnation).orElse(0L),
             directory.macListenerFor(name),
@@ -254,7 +254,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
 
   private Optional<GossipChannel> channelOf(ReceivedMessage message, Now now) {
     if (message.content() instanceof StateInfo info) {
-      return isKnown(info.pkiId(), now) ? listenerTo(info) : Optional.empty();
+      return isKnown(info.pkiId(), now) ? findUnreleased(info) : Optional.empty();
     }
     if (message.content() instanceof Content.StateInfoPullRequest request) {
       return directory.find(message.from().peer().pkiId(), request.channelMac());
@@ -271,7 +271,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /** Finds the channel for a StateInfo, treating a released channel as if it was never joined. */
-  private Optional<GossipChannel> listenerTo(StateInfo info) {
+  private Optional<GossipChannel> findUnreleased(StateInfo info) {
     return directory.find(info.pkiId(), info.channelMac()).filter(channel -> !channel.isReleased());
   }
 
@@ -300,7 +300,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
     if (!(message.content() instanceof StateInfo info)) {
       throw new IllegalArgumentException("not a state info: " + message);
     }
-    listenerTo(info)
+    findUnreleased(info)
         .ifPresentOrElse(
             channel -> channel.receive(message.signed(), info, from, now),
             () -> unjoined.take(message, from, now));
@@ -342,7 +342,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
    * changes.
    */
   public List<ChannelView> views() {
-    long version = joinings + directory.version();
+    long version = sessionCount + directory.version();
     if (viewsOf != version) {
       views = directory.all().stream().map(GossipChannel::view).toList();
       viewsOf = version;

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GossipChannel implements ChannelAudience {
 
-  private final ChannelSession joining;
+  private final ChannelSession session;
   private final ChannelNode node;
   private final Scheduler<ChannelTimer.Kind> timers;
   private final GossipMetrics metrics;
@@ -79,39 +79,39 @@ final class GossipChannel implements ChannelAudience {
    * @param blockMemory the storage limit shared by all channels
    */
   GossipChannel(
-      ChannelSession joining,
+      ChannelSession session,
       ChannelConfig config,
       long earlier,
       StateInfoStore.MacListener macListener,
       BlockMemory blockMemory,
       Now now) {
-    this.joining = joining;
-    this.node = joining.node();
-    this.timers = joining.services().timers();
-    this.metrics = joining.services().metrics();
-    this.rejections = joining.rejections();
+    this.session = session;
+    this.node = session.node();
+    this.timers = session.services().timers();
+    this.metrics = session.services().metrics();
+    this.rejections = session.rejections();
     this.config = config;
     orgs = new ChannelOrgs(node.identities());
     store = new StateInfoStore(node.limits(), node.self().org(), macListener);
-    own = new LocalStateInfo(joining, earlier, now);
+    own = new LocalStateInfo(session, earlier, now);
     peers = new ChannelPeers(node, store);
     tracker = new MembershipTracker(id(), metrics);
     blocks = newBlocks(blockMemory);
-    publisher = new StateInfoPublisher(joining, own, store);
+    publisher = new StateInfoPublisher(session, own, store);
     responder = new StateInfoResponder(node, id(), store);
-    requests = new StateInfoRequests(joining, orgs, own.mac(), responder);
-    admission = new StateInfoAdmission(joining, orgs, store, own, publisher, blocks);
-    revalidation = new StateInfoRevalidation(joining, store);
-    leadership = new LeadershipMessages(joining);
+    requests = new StateInfoRequests(session, orgs, own.mac(), responder);
+    admission = new StateInfoAdmission(session, orgs, store, own, publisher, blocks);
+    revalidation = new StateInfoRevalidation(session, store);
+    leadership = new LeadershipMessages(session);
   }
 
   private ChannelBlocks newBlocks(BlockMemory memory) {
     return new ChannelBlocks(
         id(),
         node.settings().blocks(),
-        joining.blockServices(),
+        session.blockServices(),
         peers,
-        new ChannelPartPeers(joining, peers),
+        new ChannelPartPeers(session, peers),
         node.blockVerifications(),
         node.transferResponder(),
         memory,
@@ -143,7 +143,7 @@ final class GossipChannel implements ChannelAudience {
 
   /** Leaves the channel and publishes a StateInfo that says so. */
   void leave(Now now) {
-    joining.leave();
+    session.leave();
     changes++;
     blocks.stop();
     own.leave(now);
@@ -153,7 +153,7 @@ final class GossipChannel implements ChannelAudience {
 
   /** Stops exchanging StateInfos, now that peers have had time to learn that this node left. */
   private void release(Now now) {
-    joining.release();
+    session.release();
     store.removeIf(entry -> true);
     node.listener().released(id(), now);
   }
@@ -165,7 +165,7 @@ final class GossipChannel implements ChannelAudience {
 
   /** Retires this instance because the node has rejoined the channel with a new one. */
   void replace() {
-    joining.replace();
+    session.replace();
     blocks.stop();
     store.removeIf(entry -> true);
   }
@@ -292,7 +292,7 @@ final class GossipChannel implements ChannelAudience {
   // ---- timers
 
   void timer(ChannelTimer.OfChannel timer, Now now) {
-    boolean isOutdated = timer.joining() != joining.number();
+    boolean isOutdated = timer.joining() != session.number();
     // The StateInfo that announces this node's departure may still be published after the release.
     if (isOutdated || (isReleased() && timer.kind() != ChannelTimer.Kind.PUBLISH_STATE_INFO)) {
       return;
@@ -316,7 +316,7 @@ final class GossipChannel implements ChannelAudience {
   }
 
   void timer(ChannelTimer.OfBlocks timer, Now now) {
-    if (timer.joining() == joining.number()) {
+    if (timer.joining() == session.number()) {
       blocks.timer(timer.timer(), now);
     }
   }
@@ -353,7 +353,7 @@ final class GossipChannel implements ChannelAudience {
   // ---- queries
 
   ChannelId id() {
-    return joining.channel();
+    return session.channel();
   }
 
   ChannelConfig config() {
@@ -361,12 +361,12 @@ final class GossipChannel implements ChannelAudience {
   }
 
   boolean hasLeft() {
-    return joining.hasLeft();
+    return session.hasLeft();
   }
 
   /** Returns whether this node has left the channel and peers have had time to notice. */
   boolean isReleased() {
-    return joining.isReleased();
+    return session.isReleased();
   }
 
   long incarnation() {

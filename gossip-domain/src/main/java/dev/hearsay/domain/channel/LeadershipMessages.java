@@ -26,15 +26,15 @@ import java.util.Optional;
  */
 final class LeadershipMessages {
 
-  private final ChannelSession joining;
+  private final ChannelSession session;
   private final ChannelNode node;
   private final Rejections rejections;
   private final MessageStore<PkiId, SignedMessage> newest;
 
-  LeadershipMessages(ChannelSession joining) {
-    this.joining = joining;
-    this.node = joining.node();
-    this.rejections = joining.rejections().about("leadership ");
+  LeadershipMessages(ChannelSession session) {
+    this.session = session;
+    this.node = session.node();
+    this.rejections = session.rejections().about("leadership ");
     int authors = node.limits().maxLeaders();
     this.newest =
         new MessageStore<>(
@@ -78,7 +78,7 @@ final class LeadershipMessages {
 
   private void verify(ReceivedMessage message, ValidatedIdentity author, Now now) {
     PkiId from = message.from().peer().pkiId();
-    joining.verifyWhileJoined(
+    session.verifyWhileJoined(
         new MessageCheck(message.signed(), author.pkiId(), new Signer.Known(author)),
         from,
         now,
@@ -89,7 +89,7 @@ final class LeadershipMessages {
     SignedMessage kept =
         new SignedMessage(message.envelope().compact(), message.signed().message());
     switch (newest.add(kept, now)) {
-      case ADDED, REPLACED -> node.listener().delivered(joining.channel(), message, from, now);
+      case ADDED, REPLACED -> node.listener().delivered(session.channel(), message, from, now);
       case REFUSED ->
           rejections.add(
               Rejection.STALE_LEADERSHIP, from, "a newer one came during the verification");

@@ -39,7 +39,7 @@ final class LocalStateInfo {
 
   private static final Duration PAUSE_BETWEEN_RAISES = Duration.ofMinutes(1);
 
-  private final ChannelSession joining;
+  private final ChannelSession session;
   private final PkiId self;
   private final Bytes mac;
   private Properties properties = new Properties(1, false, List.of());
@@ -58,10 +58,10 @@ final class LocalStateInfo {
    *
    * @param earlier the incarnation of the previous session, or 0 if there was none
    */
-  LocalStateInfo(ChannelSession joining, long earlier, Now now) {
-    this.joining = joining;
-    this.self = joining.node().self().pkiId();
-    this.mac = ChannelMac.of(self, joining.channel());
+  LocalStateInfo(ChannelSession session, long earlier, Now now) {
+    this.session = session;
+    this.self = session.node().self().pkiId();
+    this.mac = ChannelMac.of(self, session.channel());
     this.time = new PeerTime(later(now.wallNanos(), earlier), now.wallNanos());
   }
 
@@ -154,9 +154,9 @@ final class LocalStateInfo {
     }
     signing = true;
     long drafted = change;
-    joining.sign(
+    session.sign(
         GossipMessage.of(
-            joining.node().inTree() ? StateInfoEntry.IN_TREE : 0,
+            session.node().inTree() ? StateInfoEntry.IN_TREE : 0,
             new StateInfo(time, self, mac, properties)),
         (message, now) -> {
           signing = false;

@@ -34,7 +34,7 @@ import java.util.Optional;
  */
 final class StateInfoAdmission {
 
-  private final ChannelSession joining;
+  private final ChannelSession session;
   private final ChannelNode node;
   private final Messenger messenger;
   private final MessageCodec codec;
@@ -47,18 +47,18 @@ final class StateInfoAdmission {
   private final ChannelBlocks blocks;
 
   StateInfoAdmission(
-      ChannelSession joining,
+      ChannelSession session,
       ChannelOrgs orgs,
       StateInfoStore store,
       LocalStateInfo own,
       StateInfoPublisher publisher,
       ChannelBlocks blocks) {
-    this.joining = joining;
-    this.node = joining.node();
+    this.session = session;
+    this.node = session.node();
     this.messenger = node.services().messenger();
     this.codec = node.services().codec();
-    this.rejections = joining.rejections();
-    this.channel = joining.channel();
+    this.rejections = session.rejections();
+    this.channel = session.channel();
     this.orgs = orgs;
     this.store = store;
     this.own = own;
@@ -197,7 +197,7 @@ final class StateInfoAdmission {
 
   private void verify(
       SignedMessage message, ValidatedIdentity author, PkiId from, boolean pushed, Now now) {
-    joining.verify(
+    session.verify(
         new MessageCheck(message, author.pkiId(), new Signer.Reader(author, channel)),
         from,
         now,

@@ -29,11 +29,11 @@ record StateInfoEntry(SignedMessage message, StateInfo info, OrgId org) {
   @SuppressWarnings("ReferenceEquality") // A compact value is returned as is.
   static StateInfoEntry of(SignedMessage message, StateInfo info, OrgId org) {
     StateInfo compact = compact(info);
-    GossipMessage said = message.message();
+    GossipMessage original = message.message();
     GossipMessage kept =
         compact == info
-            ? said
-            : new GossipMessage(said.nonce(), said.channel(), said.tag(), compact);
+            ? original
+            : new GossipMessage(original.nonce(), original.channel(), original.tag(), compact);
     return new StateInfoEntry(new SignedMessage(message.envelope().compact(), kept), compact, org);
   }
 

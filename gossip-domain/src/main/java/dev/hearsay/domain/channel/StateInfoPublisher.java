@@ -53,10 +53,10 @@ final class StateInfoPublisher {
   private boolean hasPublished;
   private long publishedNanos;
 
-  StateInfoPublisher(ChannelSession joining, LocalStateInfo own, StateInfoStore store) {
-    this.node = joining.node();
+  StateInfoPublisher(ChannelSession session, LocalStateInfo own, StateInfoStore store) {
+    this.node = session.node();
     this.settings = node.settings().announcement();
-    NodeServices<ChannelTimer.Kind> services = joining.services().fork("announcer");
+    NodeServices<ChannelTimer.Kind> services = session.services().fork("announcer");
     this.messenger = services.messenger();
     this.timers = services.timers();
     this.randomness = services.randomness();

@@ -49,11 +49,11 @@ final class StateInfoRequests {
    * @param mac the MAC with which this node identifies the channel
    */
   StateInfoRequests(
-      ChannelSession joining, ChannelOrgs orgs, Bytes mac, StateInfoResponder responder) {
-    this.node = joining.node();
+      ChannelSession session, ChannelOrgs orgs, Bytes mac, StateInfoResponder responder) {
+    this.node = session.node();
     this.orgs = orgs;
     this.responder = responder;
-    NodeServices<ChannelTimer.Kind> services = joining.services().fork("requests");
+    NodeServices<ChannelTimer.Kind> services = session.services().fork("requests");
     this.messenger = services.messenger();
     this.timers = services.timers();
     this.randomness = services.randomness();

@@ -24,7 +24,7 @@ import java.util.SequencedSet;
  */
 final class StateInfoRevalidation {
 
-  private final ChannelSession joining;
+  private final ChannelSession session;
   private final ChannelNode node;
   private final Rejections rejections;
   private final StateInfoStore store;
@@ -32,10 +32,10 @@ final class StateInfoRevalidation {
   private long round;
   private int running;
 
-  StateInfoRevalidation(ChannelSession joining, StateInfoStore store) {
-    this.joining = joining;
-    this.node = joining.node();
-    this.rejections = joining.rejections().about("by the new configuration, ");
+  StateInfoRevalidation(ChannelSession session, StateInfoStore store) {
+    this.session = session;
+    this.node = session.node();
+    this.rejections = session.rejections().about("by the new configuration, ");
     this.store = store;
   }
 
@@ -64,9 +64,9 @@ final class StateInfoRevalidation {
     }
     running++;
     long startedIn = round;
-    joining.verify(
+    session.verify(
         new MessageCheck(
-            entry.message(), entry.author(), new Signer.Reader(author.get(), joining.channel())),
+            entry.message(), entry.author(), new Signer.Reader(author.get(), session.channel())),
         entry.author(),
         now,
         (result, later) -> {
@@ -94,12 +94,12 @@ final class StateInfoRevalidation {
   }
 
   private void drop(StateInfoEntry checked, Rejection reason, String detail) {
-    boolean stands =
+    boolean isStillStored =
         store
             .get(checked.author())
             .filter(entry -> entry.info().time().equals(checked.info().time()))
             .isPresent();
-    if (stands) {
+    if (isStillStored) {
       rejections.add(reason, checked.author(), detail);
       store.remove(checked.author());
     }

@@ -123,7 +123,8 @@ final class StateInfoStore {
     AddResult outcome = others.add(entry, now);
     if (outcome.isStored()) {
       shares.add(entry.org(), entry.message().weight());
-      former.ifPresentOrElse(this::left, () -> macListener.added(entry.author(), entry.mac()));
+      former.ifPresentOrElse(
+          this::releaseEntry, () -> macListener.added(entry.author(), entry.mac()));
       byBytes.put(entry.envelope().key(), entry.author());
       version++;
       participation += former.filter(entry::participatesLike).isPresent() ? 0 : 1;
@@ -145,7 +146,7 @@ final class StateInfoStore {
   boolean remove(PkiId author) {
     Optional<StateInfoEntry> removed = others.remove(author);
     removed.ifPresent(entry -> {
-      left(entry);
+      releaseEntry(entry);
       macListener.removed(entry.author(), entry.mac());
       version++;
       participation++;
@@ -153,7 +154,7 @@ final class StateInfoStore {
     return removed.isPresent();
   }
 
-  private void left(StateInfoEntry entry) {
+  private void releaseEntry(StateInfoEntry entry) {
     byBytes.remove(entry.envelope().key());
     shares.remove(entry.org(), entry.message().weight());
   }

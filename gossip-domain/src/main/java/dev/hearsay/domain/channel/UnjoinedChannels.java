@@ -55,11 +55,11 @@ final class UnjoinedChannels {
     this.shares =
         new FairShares<>(node.limits().maxUnknownStateInfos(), node.limits().maxUnknownBytes());
     this.newest =
-        new MessageStore<>(bounds, MessageRules.signed(UnjoinedChannels::keyOf), this::gone);
+        new MessageStore<>(bounds, MessageRules.signed(UnjoinedChannels::keyOf), this::onRemoved);
   }
 
   /** Called when a StateInfo is replaced or expires. */
-  private void gone(SignedMessage message) {
+  private void onRemoved(SignedMessage message) {
     shares.remove(keyOf(message).author(), message.weight());
   }
 

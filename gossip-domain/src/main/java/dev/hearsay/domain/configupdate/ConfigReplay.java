@@ -57,9 +57,9 @@ final class ConfigReplay {
         current
             .find(read.name())
             .orElseThrow(
-                () -> refusal(read, "does not exist, and the update depends on its version"));
+                () -> rejection(read, "does not exist, and the update depends on its version"));
     if (read.version() != existing.version()) {
-      throw refusal(
+      throw rejection(
           read,
           "has version %s, and the update was made for version %s"
               .formatted(
@@ -70,11 +70,11 @@ final class ConfigReplay {
 
   private void requireAllowed(ConfigElement changed) {
     if (!isPolicyPath(changed.modPolicy())) {
-      throw refusal(changed, "gets no valid policy for changes");
+      throw rejection(changed, "gets no valid policy for changes");
     }
     long next = current.find(changed.name()).map(existing -> existing.version() + 1).orElse(0L);
     if (changed.version() != next) {
-      throw refusal(
+      throw rejection(
           changed,
           "gets version %s, and %s is next"
               .formatted(Long.toUnsignedString(changed.version()), Long.toUnsignedString(next)));
@@ -94,10 +94,10 @@ final class ConfigReplay {
     String modPolicy = existing.modPolicy();
     String path = modPolicy.startsWith("/") ? modPolicy : existing.group() + "/" + modPolicy;
     if (!isPolicyPath(modPolicy) || !path.startsWith(ConfigElements.ROOT + "/")) {
-      throw refusal(existing, "cannot be changed, since it names no valid policy for that");
+      throw rejection(existing, "cannot be changed, since it names no valid policy for that");
     }
     if (!decisions.computeIfAbsent(path, this::isFulfilled)) {
-      throw refusal(existing, "may only be changed with signatures that fulfil policy " + path);
+      throw rejection(existing, "may only be changed with signatures that fulfil policy " + path);
     }
   }
 
@@ -105,7 +105,7 @@ final class ConfigReplay {
     return policies.isFulfilled(path.substring(ConfigElements.ROOT.length() + 1), signers);
   }
 
-  private static InvalidConfigException refusal(ConfigElement element, String rule) {
+  private static InvalidConfigException rejection(ConfigElement element, String rule) {
     return new InvalidConfigException(element.name() + " " + rule);
   }
 }

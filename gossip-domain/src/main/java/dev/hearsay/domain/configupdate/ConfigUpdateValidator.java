@@ -59,7 +59,8 @@ public final class ConfigUpdateValidator {
     ChannelConfig before = read(current);
     Optional<Signers> orderer = crypto.signers(before.channel(), to.signature().stream().toList());
     if (orderer.isEmpty()) {
-      return validateAlone(before, next, "the crypto adapter does not know who administrates");
+      return validateWithoutSignatures(
+          before, next, "the crypto adapter does not know who administrates");
     }
     if (!to.channel().equals(before.channel()) || orderer.get().count() == 0) {
       return new Ignored("no valid member of the channel has signed its transaction");
@@ -69,7 +70,7 @@ public final class ConfigUpdateValidator {
       requireNextSequence(before.sequence(), to.sequence());
       requireResult(replay(from, before, to), to.elements());
       ChannelConfig after = read(next);
-      requireSameFoundations(from, to);
+      requireImmutablePartsUnchanged(from, to);
       return new Accepted(after);
     } catch (InvalidConfigException refused) {
       return refusal(refused);
@@ -93,7 +94,7 @@ public final class ConfigUpdateValidator {
           ChannelConfig before = read(current);
           return isNext(transaction, before)
               ? validate(current, later, transaction)
-              : validateAlone(before, later, "configurations before it are missing");
+              : validateWithoutSignatures(before, later, "configurations before it are missing");
         });
   }
 
@@ -107,7 +108,8 @@ public final class ConfigUpdateValidator {
     }
   }
 
-  private ConfigDecision validateAlone(ChannelConfig before, Bytes next, String reason) {
+  private ConfigDecision validateWithoutSignatures(
+      ChannelConfig before, Bytes next, String reason) {
     try {
       ChannelConfig after = read(next);
       return Long.compareUnsigned(after.sequence(), before.sequence()) > 0
@@ -165,7 +167,7 @@ public final class ConfigUpdateValidator {
   // ---- Comparison with the current configuration ----
 
   /** Checks the parts of the configuration that no update may change (configuration updates §5). */
-  private static void requireSameFoundations(ConfigTransaction from, ConfigTransaction to) {
+  private static void requireImmutablePartsUnchanged(ConfigTransaction from, ConfigTransaction to) {
     String consortiums = ConfigElement.groupName(CONSORTIUMS);
     if (from.elements().find(consortiums).isPresent()
         != to.elements().find(consortiums).isPresent()) {

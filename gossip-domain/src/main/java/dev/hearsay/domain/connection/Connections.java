@@ -266,7 +266,7 @@ public final class Connections {
             "pending handshakes", links.pendingHandshakes(), settings.links().pendingHandshakes()),
         new ResourceUsage(
             "messages in a send queue", links.longestQueue(), settings.lanes().messages()),
-        acks.fill());
+        acks.usage());
   }
 
   // ---- Inputs from the node loop: transport, offload and timers ----

@@ -54,7 +54,7 @@ final class Dialer {
     if (peer.isConnected() || !(peer.dialState() instanceof DialState.Idle)) {
       return Optional.empty();
     }
-    if (peer.ownLink().isPresent()) {
+    if (peer.outboundLink().isPresent()) {
       peer.setRedialWhenClosed(true);
       return Optional.empty();
     }
@@ -64,7 +64,7 @@ final class Dialer {
     if (peer.mayDial(now)) {
       return dial(peer);
     }
-    if (isGivenUp(peer)) {
+    if (hasExhaustedAttempts(peer)) {
       return Optional.of(peer.failures() + " dials failed, the next is not due yet");
     }
     backOff(peer, Duration.ofNanos(peer.notBeforeNanos() - now.elapsedNanos()));
@@ -84,7 +84,7 @@ final class Dialer {
     ensureDialled(peer, now).ifPresent(obstacle -> peer.sendQueues().clear(obstacle));
   }
 
-  private boolean isGivenUp(Peer peer) {
+  private boolean hasExhaustedAttempts(Peer peer) {
     return peer.failures() >= attemptsBeforeDead;
   }
 
@@ -150,7 +150,7 @@ final class Dialer {
     peer.dialFailed(answered);
     Duration delay = backOff.afterFailures(peer.failures());
     peer.setNotBefore(now.elapsedNanos() + delay.toNanos());
-    if (isGivenUp(peer)) {
+    if (hasExhaustedAttempts(peer)) {
       giveUp(peer, detail, now);
     } else {
       backOff(peer, delay);
@@ -222,7 +222,7 @@ final class Dialer {
   }
 
   /** Starts any dial that was waiting for this node's previous outbound link to close. */
-  void onOwnLinkClosed(Peer peer, Now now) {
+  void onOutboundLinkClosed(Peer peer, Now now) {
     if (peer.redialWhenClosed() || !peer.sendQueues().isEmpty()) {
       peer.setRedialWhenClosed(false);
       ensureDialledOrClear(peer, now);

@@ -67,7 +67,7 @@ final class Handshakes {
       closing.reject(link, Rejection.NO_TLS_CERTIFICATE, "", now);
       return;
     }
-    sendOwn(link, keyOf(link, info));
+    sendLocalHandshake(link, keyOf(link, info));
     context.comm().request(link.id(), link.receiveWindow().refill());
     scheduleTimeout(link);
   }
@@ -83,7 +83,7 @@ final class Handshakes {
 
   // ---- Sending this node's handshake ----
 
-  private void sendOwn(Link link, HandshakeKey key) {
+  private void sendLocalHandshake(Link link, HandshakeKey key) {
     Envelope own = signed.get(key);
     if (own != null) {
       link.handshakeSent();
@@ -108,8 +108,8 @@ final class Handshakes {
     beingSigned.remove(key);
     signed.put(key, own.envelope());
     for (Link link : context.links().all()) {
-      if (awaitsOwn(link, key)) {
-        sendOwn(link, key);
+      if (awaitsLocalHandshake(link, key)) {
+        sendLocalHandshake(link, key);
         if (link.state() instanceof Link.State.HandshakeDecided(var info, var result)) {
           finish(link, info, result, now);
         }
@@ -122,13 +122,13 @@ final class Handshakes {
     beingSigned.remove(key);
     context.emit(new GossipEvent.SigningFailed(detail));
     for (Link link : context.links().all()) {
-      if (awaitsOwn(link, key)) {
+      if (awaitsLocalHandshake(link, key)) {
         closing.abort(link, "this node cannot sign its handshake", now);
       }
     }
   }
 
-  private boolean awaitsOwn(Link link, HandshakeKey key) {
+  private boolean awaitsLocalHandshake(Link link, HandshakeKey key) {
     return !link.isHandshakeSent()
         && link.handshakeInfo().filter(info -> keyOf(link, info).equals(key)).isPresent();
   }

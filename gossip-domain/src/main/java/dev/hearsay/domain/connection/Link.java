@@ -189,7 +189,7 @@ final class Link {
    *
    * @param blocks the blocks in the message
    */
-  void filledBy(int bytes, List<BlockId> blocks) {
+  void markSaturated(int bytes, List<BlockId> blocks) {
     writable = false;
     unsentBytes = bytes;
     unsentBlocks = blocks;

@@ -107,7 +107,7 @@ final class LinkCloser {
   /** Gracefully closes all links to a peer and stops handling its messages. */
   void closeAll(Peer peer) {
     peer.openLinks().forEach(link -> close(link, false));
-    peer.ownLink()
+    peer.outboundLink()
         .ifPresent(own -> {
           if (own.state() instanceof Link.State.Closing closing) {
             own.setState(new Link.State.Closing(closing.connection(), false));
@@ -185,7 +185,7 @@ final class LinkCloser {
   /** Removes a link that was open, and redials the peer if necessary. */
   private void closed(Link link, ConnectionInfo connection, boolean lost, String cause, Now now) {
     PkiId id = connection.peer().pkiId();
-    Peer peer = context.links().obtainPeer(id, now);
+    Peer peer = context.links().getOrCreatePeer(id, now);
     Link.State last = link.state();
     context.links().remove(link);
     peer.remove(link);
@@ -195,7 +195,7 @@ final class LinkCloser {
       Duration age = now.since(open.sinceNanos());
       dialer.onDisconnected(peer, lost, age, now);
     } else {
-      dialer.onOwnLinkClosed(peer, now);
+      dialer.onOutboundLinkClosed(peer, now);
     }
     context.links().removeIfIdle(peer);
   }

@@ -55,7 +55,7 @@ final class LinkOpener {
     ValidatedIdentity peer = accepted.peer();
     boolean self = context.isSelf(peer.pkiId());
     switch (link.purpose()) {
-      case Purpose.Inbound ignored when accepted.probe() -> identifiedBy(link, peer, now);
+      case Purpose.Inbound ignored when accepted.probe() -> handleInboundProbe(link, peer, now);
       case Purpose ignored when self -> closing.reject(link, Rejection.SELF_CONNECTION, "", now);
       case Purpose.Inbound ignored -> open(link, info, accepted, now);
       case Purpose.Dial ignored when accepted.probe() ->
@@ -66,7 +66,7 @@ final class LinkOpener {
   }
 
   /** Closes a link from a peer that only wanted to learn this node's identity. */
-  private void identifiedBy(Link link, ValidatedIdentity peer, Now now) {
+  private void handleInboundProbe(Link link, ValidatedIdentity peer, Now now) {
     closing.discard(link);
     if (!context.isSelf(peer.pkiId())) {
       context.listener().proved(peer, now);
@@ -91,7 +91,7 @@ final class LinkOpener {
     ValidatedIdentity actual = accepted.peer();
     if (actual.pkiId().equals(dial.peer())) {
       dialer.succeeded(dial);
-      openOwn(link, info, accepted, now);
+      openOutbound(link, info, accepted, now);
     } else if (context.orgOf(dial.peer()).filter(actual.org()::equals).isPresent()) {
       dialer.succeeded(dial);
       context
@@ -99,7 +99,7 @@ final class LinkOpener {
           .findPeer(dial.peer())
           .ifPresent(expected ->
               dialer.abandon(expected, "another peer answers at " + dial.endpoint(), now));
-      openOwn(link, info, accepted, now);
+      openOutbound(link, info, accepted, now);
       context.listener().identitySwitched(dial.peer(), actual, now);
     } else {
       String detail = actual.pkiId() + " of " + actual.org() + " instead of " + dial.peer();
@@ -108,9 +108,9 @@ final class LinkOpener {
   }
 
   /** Opens a link that this node dialed, unless there is already an outbound link to that peer. */
-  private void openOwn(Link link, LinkInfo info, Accepted accepted, Now now) {
+  private void openOutbound(Link link, LinkInfo info, Accepted accepted, Now now) {
     PkiId id = accepted.peer().pkiId();
-    if (context.links().findPeer(id).flatMap(Peer::ownLink).isPresent()) {
+    if (context.links().findPeer(id).flatMap(Peer::outboundLink).isPresent()) {
       context.countRejection(Rejection.TOO_MANY_LINKS, id.toString(), "a second link from here");
       closing.discard(link);
     } else {
@@ -122,7 +122,7 @@ final class LinkOpener {
     ValidatedIdentity identity = accepted.peer();
     ConnectionInfo connection =
         new ConnectionInfo(link.id(), identity, accepted.proof(), info.remoteAddress());
-    Peer peer = context.links().obtainPeer(identity.pkiId(), now);
+    Peer peer = context.links().getOrCreatePeer(identity.pkiId(), now);
     context.links().open(link, new Link.State.Open(connection, now.elapsedNanos()));
     peer.add(link);
     dialer.onLinkOpened(peer);
@@ -145,7 +145,7 @@ final class LinkOpener {
       closing.rejectOpenLink(
           inbound.getFirst(), Rejection.TOO_MANY_LINKS, "the oldest gives way", now);
     }
-    if (!inbound.isEmpty() && peer.ownLink().filter(Link::isOpen).isPresent()) {
+    if (!inbound.isEmpty() && peer.outboundLink().filter(Link::isOpen).isPresent()) {
       context.schedule(context.settings().grace(), new DuplicateLinkTimeout(peer.id()));
     }
   }
@@ -161,14 +161,15 @@ final class LinkOpener {
   }
 
   private void closeDuplicate(Peer peer, Now now) {
-    Optional<Link> own = peer.ownLink().filter(link -> isOld(link, now));
-    if (own.isPresent() && peer.openInboundLinks().stream().anyMatch(link -> isOld(link, now))) {
+    Optional<Link> own = peer.outboundLink().filter(link -> isPastGracePeriod(link, now));
+    if (own.isPresent()
+        && peer.openInboundLinks().stream().anyMatch(link -> isPastGracePeriod(link, now))) {
       closing.close(own.get(), true);
       sender.flush(peer);
     }
   }
 
-  private boolean isOld(Link link, Now now) {
+  private boolean isPastGracePeriod(Link link, Now now) {
     return link.state() instanceof Link.State.Open open
         && now.hasPassed(context.settings().grace(), open.sinceNanos());
   }

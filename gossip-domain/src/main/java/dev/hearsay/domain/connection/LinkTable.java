@@ -113,7 +113,7 @@ final class LinkTable {
   }
 
   /** Returns the peer with the given PKI-ID, adding it to the table if necessary. */
-  Peer obtainPeer(PkiId id, Now now) {
+  Peer getOrCreatePeer(PkiId id, Now now) {
     Peer known = peers.get(id);
     if (known != null) {
       return known;

@@ -71,7 +71,7 @@ final class MessageSender {
           Rejection.SELF_CONNECTION, target.peer().toString(), "a message to oneself");
       return Optional.of(Rejection.SELF_CONNECTION);
     }
-    Peer peer = context.links().obtainPeer(target.peer(), now);
+    Peer peer = context.links().getOrCreatePeer(target.peer(), now);
     peer.setEndpoint(target.endpoint());
     Optional<String> obstacle = dialer.ensureDialled(peer, now);
     if (obstacle.isPresent()) {
@@ -152,7 +152,7 @@ final class MessageSender {
 
   private void write(Link link, PkiId peer, QueuedMessage message) {
     if (!context.comm().write(link.id(), message.envelope())) {
-      link.filledBy(message.envelope().weight(), blocksIn(message));
+      link.markSaturated(message.envelope().weight(), blocksIn(message));
     }
     context.emit(new MessageSent(peer, message.lane(), message.envelope().weight()));
   }

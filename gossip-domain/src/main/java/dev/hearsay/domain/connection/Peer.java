@@ -96,7 +96,7 @@ final class Peer {
    * Returns the link that this node dialed, whether it is open or closing. There is at most one,
    * because the next dial waits until that link is down.
    */
-  Optional<Link> ownLink() {
+  Optional<Link> outboundLink() {
     return Optional.ofNullable(own);
   }
 

@@ -30,7 +30,7 @@ final class PendingAcks {
     return tokens.size() >= limit;
   }
 
-  ResourceUsage fill() {
+  ResourceUsage usage() {
     return new ResourceUsage("pending acknowledgements", tokens.size(), limit);
   }
 

@@ -61,7 +61,7 @@ public final class BlockStream {
   private final boolean isStatic;
   private final DeliveryOwner owner;
   private final DeliveryPorts ports;
-  private final OrdererSelector choice;
+  private final OrdererSelector selector;
   private final CensorshipMonitor headers;
   private final Map<DeliveryEnd, Long> ends = new EnumMap<>(DeliveryEnd.class);
   private OrderingService orderers = OrderingService.NONE;
@@ -84,7 +84,7 @@ public final class BlockStream {
   private boolean isProofNeeded;
 
   /** The number of consecutive orderers that were abandoned for lagging, with no block received. */
-  private int vainChanges;
+  private int fruitlessSwitches;
 
   /** The orderer that is currently sending blocks. */
   private static final class Source {
@@ -157,7 +157,7 @@ public final class BlockStream {
     this.isStatic = isStatic;
     this.owner = owner;
     this.ports = ports;
-    this.choice = new OrdererSelector(settings, ports.randomness());
+    this.selector = new OrdererSelector(settings, ports.randomness());
     this.headers = new CensorshipMonitor(channel, owner, ports);
     this.lastBlock = now.wall();
     this.servedNanos = now.elapsedNanos();
@@ -167,10 +167,10 @@ public final class BlockStream {
   /** Stops the stream permanently. The owner receives no further callbacks. */
   public void stop() {
     stopped = true;
-    leave();
+    disconnect();
   }
 
-  private void leave() {
+  private void disconnect() {
     headers.stop();
     if (source != null) {
       ports.client().cancel(source.delivery);
@@ -195,13 +195,13 @@ public final class BlockStream {
       check(source, now);
     }
     if (source == null) {
-      choice.next(now).ifPresent(orderer -> open(orderer, now));
+      selector.next(now).ifPresent(orderer -> open(orderer, now));
     }
     if (!isStatic && now.hasPassed(giveUpTimeout(), servedNanos)) {
       stop();
       owner.gaveUp();
     } else {
-      Duration pause = choice.shortestPause(now).orElse(CHECK_INTERVAL);
+      Duration pause = selector.shortestPause(now).orElse(CHECK_INTERVAL);
       boolean isWaiting = source == null && pause.compareTo(CHECK_INTERVAL) < 0;
       ports
           .scheduler()
@@ -217,9 +217,9 @@ public final class BlockStream {
     OrderingService newest = owner.orderers();
     if (!newest.equals(orderers)) {
       orderers = newest;
-      choice.replace(newest.orderers());
+      selector.replace(newest.orderers());
       if (source != null && !isListed(source.orderer.endpoint())) {
-        leave();
+        disconnect();
       }
     }
   }
@@ -252,7 +252,7 @@ public final class BlockStream {
     boolean isReached =
         now.hasPassed(settings.connectTimeout().plus(CHECK_INTERVAL), current.openedNanos);
     problem = isReached ? "" : problem;
-    boolean wereAllTried = vainChanges >= orderers.orderers().size();
+    boolean wereAllTried = fruitlessSwitches >= orderers.orderers().size();
     if (isReached && !wereAllTried) {
       servedNanos = now.elapsedNanos();
     }
@@ -263,10 +263,10 @@ public final class BlockStream {
     long others = heightOfOthers(current);
     if (!isBelow(current.next, others)) {
       current.upToDateNanos = now.elapsedNanos();
-      vainChanges = 0;
+      fruitlessSwitches = 0;
     } else if (now.hasPassed(lagTimeout(), current.upToDateNanos)) {
-      vainChanges++;
-      leave();
+      fruitlessSwitches++;
+      disconnect();
       String detail = "others have block " + Long.toUnsignedString(others - 1);
       failed(current, DeliveryEnd.LAGGING, detail, now);
     }
@@ -290,14 +290,14 @@ public final class BlockStream {
    * peers claim may then be wrong.
    */
   private Duration lagTimeout() {
-    int doublings = Math.clamp(vainChanges - orderers.orderers().size(), 0, MAX_DOUBLINGS);
+    int doublings = Math.clamp(fruitlessSwitches - orderers.orderers().size(), 0, MAX_DOUBLINGS);
     return settings.lagTimeout().multipliedBy(1L << doublings);
   }
 
   private void failed(Source failed, DeliveryEnd cause, String detail, Now now) {
     ends.merge(cause, 1L, Long::sum);
     problem = "%s: %s".formatted(failed.orderer.endpoint(), detail);
-    boolean isNew = choice.failed(failed.orderer, cause, now);
+    boolean isNew = selector.failed(failed.orderer, cause, now);
     owner.ended(failed.orderer, cause, detail, isNew);
   }
 
@@ -315,7 +315,7 @@ public final class BlockStream {
       if (wasIdle) {
         isProofNeeded = true;
         problem = "";
-        choice.served(ended.orderer);
+        selector.served(ended.orderer);
         open(ended.orderer, now);
       } else {
         failed(ended, cause, detail, now);
@@ -350,20 +350,20 @@ public final class BlockStream {
     long number = from.next;
     from.received(block, arrival, now);
     servedNanos = now.elapsedNanos();
-    vainChanges = 0;
+    fruitlessSwitches = 0;
     if (isBelow(number, owner.height())) {
       return; // Another peer delivered this block first.
     }
     Optional<String> rejection = owner.add(number, block, from.hasOldBlocks);
     if (rejection.isPresent()) {
-      leave();
+      disconnect();
       failed(from, DeliveryEnd.INVALID_BLOCK, rejection.get(), now);
       proceed(now);
     } else {
       blocks++;
       problem = "";
       lastBlock = now.wall();
-      choice.served(from.orderer);
+      selector.served(from.orderer);
       leaveIfRemoved(now);
     }
   }

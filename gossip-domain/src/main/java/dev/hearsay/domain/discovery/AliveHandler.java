@@ -79,7 +79,7 @@ final class AliveHandler {
   private final Rejections rejections;
   private final MemberLifecycle lifecycle;
   private final MembershipTable table;
-  private final HeartbeatPublisher own;
+  private final HeartbeatPublisher heartbeats;
   private final OtherIncarnation other;
   private final MembershipSync sync;
   private final MembershipResponder responder;
@@ -87,7 +87,7 @@ final class AliveHandler {
   AliveHandler(
       DiscoveryNode node,
       MemberLifecycle lifecycle,
-      HeartbeatPublisher own,
+      HeartbeatPublisher heartbeats,
       OtherIncarnation other,
       MembershipSync sync,
       MembershipResponder responder) {
@@ -95,7 +95,7 @@ final class AliveHandler {
     this.rejections = node.rejections();
     this.lifecycle = lifecycle;
     this.table = lifecycle.table();
-    this.own = own;
+    this.heartbeats = heartbeats;
     this.other = other;
     this.sync = sync;
     this.responder = responder;
@@ -190,7 +190,7 @@ final class AliveHandler {
     if (table.find(alive.author()).isPresent()) {
       return;
     }
-    if (table.isOutdatedForForgotten(alive.author(), alive.time())) {
+    if (table.isStaleForTombstone(alive.author(), alive.time())) {
       rejectStale(alive, origin);
     } else {
       verifyByAuthor(message, alive, origin, now);
@@ -217,7 +217,7 @@ final class AliveHandler {
       Rejection reason =
           node.isSelf(origin.from()) ? Rejection.OWN_PKI_ID : Rejection.SENDER_MISMATCH;
       reject(reason, origin, "introduces this node");
-    } else if (origin instanceof Origin.ListedDead && !own.isOutdatedBy(alive.time())) {
+    } else if (origin instanceof Origin.ListedDead && !heartbeats.isOutdatedBy(alive.time())) {
       return; // Peers may list an earlier run of this node as dead.
     } else if (!rejectIfKnownOwn(alive.time(), origin, now)
         && !rejectIfMalformed(message, alive, origin)) {
@@ -230,7 +230,7 @@ final class AliveHandler {
    * rejected. Called again after verification.
    */
   private boolean rejectIfKnownOwn(PeerTime time, Origin origin, Now now) {
-    boolean isKnown = own.hasSent(time) || !other.isNew(time);
+    boolean isKnown = heartbeats.hasSent(time) || !other.isNew(time);
     if (isKnown) {
       reject(Rejection.STALE_ALIVE, origin, "own alive message");
       other.onKnown(time, now);
@@ -345,7 +345,7 @@ final class AliveHandler {
   private boolean isFormerSelf(MemberEntry.Update update, Origin origin) {
     return node.policy().isOwn(update.org())
         && isOwnEndpoint(update)
-        && !own.isOutdatedBy(update.time())
+        && !heartbeats.isOutdatedBy(update.time())
         && !origin.from().equals(update.author())
         && table.find(update.author()).isEmpty();
   }
@@ -381,7 +381,10 @@ final class AliveHandler {
     boolean wasAlive = table.isAlive(origin.from());
     update(update, origin, now);
     boolean isOutdated =
-        table.find(origin.from()).filter(known -> known.isOfLaterStartThan(update)).isPresent();
+        table
+            .find(origin.from())
+            .filter(known -> known.hasHigherIncarnationThan(update))
+            .isPresent();
     // Without a fingerprint, the response lists all members, including the requester's own newer
     // heartbeat.
     Origin.Requested answered =
@@ -407,7 +410,7 @@ final class AliveHandler {
     switch (outcome) {
       case BECAME_ALIVE -> {
         sync.onMemberAlive();
-        own.onMemberAlive();
+        heartbeats.onMemberAlive();
       }
       case FULL -> reject(Rejection.MEMBERSHIP_FULL, origin, "no room for " + update.author());
       case UPDATED, UNCHANGED -> {}

@@ -39,7 +39,7 @@ public final class Discovery implements MembershipView {
   private final DiscoveryNode node;
   private final MemberLifecycle lifecycle;
   private final MembershipTable table;
-  private final HeartbeatPublisher own;
+  private final HeartbeatPublisher heartbeats;
   private final OtherIncarnation other;
   private final MembershipSync sync;
   private final AliveHandler aliveHandler;
@@ -56,18 +56,18 @@ public final class Discovery implements MembershipView {
    * @throws IllegalArgumentException if the metadata exceeds the size limit
    */
   public Discovery(DiscoveryNode node, Now created) {
-    requireShort(node.self().metadata(), node.limits());
+    requireMetadataWithinLimit(node.self().metadata(), node.limits());
     this.node = node;
     lifecycle = new MemberLifecycle(node);
     table = lifecycle.table();
-    own = new HeartbeatPublisher(node, table, created);
+    heartbeats = new HeartbeatPublisher(node, table, created);
     MembershipFingerprints fingerprints = new MembershipFingerprints(node, table);
-    sync = new MembershipSync(node, table, own, fingerprints);
-    MembershipResponder responder = new MembershipResponder(node, table, own, fingerprints);
-    other = new OtherIncarnation(node, own);
-    aliveHandler = new AliveHandler(node, lifecycle, own, other, sync, responder);
-    seeds = new SeedConnector(node, table, own, sync);
-    reconnector = new Reconnector(node, table, own, sync);
+    sync = new MembershipSync(node, table, heartbeats, fingerprints);
+    MembershipResponder responder = new MembershipResponder(node, table, heartbeats, fingerprints);
+    other = new OtherIncarnation(node, heartbeats);
+    aliveHandler = new AliveHandler(node, lifecycle, heartbeats, other, sync, responder);
+    seeds = new SeedConnector(node, table, heartbeats, sync);
+    reconnector = new Reconnector(node, table, heartbeats, sync);
   }
 
   // ---- Start and stop ----
@@ -86,7 +86,7 @@ public final class Discovery implements MembershipView {
     if (node.self().externalEndpoint().isNone()) {
       node.services().metrics().on(new GossipEvent.InvisibleAbroad());
     }
-    own.start();
+    heartbeats.start();
     sync.roundDue(now);
     reconnector.roundDue(now);
     scheduleExpirationCheck();
@@ -124,11 +124,11 @@ public final class Discovery implements MembershipView {
    * @throws IllegalArgumentException if the metadata exceeds the size limit
    */
   public void updateMetadata(Bytes metadata, Now now) {
-    requireShort(metadata, node.limits());
-    own.updateMetadata(metadata);
+    requireMetadataWithinLimit(metadata, node.limits());
+    heartbeats.updateMetadata(metadata);
   }
 
-  private static void requireShort(Bytes metadata, DiscoveryLimits limits) {
+  private static void requireMetadataWithinLimit(Bytes metadata, DiscoveryLimits limits) {
     if (metadata.length() > limits.maxMetadataBytes()) {
       throw new IllegalArgumentException(
           "metadata of %s bytes; maxMetadataBytes is %s"
@@ -172,8 +172,8 @@ public final class Discovery implements MembershipView {
       return;
     }
     switch (timer) {
-      case DiscoveryTimer.HeartbeatDue due -> own.heartbeatDue(now);
-      case DiscoveryTimer.EarlyHeartbeatDue due -> own.earlyHeartbeatDue(now);
+      case DiscoveryTimer.HeartbeatDue due -> heartbeats.heartbeatDue(now);
+      case DiscoveryTimer.EarlyHeartbeatDue due -> heartbeats.earlyHeartbeatDue(now);
       case DiscoveryTimer.SyncDue due -> sync.roundDue(now);
       case DiscoveryTimer.EarlySyncDue due -> sync.earlyRoundDue(now);
       case DiscoveryTimer.ReconnectDue due -> reconnector.roundDue(now);
@@ -292,13 +292,13 @@ public final class Discovery implements MembershipView {
 
   /** Returns this node as a member, with its most recently signed heartbeat. */
   public NetworkMember self() {
-    return own.member();
+    return heartbeats.member();
   }
 
   /** Returns the current usage of each bounded table. */
   public List<ResourceUsage> fills(Now now) {
-    List<ResourceUsage> fills = new ArrayList<>(lifecycle.fills(now));
-    fills.add(sync.fill());
+    List<ResourceUsage> fills = new ArrayList<>(lifecycle.usages(now));
+    fills.add(sync.usage());
     return fills;
   }
 }

@@ -69,7 +69,7 @@ final class HeartbeatPublisher {
   private final BiConsumer<SignedMessage, Now> pushToPeers;
   private boolean earlyHeartbeatScheduled;
   private boolean earlyHeartbeatRepeated;
-  private boolean hasAudience;
+  private boolean hasLivePeers;
 
   HeartbeatPublisher(DiscoveryNode node, MembershipTable table, Now start) {
     this.node = node;
@@ -130,7 +130,7 @@ final class HeartbeatPublisher {
    * would then reject later messages.
    */
   void onMemberAlive() {
-    if (!earlyHeartbeatScheduled && !hasAudience) {
+    if (!earlyHeartbeatScheduled && !hasLivePeers) {
       scheduleEarlyHeartbeat();
     }
   }
@@ -138,7 +138,7 @@ final class HeartbeatPublisher {
   void earlyHeartbeatDue(Now now) {
     earlyHeartbeatScheduled = false;
     sendHeartbeat(now);
-    if (hasAudience && !earlyHeartbeatRepeated) {
+    if (hasLivePeers && !earlyHeartbeatRepeated) {
       earlyHeartbeatRepeated = true;
       scheduleEarlyHeartbeat();
     }
@@ -155,8 +155,8 @@ final class HeartbeatPublisher {
 
   /** Pushes a new heartbeat to random peers, unless there are no live members. */
   private void sendHeartbeat(Now now) {
-    hasAudience = !table.isAlone();
-    if (hasAudience) {
+    hasLivePeers = !table.isAlone();
+    if (hasLivePeers) {
       requestNew(pushToPeers, now);
     }
   }

@@ -104,7 +104,7 @@ record MemberEntry(
    * Returns this entry updated with a copy of its newest heartbeat that includes the previously
    * missing secret. This does not count as hearing from the member again.
    */
-  MemberEntry completedBy(Update copy) {
+  MemberEntry withSecretFrom(Update copy) {
     return new MemberEntry(
         copy.member(member.internalEndpoint()), org, time, heardNanos, relayed, reported);
   }
@@ -119,7 +119,7 @@ record MemberEntry(
   }
 
   /** Returns whether this member's newest heartbeat has a higher incarnation than {@code other}. */
-  boolean isOfLaterStartThan(Update other) {
+  boolean hasHigherIncarnationThan(Update other) {
     return Long.compareUnsigned(time.incarnation(), other.time().incarnation()) > 0;
   }
 

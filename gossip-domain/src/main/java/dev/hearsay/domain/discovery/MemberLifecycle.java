@@ -80,7 +80,7 @@ final class MemberLifecycle {
     if (known.isPresent()) {
       return freshness(known.get(), time, envelope);
     }
-    return table.isOutdatedForForgotten(author, time) ? Freshness.STALE : Freshness.NEW;
+    return table.isStaleForTombstone(author, time) ? Freshness.STALE : Freshness.NEW;
   }
 
   private Freshness freshness(MemberEntry known, PeerTime time, Envelope envelope) {
@@ -101,7 +101,7 @@ final class MemberLifecycle {
     return switch (freshness(update.author(), update.time(), update.envelope())) {
       case KNOWN, STALE -> Outcome.UNCHANGED;
       case ADDS_SECRET -> {
-        if (!table.hasBytesFor(update)) {
+        if (!table.hasRoomFor(update)) {
           yield Outcome.FULL;
         }
         known.ifPresent(member -> table.complete(member, update));
@@ -112,7 +112,7 @@ final class MemberLifecycle {
   }
 
   private Outcome renew(MemberEntry known, MemberEntry.Update update, Now now) {
-    if (!table.hasBytesFor(update)) {
+    if (!table.hasRoomFor(update)) {
       return Outcome.FULL;
     }
     boolean wasAlive = table.isAlive(known.pkiId());
@@ -142,7 +142,7 @@ final class MemberLifecycle {
    */
   boolean addReportedDead(MemberEntry.Update update, Now now) {
     if (table.find(update.author()).isPresent()
-        || table.isOutdatedForForgotten(update.author(), update.time())) {
+        || table.isStaleForTombstone(update.author(), update.time())) {
       return true;
     }
     if (isFull(update) || table.reported() >= node.limits().maxReportedDead()) {
@@ -154,7 +154,7 @@ final class MemberLifecycle {
 
   private boolean isFull(MemberEntry.Update update) {
     return table.size(update.org()) >= node.limits().maxMembersPerOrg()
-        || !table.hasBytesFor(update);
+        || !table.hasRoomFor(update);
   }
 
   /**
@@ -279,7 +279,7 @@ final class MemberLifecycle {
    * Returns the current usage of each bounded table. A silent member may be kept for at most twice
    * the usual retention time, not counting time during which this process was paused.
    */
-  List<ResourceUsage> fills(Now now) {
+  List<ResourceUsage> usages(Now now) {
     DiscoveryLimits limits = node.limits();
     long longestSilent =
         table.dead().stream()

@@ -41,7 +41,7 @@ final class MembershipResponder {
 
   private final DiscoveryNode node;
   private final MembershipTable table;
-  private final HeartbeatPublisher own;
+  private final HeartbeatPublisher heartbeats;
   private final MembershipFingerprints fingerprints;
   private final RateLimiter<PkiId> rateLimiter;
   private final Map<OrgId, Lists> lists = new HashMap<>();
@@ -50,11 +50,11 @@ final class MembershipResponder {
   MembershipResponder(
       DiscoveryNode node,
       MembershipTable table,
-      HeartbeatPublisher own,
+      HeartbeatPublisher heartbeats,
       MembershipFingerprints fingerprints) {
     this.node = node;
     this.table = table;
-    this.own = own;
+    this.heartbeats = heartbeats;
     this.fingerprints = fingerprints;
     Duration interval = node.settings().pullInterval().dividedBy(ANSWERS_PER_PULL_INTERVAL);
     this.rateLimiter = RateLimiter.every(interval, BURST, node.limits().maxMembersPerOrg());
@@ -100,10 +100,10 @@ final class MembershipResponder {
     PeerAddress address = new PeerAddress(requester.pkiId(), endpoint);
     BiConsumer<SignedMessage, Now> send =
         (ownAlive, later) -> send(address, org, nonce, knownMembers, ownAlive, later);
-    Optional<SignedMessage> recent = wasAlive ? own.recent(now) : Optional.empty();
+    Optional<SignedMessage> recent = wasAlive ? heartbeats.recent(now) : Optional.empty();
     if (recent.isPresent()) {
       send.accept(recent.get(), now);
-    } else if (!own.tryRequestNew(send, now)) {
+    } else if (!heartbeats.tryRequestNew(send, now)) {
       reject(requester, Rejection.OVERLOADED);
     }
   }
@@ -123,7 +123,7 @@ final class MembershipResponder {
     List<Envelope> alive = new ArrayList<>(disclosed.alive());
     alive.add(ownAlive.envelope());
     List<Envelope> dead = new ArrayList<>(disclosed.dead());
-    table.lastOfForgotten(requester.peer()).ifPresent(dead::add);
+    table.tombstoneHeartbeat(requester.peer()).ifPresent(dead::add);
     MembershipResponse response = new MembershipResponse(alive, dead);
     node.services().messenger().send(requester, GossipMessage.of(nonce, response), now);
   }

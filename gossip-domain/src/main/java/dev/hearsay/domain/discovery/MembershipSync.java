@@ -43,7 +43,7 @@ final class MembershipSync {
   private final DiscoveryNode node;
   private final DiscoverySettings settings;
   private final MembershipTable table;
-  private final HeartbeatPublisher own;
+  private final HeartbeatPublisher heartbeats;
   private final MembershipFingerprints fingerprints;
   private final OpenRequests<Request> requests;
   private final BiConsumer<SignedMessage, Now> sendRequests = this::sendRequests;
@@ -52,12 +52,12 @@ final class MembershipSync {
   MembershipSync(
       DiscoveryNode node,
       MembershipTable table,
-      HeartbeatPublisher own,
+      HeartbeatPublisher heartbeats,
       MembershipFingerprints fingerprints) {
     this.node = node;
     this.settings = node.settings();
     this.table = table;
-    this.own = own;
+    this.heartbeats = heartbeats;
     this.fingerprints = fingerprints;
     Duration lifetime = settings.reconnectInterval().plus(settings.responseTimeout());
     this.requests = new OpenRequests<>(lifetime, node.limits().maxQuestions());
@@ -93,9 +93,10 @@ final class MembershipSync {
 
   private void beginRound(Now now) {
     if (table.alive().stream().anyMatch(this::mayAsk)) {
-      own.recent(now)
+      heartbeats
+          .recent(now)
           .ifPresentOrElse(
-              recent -> sendRequests(recent, now), () -> own.requestNew(sendRequests, now));
+              recent -> sendRequests(recent, now), () -> heartbeats.requestNew(sendRequests, now));
     }
   }
 
@@ -200,7 +201,7 @@ final class MembershipSync {
   }
 
   /** Returns the number of requests that are waiting for a response, along with the limit. */
-  ResourceUsage fill() {
+  ResourceUsage usage() {
     return new ResourceUsage("membership questions", requests.size(), node.limits().maxQuestions());
   }
 }

@@ -148,7 +148,7 @@ final class MembershipTable {
    * Returns whether the author's organization has room for the update once it replaces the author's
    * previous heartbeat.
    */
-  boolean hasBytesFor(MemberEntry.Update update) {
+  boolean hasRoomFor(MemberEntry.Update update) {
     int replaced = find(update.author()).map(known -> known.envelope().weight()).orElse(0);
     return bytes.getOrDefault(update.org(), 0L) - replaced + update.envelope().weight()
         <= MAX_BYTES;
@@ -221,13 +221,13 @@ final class MembershipTable {
 
   /** Adds the secret from a copy of a member's newest heartbeat. */
   void complete(MemberEntry known, MemberEntry.Update copy) {
-    replace(isAlive(known.pkiId()) ? alive : dead, known, known.completedBy(copy));
+    replace(isAlive(known.pkiId()) ? alive : dead, known, known.withSecretFrom(copy));
   }
 
   private void replace(Map<PkiId, MemberEntry> members, MemberEntry known, MemberEntry next) {
     members.put(next.pkiId(), next);
     addBytes(known.org(), next.envelope().weight() - known.envelope().weight());
-    if (isReachedDifferently(known, next)) {
+    if (hasNewEndpointOrIncarnation(known, next)) {
       rosterChanged(next);
     } else {
       changed();
@@ -238,7 +238,7 @@ final class MembershipTable {
     bytes.merge(org, change, (sum, added) -> sum + added == 0 ? null : sum + added);
   }
 
-  private static boolean isReachedDifferently(MemberEntry known, MemberEntry next) {
+  private static boolean hasNewEndpointOrIncarnation(MemberEntry known, MemberEntry next) {
     return known.time().incarnation() != next.time().incarnation()
         || !known.member().externalEndpoint().equals(next.member().externalEndpoint())
         || !known.member().internalEndpoint().equals(next.member().internalEndpoint());
@@ -298,13 +298,13 @@ final class MembershipTable {
    * Returns whether {@code author} is a forgotten member whose last timestamp is at least as new as
    * {@code time}.
    */
-  boolean isOutdatedForForgotten(PkiId author, PeerTime time) {
+  boolean isStaleForTombstone(PkiId author, PeerTime time) {
     Forgotten last = forgotten.get(author);
     return last != null && !time.isAfter(last.time());
   }
 
   /** Returns the last heartbeat of a forgotten member. */
-  Optional<Envelope> lastOfForgotten(PkiId member) {
+  Optional<Envelope> tombstoneHeartbeat(PkiId member) {
     return Optional.ofNullable(forgotten.get(member)).map(Forgotten::envelope);
   }
 

@@ -32,7 +32,7 @@ final class OtherIncarnation {
   private static final int MAX_TRUSTED = 8;
 
   private final DiscoveryNode node;
-  private final HeartbeatPublisher own;
+  private final HeartbeatPublisher heartbeats;
   private @Nullable PeerTime newest;
   private int raises;
 
@@ -41,9 +41,9 @@ final class OtherIncarnation {
 
   private boolean heard;
 
-  OtherIncarnation(DiscoveryNode node, HeartbeatPublisher own) {
+  OtherIncarnation(DiscoveryNode node, HeartbeatPublisher heartbeats) {
     this.node = node;
-    this.own = own;
+    this.heartbeats = heartbeats;
   }
 
   /** Returns whether the timestamp is newer than any seen from another incarnation so far. */
@@ -56,7 +56,7 @@ final class OtherIncarnation {
    * node's heartbeats.
    */
   boolean isGreater() {
-    return newest != null && own.isOutdatedBy(newest);
+    return newest != null && heartbeats.isOutdatedBy(newest);
   }
 
   /**
@@ -91,7 +91,7 @@ final class OtherIncarnation {
 
   private void supersedeUnlessAlive(PeerTime time, Now now) {
     boolean isAlive = heard && !now.hasPassed(node.settings().aliveExpirationTimeout(), heardNanos);
-    if (!isAlive && own.raiseIncarnation(time, now)) {
+    if (!isAlive && heartbeats.raiseIncarnation(time, now)) {
       raises++;
     }
   }
@@ -113,7 +113,7 @@ final class OtherIncarnation {
 
   private String describe(PeerTime time, Optional<Endpoint> elsewhere) {
     String effect =
-        own.isOutdatedBy(time) ? "; peers accept only its messages until it has ended" : "";
+        heartbeats.isOutdatedBy(time) ? "; peers accept only its messages until it has ended" : "";
     return elsewhere
         .map(endpoint ->
             "a node at '%s' was started with the identity of this one at '%s'%s"

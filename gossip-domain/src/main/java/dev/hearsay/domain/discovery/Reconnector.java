@@ -26,7 +26,7 @@ final class Reconnector {
 
   private final DiscoveryNode node;
   private final MembershipTable table;
-  private final HeartbeatPublisher own;
+  private final HeartbeatPublisher heartbeats;
   private final MembershipSync sync;
 
   /** The members that are waiting to be probed in this round, by endpoint. */
@@ -38,10 +38,13 @@ final class Reconnector {
   private PkiId lastProbed = PkiId.NONE;
 
   Reconnector(
-      DiscoveryNode node, MembershipTable table, HeartbeatPublisher own, MembershipSync sync) {
+      DiscoveryNode node,
+      MembershipTable table,
+      HeartbeatPublisher heartbeats,
+      MembershipSync sync) {
     this.node = node;
     this.table = table;
-    this.own = own;
+    this.heartbeats = heartbeats;
     this.sync = sync;
   }
 
@@ -104,7 +107,8 @@ final class Reconnector {
     for (MemberEntry entry : members) {
       PeerAddress address = new PeerAddress(entry.pkiId(), endpoint);
       // If too many callers are already waiting for a heartbeat, the next round tries again.
-      var ignored = own.tryRequestNew((alive, later) -> sync.request(address, alive, later), now);
+      var ignored =
+          heartbeats.tryRequestNew((alive, later) -> sync.request(address, alive, later), now);
     }
   }
 }

@@ -29,7 +29,7 @@ import java.util.Optional;
 final class SeedConnector {
 
   /** The reconnect interval is divided by this number to get the first retry delay. */
-  private static final int FIRST_PAUSE_FRACTION = 32;
+  private static final int FIRST_RETRY_DELAY_DIVISOR = 32;
 
   private static final int DOUBLINGS = 5;
 
@@ -68,16 +68,19 @@ final class SeedConnector {
 
   private final DiscoveryNode node;
   private final MembershipTable table;
-  private final HeartbeatPublisher own;
+  private final HeartbeatPublisher heartbeats;
   private final MembershipSync sync;
   private final List<Endpoint> ownEndpoints;
   private final Map<Endpoint, State> states = new LinkedHashMap<>();
 
   SeedConnector(
-      DiscoveryNode node, MembershipTable table, HeartbeatPublisher own, MembershipSync sync) {
+      DiscoveryNode node,
+      MembershipTable table,
+      HeartbeatPublisher heartbeats,
+      MembershipSync sync) {
     this.node = node;
     this.table = table;
-    this.own = own;
+    this.heartbeats = heartbeats;
     this.sync = sync;
     int port = node.self().internalEndpoint().port();
     this.ownEndpoints =
@@ -183,7 +186,7 @@ final class SeedConnector {
     schedule(
         node.settings().responseTimeout(),
         new DiscoveryTimer.SeedAnswerDue(seed.endpoint(), attempt));
-    own.requestNew(
+    heartbeats.requestNew(
         (ownAlive, later) -> {
           if (preparing.equals(states.get(seed.endpoint()))) {
             request(preparing, identity, ownAlive, later);
@@ -267,7 +270,7 @@ final class SeedConnector {
     String outcome = many ? cause + "; %s attempts failed".formatted(attempt) : cause;
     node.services().metrics().on(new SeedUnavailable(seed.endpoint(), kind(seed), outcome));
     enter(new State.Pausing(seed, attempt));
-    schedule(pauseAfter(attempt), new DiscoveryTimer.SeedRetryDue(seed.endpoint(), attempt));
+    schedule(retryDelayAfter(attempt), new DiscoveryTimer.SeedRetryDue(seed.endpoint(), attempt));
   }
 
   private static SeedKind kind(Seed seed) {
@@ -277,12 +280,12 @@ final class SeedConnector {
     };
   }
 
-  private Duration pauseAfter(int attempt) {
+  private Duration retryDelayAfter(int attempt) {
     int doublings = Math.min(attempt - 1, DOUBLINGS);
     long nanos =
         node.settings()
             .reconnectInterval()
-            .dividedBy(FIRST_PAUSE_FRACTION)
+            .dividedBy(FIRST_RETRY_DELAY_DIVISOR)
             .multipliedBy(1L << doublings)
             .toNanos();
     int jitter = Math.clamp(nanos / JITTER_FRACTION, 1, Integer.MAX_VALUE);

@@ -167,7 +167,7 @@ public final class LeaderElection {
       case PROPOSED -> conclude();
       case LEADER -> seekLeader();
       case FOLLOWER -> {
-        silent.waited(peers.blocks());
+        silent.onWaitEnded(peers.blocks());
         seekLeader();
       }
       case STOPPED -> {}

@@ -50,7 +50,7 @@ final class SilentLeaderDetector {
    * after the previous wait, it is catching up and cannot use pushed blocks, so detection starts
    * over.
    */
-  void waited(BlockProgress now) {
+  void onWaitEnded(BlockProgress now) {
     if (isBelow(now.height(), newest)) {
       heard.clear();
     }

@@ -49,7 +49,7 @@ public record CertStoreSettings(
   }
 
   /** Returns how long to wait before requesting an expired identity again: 100 pull intervals. */
-  Duration expiredMemory() {
+  Duration expiredRetention() {
     return pull.pullInterval().multipliedBy(INTERVALS_REMEMBERED);
   }
 }

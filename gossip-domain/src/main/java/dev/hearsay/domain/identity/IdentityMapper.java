@@ -98,7 +98,7 @@ public final class IdentityMapper implements IdentityStore {
     }
     table.put(identity.compact(), now.elapsedNanos());
     metrics.on(new GossipEvent.IdentityLearned(identity.pkiId(), identity.org()));
-    displaceSurplus(now);
+    evictExcess(now);
     scheduleNextExpiry(now);
     return true;
   }
@@ -189,7 +189,7 @@ public final class IdentityMapper implements IdentityStore {
     dropExpired(now);
   }
 
-  private void displaceSurplus(Now now) {
+  private void evictExcess(Now now) {
     while (table.others() > settings.maxIdentities()
         || table.otherBytes() > settings.maxTotalBytes()) {
       table.leastRecentlyUsed().ifPresent(surplus -> purge(surplus, PurgeCause.DISPLACED, now));

@@ -46,7 +46,7 @@ final class IdentityMessages {
             new FirstWins());
     expired =
         new MessageStore<>(
-            new MessageStoreSettings(MAX_EXPIRED, Long.MAX_VALUE, settings.expiredMemory()),
+            new MessageStoreSettings(MAX_EXPIRED, Long.MAX_VALUE, settings.expiredRetention()),
             new NewestWins());
   }
 

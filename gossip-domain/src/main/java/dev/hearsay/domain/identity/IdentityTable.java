@@ -55,7 +55,7 @@ final class IdentityTable {
 
   private final PkiId self;
   private final Map<PkiId, Entry> entries = new LinkedHashMap<>();
-  private final TreeSet<Expiry> ends = new TreeSet<>();
+  private final TreeSet<Expiry> expiries = new TreeSet<>();
   private boolean holdsSelf;
   private long uses;
   private long otherBytes;
@@ -76,7 +76,7 @@ final class IdentityTable {
     Entry entry = new Entry(identity);
     entry.used(nowNanos, ++uses);
     entries.put(identity.pkiId(), entry);
-    ends.add(new Expiry(identity.expiresAt(), identity.pkiId()));
+    expiries.add(new Expiry(identity.expiresAt(), identity.pkiId()));
     otherBytes += weight(identity);
   }
 
@@ -89,7 +89,7 @@ final class IdentityTable {
       Entry entry = new Entry(identity);
       entry.used(old.usedNanos, old.use);
       entries.put(identity.pkiId(), entry);
-      ends.add(new Expiry(identity.expiresAt(), identity.pkiId()));
+      expiries.add(new Expiry(identity.expiresAt(), identity.pkiId()));
       otherBytes += weight(identity);
     }
   }
@@ -145,28 +145,28 @@ final class IdentityTable {
   }
 
   Optional<PkiId> leastRecentlyUsed() {
-    return foreign().min(BY_LAST_USE).map(Entry::peer);
+    return otherEntries().min(BY_LAST_USE).map(Entry::peer);
   }
 
   /**
    * Returns the peers, other than this node, whose identities were last used before {@code nanos}.
    */
   List<PkiId> unusedSince(long nanos) {
-    return foreign()
+    return otherEntries()
         .filter(entry -> entry.usedNanos - nanos < 0)
         .sorted(BY_LAST_USE)
         .map(Entry::peer)
         .toList();
   }
 
-  private Stream<Entry> foreign() {
+  private Stream<Entry> otherEntries() {
     return entries.values().stream().filter(entry -> !entry.peer().equals(self));
   }
 
   /** Returns the peers whose certificates have expired, in order of expiry. */
   List<PkiId> expiredAt(Instant wall) {
     List<PkiId> expired = new ArrayList<>();
-    for (Expiry end : ends) {
+    for (Expiry end : expiries) {
       if (!wall.isAfter(end.at())) {
         break;
       }
@@ -177,11 +177,11 @@ final class IdentityTable {
 
   /** Returns when the next certificate expires, or {@link Instant#MAX} if none will. */
   Instant nextExpiry() {
-    return ends.isEmpty() ? Instant.MAX : ends.first().at();
+    return expiries.isEmpty() ? Instant.MAX : expiries.first().at();
   }
 
   private void forget(ValidatedIdentity identity) {
-    ends.remove(new Expiry(identity.expiresAt(), identity.pkiId()));
+    expiries.remove(new Expiry(identity.expiresAt(), identity.pkiId()));
     otherBytes -= weight(identity);
   }
 

@@ -25,7 +25,7 @@ public final class Envelope {
    * This envelope without its secret. Created lazily and cached, because the same copy is sent to
    * many peers.
    */
-  private @Nullable Envelope bare;
+  private @Nullable Envelope cachedWithoutSecret;
 
   private Envelope(Bytes payload, Bytes signature, @Nullable SecretEnvelope secret) {
     this.payload = payload;
@@ -62,10 +62,10 @@ public final class Envelope {
     if (secret == null) {
       return this;
     }
-    Envelope known = bare;
+    Envelope known = cachedWithoutSecret;
     if (known == null) {
       known = new Envelope(payload, signature, null);
-      bare = known;
+      cachedWithoutSecret = known;
     }
     return known;
   }

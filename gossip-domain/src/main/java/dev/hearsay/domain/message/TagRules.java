@@ -30,14 +30,14 @@ public final class TagRules {
     Content content = message.content();
     String what = content.getClass().getSimpleName() + " with tag " + message.tag();
     if (!isLegal(message)) {
-      throw new IllegalArgumentException(what + " is illegal: " + remedy(content));
+      throw new IllegalArgumentException(what + " is illegal: " + describeFix(content));
     }
     if (message.tag().isChannelRestricted() && !hasMac(content) && message.channel().isNone()) {
       throw new IllegalArgumentException(what + " must name its channel");
     }
   }
 
-  private static String remedy(Content content) {
+  private static String describeFix(Content content) {
     return requiredTag(content)
         .map(tag -> "the tag must be " + tag)
         .orElse("it must say what is pulled");

@@ -96,24 +96,24 @@ public final class BlockWindow<M> {
    * Returns the lowest blocks at or above {@code number}, in ascending order. The running time
    * depends on the number of blocks requested, not on the number stored.
    *
-   * @param most the maximum number of blocks to return
+   * @param limit the maximum number of blocks to return
    */
-  public List<M> from(long number, int most) {
-    return first(numbers.tailSet(number).iterator(), most);
+  public List<M> from(long number, int limit) {
+    return first(numbers.tailSet(number).iterator(), limit);
   }
 
   /**
    * Returns the highest-numbered blocks in descending order.
    *
-   * @param most the maximum number of blocks to return
+   * @param limit the maximum number of blocks to return
    */
-  public List<M> newest(int most) {
-    return first(numbers.descendingIterator(), most);
+  public List<M> newest(int limit) {
+    return first(numbers.descendingIterator(), limit);
   }
 
-  private List<M> first(Iterator<Long> ordered, int most) {
+  private List<M> first(Iterator<Long> ordered, int limit) {
     List<M> blocks = new ArrayList<>();
-    while (blocks.size() < most && ordered.hasNext()) {
+    while (blocks.size() < limit && ordered.hasNext()) {
       blocks.add(at(ordered.next()).block());
     }
     return blocks;
@@ -149,13 +149,13 @@ public final class BlockWindow<M> {
   /** Removes blocks that are older than the time to live. */
   public void expire(Now now) {
     Map.Entry<Long, Slot<M>> oldest = slots.firstEntry();
-    while (oldest != null && isOutlived(oldest.getValue(), now)) {
+    while (oldest != null && isExpired(oldest.getValue(), now)) {
       remove(oldest.getKey());
       oldest = slots.firstEntry();
     }
   }
 
-  private boolean isOutlived(Slot<M> slot, Now now) {
+  private boolean isExpired(Slot<M> slot, Now now) {
     return settings.expires() && now.since(slot.addedNanos()).compareTo(settings.ttl()) > 0;
   }
 

@@ -26,7 +26,7 @@ public final class FairShares<K> {
 
   private final Map<K, Share> shares = new LinkedHashMap<>();
   private final int maxEntries;
-  private final int maxEntriesOfOne;
+  private final int maxEntriesPerOwner;
   private final long maxBytes;
   private final Share all = new Share();
 
@@ -38,11 +38,12 @@ public final class FairShares<K> {
   /**
    * Creates an instance with the given total limits and an additional per-owner limit.
    *
-   * @param maxEntriesOfOne the maximum number of entries per owner, even if more capacity is free
+   * @param maxEntriesPerOwner the maximum number of entries per owner, even if more capacity is
+   *     free
    */
-  public FairShares(int maxEntries, int maxEntriesOfOne, long maxBytes) {
+  public FairShares(int maxEntries, int maxEntriesPerOwner, long maxBytes) {
     this.maxEntries = maxEntries;
-    this.maxEntriesOfOne = maxEntriesOfOne;
+    this.maxEntriesPerOwner = maxEntriesPerOwner;
     this.maxBytes = maxBytes;
   }
 
@@ -58,7 +59,7 @@ public final class FairShares<K> {
     long bytes = share == null ? weight : share.bytes + weight;
     return entries <= 1
         || (more == 0 && weight <= 0)
-        || (entries <= maxEntriesOfOne
+        || (entries <= maxEntriesPerOwner
             && entries <= maxEntries - all.entries
             && bytes <= maxBytes - all.bytes);
   }

@@ -117,10 +117,10 @@ public final class MessageStore<K, M> {
     if (!settings.expires()) {
       return;
     }
-    for (K key : outlived(live, settings.ttl(), now)) {
+    for (K key : olderThan(live, settings.ttl(), now)) {
       Optional.ofNullable(live.remove(key)).ifPresent(entry -> moveToExpired(key, entry));
     }
-    outlived(expired, settings.ttl().multipliedBy(2), now).forEach(this::forget);
+    olderThan(expired, settings.ttl().multipliedBy(2), now).forEach(this::forget);
   }
 
   private void moveToExpired(K key, Entry<M> entry) {
@@ -130,7 +130,7 @@ public final class MessageStore<K, M> {
   }
 
   /** Returns the keys of the entries older than {@code age}. The entries must be ordered by age. */
-  private List<K> outlived(SequencedMap<K, Entry<M>> entries, Duration age, Now now) {
+  private List<K> olderThan(SequencedMap<K, Entry<M>> entries, Duration age, Now now) {
     return entries.entrySet().stream()
         .takeWhile(entry -> now.since(entry.getValue().addedNanos()).compareTo(age) > 0)
         .map(Map.Entry::getKey)

@@ -43,7 +43,7 @@ final class DealWindow {
 
   private final PartServices services;
   private final long maxBytes;
-  private final RelaySelector relayChoice = new RelaySelector();
+  private final RelaySelector relaySelector = new RelaySelector();
   private final List<Started> started = new ArrayList<>();
 
   /** The last time that any part was sent or any block was acknowledged. */
@@ -74,8 +74,8 @@ final class DealWindow {
 
   /** Starts dealing a block to one or more members. */
   void start(Deal.Prepared block, List<Reachable> members, Now now) {
-    Deal deal = new Deal(services, block, members, relayChoice.next(members), now);
-    started.add(new Started(deal, relayChoice.turn()));
+    Deal deal = new Deal(services, block, members, relaySelector.next(members), now);
+    started.add(new Started(deal, relaySelector.turn()));
     services.reportCopies(deal.manifest().number(), 1);
     progressNanos = now.elapsedNanos();
     advance(now);
@@ -96,7 +96,7 @@ final class DealWindow {
   }
 
   private void relayFailed(PkiId relay, Started block) {
-    relayChoice.failed(relay, block.turn);
+    relaySelector.failed(relay, block.turn);
     services.rejections().add(Rejection.PARTS_NOT_RELAYED, relay, block.deal.manifest().block());
   }
 

@@ -2,15 +2,22 @@
 
 /**
  * The interfaces between the domain and its environment. Each port states what it does not promise,
- * and has a contract test and at least two adapters that pass it.
+ * and has a contract test. {@code docs/architecture.md} lists their adapters.
  *
- * <p>{@link dev.hearsay.domain.port.Comm} is the transport, and {@link
- * dev.hearsay.domain.port.MessageCodec} is the message format. {@link
- * dev.hearsay.domain.port.MessageCryptoService} and {@link dev.hearsay.domain.port.SecurityAdvisor}
- * provide identities and signatures. {@link dev.hearsay.domain.port.Scheduler}, {@link
- * dev.hearsay.domain.port.Randomness} and {@link dev.hearsay.domain.port.Offload} provide timers,
- * random numbers and threads for slow work. {@link dev.hearsay.domain.port.BlockReader} reads the
- * application's ledger. {@link dev.hearsay.domain.port.GossipMetrics} receives all events.
+ * <ul>
+ *   <li>Network: {@link dev.hearsay.domain.port.Comm}, {@link dev.hearsay.domain.port.TlsTrust} and
+ *       {@link dev.hearsay.domain.port.OrdererClient}.
+ *   <li>Formats: {@link dev.hearsay.domain.port.MessageCodec} and {@link
+ *       dev.hearsay.domain.port.BlockFormat}.
+ *   <li>Cryptography: {@link dev.hearsay.domain.port.MessageCryptoService}, {@link
+ *       dev.hearsay.domain.port.SecurityAdvisor} and {@link
+ *       dev.hearsay.domain.port.ChannelConfigurations}.
+ *   <li>Storage: {@link dev.hearsay.domain.port.Ledger}, {@link
+ *       dev.hearsay.domain.port.BlockReader} and {@link dev.hearsay.domain.port.TransientStore}.
+ *   <li>The node loop: {@link dev.hearsay.domain.port.Scheduler}, {@link
+ *       dev.hearsay.domain.port.Offload} and {@link dev.hearsay.domain.port.Randomness}.
+ *   <li>Events: {@link dev.hearsay.domain.port.GossipMetrics}.
+ * </ul>
  */
 @NullMarked
 package dev.hearsay.domain.port;

@@ -352,14 +352,14 @@ final class TransientTables {
 
   private void removeUnlessOfPlace(String key) {
     String transaction = index.get(key).orElseThrow();
-    boolean isRight =
+    boolean isValid =
         placeOf(transaction)
             .filter(place ->
                 key.equals(ORDER + digits(place.order()))
                     || key.equals(
                         positionKey(channelOf(transaction), place.block(), place.position())))
             .isPresent();
-    if (!isRight) {
+    if (!isValid) {
       index.remove(key);
     }
   }
@@ -421,10 +421,10 @@ final class TransientTables {
    * Returns all keys with the given prefix, in order. The current key may be removed during
    * iteration.
    */
-  private static Stream<String> keys(Table<?> table, String beginning) {
+  private static Stream<String> keys(Table<?> table, String prefix) {
     return Stream.iterate(
-            table.ceilingKey(beginning),
-            key -> key.isPresent() && key.get().startsWith(beginning),
+            table.ceilingKey(prefix),
+            key -> key.isPresent() && key.get().startsWith(prefix),
             key -> table.ceilingKey(key.orElseThrow() + SEPARATOR))
         .map(Optional::orElseThrow);
   }

@@ -151,16 +151,16 @@ final class PullInitiator {
       }
       return;
     }
-    boolean brought = false;
+    boolean wasUseful = false;
     if (update.data().size() > asked.get().requestedCount()) {
       rejections.add(
           Rejection.TOO_MANY_ELEMENTS, from, update.data().size() + " items in an update");
     } else {
       for (Envelope item : update.data()) {
-        brought |= take(active, asked.get(), item, from, now);
+        wasUseful |= take(active, asked.get(), item, from, now);
       }
     }
-    active.answered(asked.get(), brought);
+    active.answered(asked.get(), wasUseful);
     requestMissing(active, now);
     endIfDone(active, now);
   }

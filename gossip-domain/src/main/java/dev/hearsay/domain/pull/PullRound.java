@@ -291,16 +291,16 @@ final class PullRound {
    * Records that an update from {@code owner} was handled. Requested items that it omitted are
    * marked as missing again.
    *
-   * @param brought whether the update contained any requested items, in which case the rest did not
-   *     fit and may be requested from the same owner again
+   * @param wasUseful whether the update contained any requested items, in which case the rest did
+   *     not fit and may be requested from the same owner again
    */
-  void answered(Asked owner, boolean brought) {
+  void answered(Asked owner, boolean wasUseful) {
     owner.busy = false;
     mayAssign = true;
     for (Bytes digest : owner.requested) {
       Wanted item = wanted.get(digest);
       if (item != null && !item.arrived && item.requestedFrom == owner) {
-        if (brought) {
+        if (wasUseful) {
           item.untried.add(owner);
         }
         makeMissing(digest, item);

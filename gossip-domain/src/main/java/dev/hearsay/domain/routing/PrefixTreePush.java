@@ -114,29 +114,31 @@ public final class PrefixTreePush implements DisseminationStrategy {
 
   private List<NetworkMember> targetsOf(
       OutgoingMessage block, List<NetworkMember> eligible, Randomness randomness) {
-    Set<PkiId> getParts = node.recipientsOfParts(block.channel(), numberOf(block));
+    Set<PkiId> partRecipients = node.recipientsOfParts(block.channel(), numberOf(block));
     List<NetworkMember> inTree = new ArrayList<>();
     List<NetworkMember> others = new ArrayList<>();
     for (NetworkMember member : eligible) {
       PkiId id = member.pkiId();
       boolean takesPart =
-          getParts.isEmpty() ? node.isInTree(block.channel(), id) : getParts.contains(id);
+          partRecipients.isEmpty()
+              ? node.isInTree(block.channel(), id)
+              : partRecipients.contains(id);
       (takesPart ? inTree : others).add(member);
     }
-    if (!getParts.isEmpty()) {
+    if (!partRecipients.isEmpty()) {
       return served(inTree, others);
     }
     boolean isRoot =
         block.isOwn() || others.stream().anyMatch(other -> other.pkiId().equals(block.from()));
     boolean othersPush = node.getsManyCopies(block.channel());
-    int few = node.settings().propagatePeerNum();
+    int fanOut = node.settings().propagatePeerNum();
     if (isRoot && othersPush) {
-      return new PeerSelector(eligible, randomness).select(few, member -> true);
+      return new PeerSelector(eligible, randomness).select(fanOut, member -> true);
     }
     int shared = isRoot ? PrefixTree.ROOT : PrefixTree.sharedDigits(node.self(), block.from());
     List<NetworkMember> targets = new ArrayList<>(served(inTree, others));
     targets.addAll(PrefixTree.nextHops(node.self(), shared, inTree, numberOf(block)));
-    return othersPush ? targets.stream().limit(few).toList() : targets;
+    return othersPush ? targets.stream().limit(fanOut).toList() : targets;
   }
 
   /**

@@ -77,12 +77,12 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
    * previous one rejected.
    */
   @Override
-  boolean stands(VerificationResult<VerifiedBlock> result) {
+  boolean isValidAfterTrustChange(VerificationResult<VerifiedBlock> result) {
     return false;
   }
 
   @Override
-  BlockCheck again(BlockCheck check) {
+  BlockCheck recheckFor(BlockCheck check) {
     return check;
   }
 }

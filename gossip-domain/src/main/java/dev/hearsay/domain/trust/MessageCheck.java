@@ -42,7 +42,7 @@ public record MessageCheck(SignedMessage message, PkiId claimed, Signer signer) 
    * Returns the same check, but requires the identity to be validated again. A check against a
    * channel's Readers policy is returned unchanged, because it always validates the identity.
    */
-  MessageCheck validatingAgain() {
+  MessageCheck withRevalidation() {
     return signer instanceof Signer.Known known
         ? new MessageCheck(message, claimed, new Signer.Carried(known.identity().identity()))
         : this;

@@ -100,13 +100,13 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
   }
 
   @Override
-  boolean stands(VerificationResult<VerifiedMessage> result) {
+  boolean isValidAfterTrustChange(VerificationResult<VerifiedMessage> result) {
     return result instanceof Failed;
   }
 
   @Override
-  MessageCheck again(MessageCheck check) {
-    return check.validatingAgain();
+  MessageCheck recheckFor(MessageCheck check) {
+    return check.withRevalidation();
   }
 
   @Override

@@ -115,10 +115,10 @@ public abstract class VerificationQueue<C extends Check, V> {
   /**
    * Returns whether a result remains valid even though trust changed while the check was running.
    */
-  abstract boolean stands(VerificationResult<V> result);
+  abstract boolean isValidAfterTrustChange(VerificationResult<V> result);
 
   /** Returns the check to run when a result is no longer valid. */
-  abstract C again(C check);
+  abstract C recheckFor(C check);
 
   /** Passes a result to the requests that were waiting for it. */
   void answer(List<Waiter<C, V>> waiters, VerificationResult<V> result, Now now) {
@@ -183,7 +183,7 @@ public abstract class VerificationQueue<C extends Check, V> {
     Waiter<C, V> first = waiters.getFirst();
     shares.remove(first.from(), first.weight());
     metrics.on(new GossipEvent.SignaturesChecked(completed.signatures()));
-    if (outdated.remove(completed.key()) && !stands(completed.result())) {
+    if (outdated.remove(completed.key()) && !isValidAfterTrustChange(completed.result())) {
       waiters.forEach(waiter -> repeat(waiter, now));
       return;
     }
@@ -193,7 +193,7 @@ public abstract class VerificationQueue<C extends Check, V> {
   }
 
   private void repeat(Waiter<C, V> waiter, Now now) {
-    C check = again(waiter.check());
+    C check = recheckFor(waiter.check());
     admit(new Waiter<>(check, waiter.from(), waiter.asked(), waiter.callback()), now);
   }
 

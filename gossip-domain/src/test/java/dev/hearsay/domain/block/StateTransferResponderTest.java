@@ -98,7 +98,7 @@ final class StateTransferResponderTest {
   void peerWithTooManyRequestsGetsAnEmptyResponseAtOnce() {
     store(0);
     owner.readDuration = Duration.ofSeconds(1);
-    for (int i = 0; i <= StateTransferResponder.MAX_WAITING_OF_ONE_PEER + 1; i++) {
+    for (int i = 0; i <= StateTransferResponder.MAX_WAITING_PER_PEER + 1; i++) {
       send(requester, 0, 0);
     }
 
@@ -106,7 +106,7 @@ final class StateTransferResponderTest {
     assertThat(owner.rejections()).containsExactly(Rejection.OVERLOADED);
 
     fixture.advance(Duration.ofMinutes(1));
-    assertThat(answers()).hasSize(StateTransferResponder.MAX_WAITING_OF_ONE_PEER + 2);
+    assertThat(answers()).hasSize(StateTransferResponder.MAX_WAITING_PER_PEER + 2);
   }
 
   @Test

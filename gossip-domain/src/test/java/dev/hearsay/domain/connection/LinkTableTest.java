@@ -26,11 +26,11 @@ class LinkTableTest {
   @Test
   void peerWhoseDialsFailedLongAgoIsRemoved() {
     for (int i = 0; i < 64; i++) {
-      links.obtainPeer(id(i), at(Duration.ZERO)).dialFailed(false);
+      links.getOrCreatePeer(id(i), at(Duration.ZERO)).dialFailed(false);
     }
     assertThat(links.peers()).hasSize(64);
 
-    links.obtainPeer(id(64), at(Duration.ofSeconds(25)));
+    links.getOrCreatePeer(id(64), at(Duration.ofSeconds(25)));
 
     assertThat(links.peers()).hasSize(1);
   }
@@ -38,7 +38,7 @@ class LinkTableTest {
   @Test
   void peerWhoseDialsFailedRecentlyIsKept() {
     for (int i = 0; i < 65; i++) {
-      links.obtainPeer(id(i), at(Duration.ofSeconds(i))).dialFailed(false);
+      links.getOrCreatePeer(id(i), at(Duration.ofSeconds(i))).dialFailed(false);
     }
 
     assertThat(links.findPeer(id(0))).isEmpty();
@@ -47,7 +47,7 @@ class LinkTableTest {
 
   @Test
   void idlePeerWithoutFailuresIsRemovedAtOnce() {
-    Peer peer = links.obtainPeer(id(1), at(Duration.ZERO));
+    Peer peer = links.getOrCreatePeer(id(1), at(Duration.ZERO));
 
     links.removeIfIdle(peer);
 

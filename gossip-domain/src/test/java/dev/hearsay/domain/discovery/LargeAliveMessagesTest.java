@@ -82,12 +82,12 @@ class LargeAliveMessagesTest {
               Endpoint.NONE,
               Bytes.EMPTY,
               large);
-      assertThat(table.hasBytesFor(update)).isTrue();
+      assertThat(table.hasRoomFor(update)).isTrue();
       table.forget(table.addAlive(update, 0));
     }
 
     assertThat(table.forgottenSize()).isEqualTo(6);
-    assertThat(table.lastOfForgotten(peer(0).pkiId())).isEmpty();
-    assertThat(table.lastOfForgotten(peer(9).pkiId())).isPresent();
+    assertThat(table.tombstoneHeartbeat(peer(0).pkiId())).isEmpty();
+    assertThat(table.tombstoneHeartbeat(peer(9).pkiId())).isPresent();
   }
 }

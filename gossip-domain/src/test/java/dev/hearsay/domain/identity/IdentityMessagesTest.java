@@ -32,7 +32,7 @@ class IdentityMessagesTest {
     for (int i = 0; i < 1_000; i++) {
       messages.markExpired(name(i), first);
     }
-    Now later = after(SETTINGS.expiredMemory().plusSeconds(1));
+    Now later = after(SETTINGS.expiredRetention().plusSeconds(1));
 
     messages.markExpired(name(1_000), later);
 

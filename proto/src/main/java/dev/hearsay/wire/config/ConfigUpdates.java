@@ -32,7 +32,7 @@ public final class ConfigUpdates {
   public static ConfigUpdate compute(Bytes current, UnaryOperator<ConfigGroup.Builder> change) {
     FabricConfigTransaction transaction = FabricConfigTransaction.require(current);
     ConfigGroup before = transaction.content().getConfig().getChannelGroup();
-    Sides sides = new Sides(before, change.apply(before.toBuilder()).build());
+    ReadWriteSets sides = new ReadWriteSets(before, change.apply(before.toBuilder()).build());
     return ConfigUpdate.newBuilder()
         .setChannelId(transaction.channel().toString())
         .setReadSet(sides.read)
@@ -64,12 +64,12 @@ public final class ConfigUpdates {
    * The read set and write set of an update for one group. If members are added, removed or
    * renamed, the group gets a new version and lists all its members.
    */
-  private static final class Sides {
+  private static final class ReadWriteSets {
     private final ConfigGroup.Builder read = ConfigGroup.newBuilder();
     private final ConfigGroup.Builder write = ConfigGroup.newBuilder();
     private final boolean listsMembers;
 
-    Sides(ConfigGroup before, ConfigGroup after) {
+    ReadWriteSets(ConfigGroup before, ConfigGroup after) {
       listsMembers =
           !before.getModPolicy().equals(after.getModPolicy())
               || !before.getGroupsMap().keySet().equals(after.getGroupsMap().keySet())
@@ -91,7 +91,7 @@ public final class ConfigUpdates {
           .forEach((name, policy) -> add(name, before.getPoliciesMap().get(name), policy));
     }
 
-    private boolean changeNothing() {
+    private boolean isUnchanged() {
       return !listsMembers
           && write.getGroupsCount() + write.getValuesCount() + write.getPoliciesCount() == 0;
     }
@@ -101,8 +101,8 @@ public final class ConfigUpdates {
         write.putGroups(name, created(after));
         return;
       }
-      Sides sides = new Sides(before, after);
-      if (listsMembers || !sides.changeNothing()) {
+      ReadWriteSets sides = new ReadWriteSets(before, after);
+      if (listsMembers || !sides.isUnchanged()) {
         read.putGroups(name, sides.read.build());
         write.putGroups(name, sides.write.build());
       }

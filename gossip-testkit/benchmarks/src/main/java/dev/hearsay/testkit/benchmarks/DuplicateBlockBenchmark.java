@@ -70,7 +70,7 @@ public class DuplicateBlockBenchmark {
   private int checksNeeded;
 
   /** An empty set of peers, so no blocks are ever requested. */
-  private static final class Nobody implements BlockPeers {
+  private static final class NoPeers implements BlockPeers {
     @Override
     public List<Reachable> ofOwnOrg() {
       return List.of();
@@ -110,7 +110,7 @@ public class DuplicateBlockBenchmark {
         BenchmarkData.CHANNEL,
         BlockSettings.defaults(),
         BenchmarkData.services(events),
-        new Nobody(),
+        new NoPeers(),
         PartPeers.NONE,
         verifications,
         BenchmarkData.idleResponder(crypto),

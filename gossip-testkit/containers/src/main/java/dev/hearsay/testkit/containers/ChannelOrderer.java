@@ -43,7 +43,7 @@ final class ChannelOrderer {
   /**
    * Settings that make a Fabric orderer cut one block per transaction and become leader quickly.
    */
-  private static final OrdererSettings AT_ONCE =
+  private static final OrdererSettings BLOCK_PER_TRANSACTION =
       new OrdererSettings(1, Duration.ofSeconds(1), Duration.ofMillis(100));
 
   private final String name;
@@ -91,7 +91,8 @@ final class ChannelOrderer {
                 new Ordering(
                     inChannel(orderers, List.of()),
                     List.of(new Orderer(RelayedNode.ORDERER.externalEndpoint(), certificate)))));
-    return GenesisBlocks.write(channel, AT_ONCE, Instant.now(), randomBytes(NONCE_BYTES), hash);
+    return GenesisBlocks.write(
+        channel, BLOCK_PER_TRANSACTION, Instant.now(), randomBytes(NONCE_BYTES), hash);
   }
 
   private static ChannelConfig.Organization inChannel(

@@ -25,7 +25,7 @@ import org.testcontainers.utility.ResourceReaper;
  * is killed.
  */
 final class ContainerRemoval {
-  private static final Set<String> OPTIONS_FOR_ALL_JAVA =
+  private static final Set<String> GLOBAL_JVM_OPTIONS =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   private static final Logger LOG = LoggerFactory.getLogger(ContainerRemoval.class);
@@ -41,7 +41,7 @@ final class ContainerRemoval {
   static void prepare(URI engine, Predicate<DockerImageName> isAvailable) {
     if (!Boolean.parseBoolean(System.getenv("TESTCONTAINERS_RYUK_DISABLED"))) {
       try {
-        if (isDecided() || isAvailable.test(ryukImage())) {
+        if (isReaperInitialized() || isAvailable.test(ryukImage())) {
           return;
         }
         useShutdownHook();
@@ -65,7 +65,7 @@ final class ContainerRemoval {
   }
 
   /** Returns whether Testcontainers has already been used in this JVM. */
-  private static boolean isDecided() throws ReflectiveOperationException {
+  private static boolean isReaperInitialized() throws ReflectiveOperationException {
     return reaper().get(null) != null;
   }
 
@@ -104,7 +104,7 @@ final class ContainerRemoval {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     // JVM options that the environment sets globally may be incompatible with this small heap.
-    removal.environment().keySet().removeAll(OPTIONS_FOR_ALL_JAVA);
+    removal.environment().keySet().removeAll(GLOBAL_JVM_OPTIONS);
     try {
       var ignored = removal.start();
     } catch (IOException e) {

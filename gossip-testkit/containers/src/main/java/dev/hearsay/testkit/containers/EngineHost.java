@@ -38,7 +38,7 @@ final class EngineHost {
     if (DockerClientConfigUtils.IN_A_CONTAINER
         && "unix".equals(engine.getScheme())
         && System.getenv().getOrDefault(VARIABLE, "").isBlank()) {
-      unnamedGateway(defaultNetwork(client)).ifPresent(EngineHost::set);
+      inferredGateway(defaultNetwork(client)).ifPresent(EngineHost::set);
     }
   }
 
@@ -54,7 +54,7 @@ final class EngineHost {
    * Returns the subnet's first address, which Docker uses as the gateway, or empty if Docker
    * reports a gateway.
    */
-  static Optional<String> unnamedGateway(List<Ipam.Config> subnets) {
+  static Optional<String> inferredGateway(List<Ipam.Config> subnets) {
     if (subnets.stream().anyMatch(subnet -> subnet.getGateway() != null)) {
       return Optional.empty();
     }

@@ -160,7 +160,7 @@ public final class HearsayImage {
       } else {
         image
             .withFileFromString(DOCKERFILE, resource(DOCKERFILE))
-            .withBuildArg("JDK", imageOfTheJdk())
+            .withBuildArg("JDK", jdkImage())
             .withFileFromPath("bootstrap/src/image/" + ASSEMBLER, source.resolve(ASSEMBLER))
             .withFileFromPath("bootstrap/src/image/" + CONFIGURATION, source.resolve(CONFIGURATION))
             .withFileFromPath("bootstrap/target/hearsay.jar", source.resolve("hearsay.jar"))
@@ -175,7 +175,7 @@ public final class HearsayImage {
   }
 
   /** Returns the JDK image specified in the Dockerfile, after Testcontainers' name substitution. */
-  private static String imageOfTheJdk() throws IOException {
+  private static String jdkImage() throws IOException {
     String argument = "ARG JDK=";
     String named =
         resource(DOCKERFILE)

@@ -126,7 +126,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    * {@link #withNode}.
    */
   public HearsayNetwork withEachNode(Consumer<HearsayContainer> change) {
-    planned().changeOfAll = settings.changeOfAll.andThen(change);
+    planned().commonCustomizer = settings.commonCustomizer.andThen(change);
     return this;
   }
 
@@ -286,7 +286,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    */
   public NodeBuilder newMember(String mspId) {
     NodeBuilder builder = newMemberSettings(mspId).builder();
-    return running().hasOwnAlgorithm() ? builder.algorithm(settings.algorithm) : builder;
+    return running().hasCustomAlgorithm() ? builder.algorithm(settings.algorithm) : builder;
   }
 
   /**
@@ -430,7 +430,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
     running().orderer().ifPresent(NodeContainer::recover);
     running().nodes().forEach(NodeContainer::recover);
     awaitMembership();
-    running().publisher().deliverWhatNobodyHas();
+    running().publisher().deliverMissingBlocks();
     awaitBlocks();
   }
 

@@ -26,7 +26,7 @@ final class NetworkSettings {
   final List<Peer> peers = new ArrayList<>();
   final Map<String, Consumer<HearsayContainer>> changes = new LinkedHashMap<>();
   final List<Consumer<OutputFrame>> logConsumers = new ArrayList<>();
-  Consumer<HearsayContainer> changeOfAll = unchanged -> {};
+  Consumer<HearsayContainer> commonCustomizer = unchanged -> {};
   @Nullable DockerImageName image;
   @Nullable FabricOrdererContainer orderer;
   @Nullable Duration startupTimeout;

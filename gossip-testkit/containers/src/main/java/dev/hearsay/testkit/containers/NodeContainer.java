@@ -46,7 +46,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   private String name = "the node";
   private String mspId = "";
   private @Nullable InspectContainerResponse afterRestart;
-  private String logOfFailedStart = "";
+  private String startupFailureLog = "";
   private boolean running;
   private boolean wasStarted;
 
@@ -119,13 +119,13 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     } catch (ContainerLaunchException e) {
       throw new ContainerLaunchException(
           "%s does not start (%s); its last log lines:%n%s"
-              .formatted(name, firstCause(e).getMessage(), logOfFailedStart),
+              .formatted(name, rootCause(e).getMessage(), startupFailureLog),
           e);
     }
   }
 
   /** Returns the innermost exception that explains why startup failed. */
-  private static Throwable firstCause(Throwable failure) {
+  private static Throwable rootCause(Throwable failure) {
     Throwable reason = failure;
     while (reason.getCause() != null && !(reason.getCause() instanceof ConditionTimeoutException)) {
       reason = reason.getCause();
@@ -152,7 +152,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   @Override
   protected void containerIsStopping(InspectContainerResponse containerInfo) {
     if (!wasStarted) {
-      logOfFailedStart = lastLines();
+      startupFailureLog = lastLines();
     }
   }
 
@@ -197,21 +197,21 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
 
   /** Kills the process without giving the node a chance to close its connections. */
   public void kill() {
-    String id = idIf(State.RUNNING, State.PAUSED);
+    String id = requireState(State.RUNNING, State.PAUSED);
     running = false;
     getDockerClient().killContainerCmd(id).exec();
   }
 
   /** Shuts the process down gracefully and waits for it to exit. */
   public void shutDown() {
-    String id = idIf(State.RUNNING, State.PAUSED);
+    String id = requireState(State.RUNNING, State.PAUSED);
     running = false;
     getDockerClient().stopContainerCmd(id).exec();
   }
 
   /** Restarts a node that was killed or shut down, and waits until it is serving. */
   public void restart() {
-    String id = idIf(State.ENDED);
+    String id = requireState(State.ENDED);
     int startsBefore = loggedStarts();
     long linesBefore = getLogs().chars().filter(character -> character == '\n').count();
     getDockerClient().startContainerCmd(id).exec();
@@ -270,7 +270,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
    * Returns the container ID if the state is permitted. Docker's own error would mention neither
    * the node nor the fix.
    */
-  private String idIf(State... permitted) {
+  private String requireState(State... permitted) {
     State state = state();
     if (!List.of(permitted).contains(state)) {
       throw new IllegalStateException(name + " " + state.text);
@@ -280,14 +280,14 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
 
   /** Suspends the process. Its connections stay open. */
   public void pause() {
-    String id = idIf(State.RUNNING);
+    String id = requireState(State.RUNNING);
     running = false;
     getDockerClient().pauseContainerCmd(id).exec();
   }
 
   /** Resumes a paused process. */
   public void resume() {
-    getDockerClient().unpauseContainerCmd(idIf(State.PAUSED)).exec();
+    getDockerClient().unpauseContainerCmd(requireState(State.PAUSED)).exec();
     running = true;
   }
 
@@ -351,7 +351,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
    * @throws UncheckedIOException if the command cannot be run
    */
   final ExecResult execute(Map<String, String> variables, List<String> command) {
-    var ignored = idIf(State.RUNNING);
+    var ignored = requireState(State.RUNNING);
     try {
       return execInContainer(
           ExecConfig.builder().command(command.toArray(String[]::new)).envVars(variables).build());

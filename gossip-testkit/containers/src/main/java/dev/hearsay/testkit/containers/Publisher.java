@@ -78,7 +78,7 @@ final class Publisher {
   }
 
   /** Delivers the blocks that no node has, because no node was running when they were published. */
-  void deliverWhatNobodyHas() {
+  void deliverMissingBlocks() {
     if (orderer != null || channel.height() == 1) {
       return;
     }

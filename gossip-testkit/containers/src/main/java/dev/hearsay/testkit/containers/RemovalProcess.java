@@ -39,10 +39,11 @@ final class RemovalProcess {
     // Ctrl+C in a terminal stops all of the terminal's processes, including this one. Run in a
     // shutdown hook, because a JVM that is already shutting down cannot be interrupted.
     Runtime.getRuntime()
-        .addShutdownHook(new Thread(new RemovalProcess(args[0], args[1])::awaitEndAndRemove));
+        .addShutdownHook(
+            new Thread(new RemovalProcess(args[0], args[1])::awaitParentExitAndRemove));
   }
 
-  private void awaitEndAndRemove() {
+  private void awaitParentExitAndRemove() {
     try {
       var ignored = System.in.readAllBytes();
       Matcher containers = CONTAINER.matcher(request("GET", "/containers/json?all=true&" + filter));

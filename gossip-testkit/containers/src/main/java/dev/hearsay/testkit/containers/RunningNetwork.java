@@ -208,16 +208,16 @@ final class RunningNetwork implements AutoCloseable {
   /** Adds a Hearsay node without starting it. */
   HearsayContainer newNode(RelayedNode node) {
     HearsayContainer container = add(node, new HearsayContainer(image));
-    if (hasOwnAlgorithm()) {
+    if (hasCustomAlgorithm()) {
       container.withEnv("CORE_HEARSAY_CRYPTO", settings.algorithm.name());
     }
-    settings.changeOfAll.accept(container);
+    settings.commonCustomizer.accept(container);
     settings.changes.getOrDefault(node.name(), unchanged -> {}).accept(container);
     return container;
   }
 
   /** Returns whether the identity keys use an algorithm that Fabric does not support. */
-  boolean hasOwnAlgorithm() {
+  boolean hasCustomAlgorithm() {
     return Scheme.of(settings.algorithm).isEmpty();
   }
 

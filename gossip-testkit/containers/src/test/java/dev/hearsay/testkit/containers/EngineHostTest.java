@@ -15,13 +15,13 @@ final class EngineHostTest {
     Ipam.Config six = new Ipam.Config().withSubnet("2001:db8::/64");
     Ipam.Config four = new Ipam.Config().withSubnet("192.0.2.128/25");
 
-    assertThat(EngineHost.unnamedGateway(List.of(six, four))).contains("192.0.2.129");
+    assertThat(EngineHost.inferredGateway(List.of(six, four))).contains("192.0.2.129");
   }
 
   @Test
   void gatewayThatTheEngineNamesIsLeftToTestcontainers() {
     Ipam.Config named = new Ipam.Config().withSubnet("192.0.2.0/24").withGateway("192.0.2.254");
 
-    assertThat(EngineHost.unnamedGateway(List.of(named))).isEmpty();
+    assertThat(EngineHost.inferredGateway(List.of(named))).isEmpty();
   }
 }

@@ -31,16 +31,16 @@ public final class MessageObserver implements SimulationListener {
   private final MessageText text;
 
   /** For each sender and receiver, by name, the arrival time of the last message sent. */
-  private final Map<Way, Double> arrivals = new HashMap<>();
+  private final Map<Route, Double> arrivals = new HashMap<>();
 
   /** The messages in flight to each node, in the order in which they were sent. */
-  private final Map<String, List<Underway>> underway = new HashMap<>();
+  private final Map<String, List<InFlight>> inFlight = new HashMap<>();
 
   /**
    * The last message that each node received from each peer, with the peer identified as it is in
    * rejections.
    */
-  private final Map<Way, Long> received = new HashMap<>();
+  private final Map<Route, Long> received = new HashMap<>();
 
   /** The most recently written message, held until its arrival time is known. */
   private @Nullable SentMessage written;
@@ -48,9 +48,9 @@ public final class MessageObserver implements SimulationListener {
   private boolean isLost;
   private long last;
 
-  private record Way(String from, String to) {}
+  private record Route(String from, String to) {}
 
-  private record Underway(long id, String from, Envelope envelope) {}
+  private record InFlight(long id, String from, Envelope envelope) {}
 
   /**
    * Creates a listener that reports a simulation's messages to an observer of the same simulation.
@@ -75,7 +75,7 @@ public final class MessageObserver implements SimulationListener {
   @Override
   public void departed(Transit transit, Duration latency) {
     double arrival = now() + latency.toNanos() / NANOS_PER_MILLI;
-    arrivals.merge(new Way(transit.from(), transit.to()), arrival, Math::max);
+    arrivals.merge(new Route(transit.from(), transit.to()), arrival, Math::max);
     complete();
   }
 
@@ -95,14 +95,14 @@ public final class MessageObserver implements SimulationListener {
         new Observation.Sent(
             last,
             to,
-            arrivals.getOrDefault(new Way(message.sender().name(), message.receiver()), now()),
+            arrivals.getOrDefault(new Route(message.sender().name(), message.receiver()), now()),
             isLost,
             text.kind(message.content()),
             text.fields(message.message().message())));
     if (!isLost) {
-      underway
+      inFlight
           .computeIfAbsent(message.receiver(), ignored -> new ArrayList<>())
-          .add(new Underway(last, message.sender().pkiId().toString(), message.envelope()));
+          .add(new InFlight(last, message.sender().pkiId().toString(), message.envelope()));
     }
     isLost = false;
     written = null;
@@ -118,14 +118,14 @@ public final class MessageObserver implements SimulationListener {
    */
   @Override
   public void received(SimulatedNode node, Envelope envelope) {
-    List<Underway> messages = underway.getOrDefault(node.name(), List.of());
+    List<InFlight> messages = inFlight.getOrDefault(node.name(), List.of());
     messages.stream()
         .filter(message -> message.envelope().equals(envelope))
         .findFirst()
         .ifPresent(message -> {
           messages.removeIf(
               other -> other.id() <= message.id() && other.from().equals(message.from()));
-          received.put(new Way(message.from(), node.name()), message.id());
+          received.put(new Route(message.from(), node.name()), message.id());
         });
   }
 
@@ -136,7 +136,7 @@ public final class MessageObserver implements SimulationListener {
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {
     if (event instanceof GossipEvent.Rejected rejected) {
-      Long message = received.remove(new Way(rejected.source(), node.name()));
+      Long message = received.remove(new Route(rejected.source(), node.name()));
       if (message != null) {
         observer.add(
             node.pkiId(), new Observation.Refused(message, rejected.reason(), rejected.detail()));
@@ -151,6 +151,6 @@ public final class MessageObserver implements SimulationListener {
 
   @Override
   public void stopped(SimulatedNode node) {
-    underway.remove(node.name());
+    inFlight.remove(node.name());
   }
 }

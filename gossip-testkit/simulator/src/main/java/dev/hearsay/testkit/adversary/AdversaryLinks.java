@@ -41,7 +41,7 @@ final class AdversaryLinks implements CommListener {
   private final BiConsumer<PeerLink, SignedMessage> receiver;
   private final MemoryComm comm;
   private final Map<LinkId, PeerLink> links = new TreeMap<>();
-  private final Map<LinkId, String> dialled = new TreeMap<>();
+  private final Map<LinkId, String> dialed = new TreeMap<>();
 
   /** The links whose peer is not currently reading. */
   private final Set<LinkId> full = new HashSet<>();
@@ -75,9 +75,9 @@ final class AdversaryLinks implements CommListener {
     for (SimulatedNode node : simulation.nodes()) {
       if (node.isRunning()
           && !linked.contains(node.pkiId())
-          && !dialled.containsValue(node.name())) {
+          && !dialed.containsValue(node.name())) {
         LinkId link = LinkId.outbound(++dials);
-        dialled.put(link, node.name());
+        dialed.put(link, node.name());
         comm.dial(link, endpointOf(node));
       }
     }
@@ -146,7 +146,7 @@ final class AdversaryLinks implements CommListener {
   @Override
   public void linkDown(LinkId link, LinkEnd cause, String detail) {
     links.remove(link);
-    dialled.remove(link);
+    dialed.remove(link);
     full.remove(link);
   }
 

@@ -29,7 +29,7 @@ import java.util.function.BiFunction;
 /** Faults that introduce Byzantine members into the target node's organization. */
 final class AdversaryFaults {
 
-  private static final int MOST_REQUESTS_PER_SECOND = 20;
+  private static final int MAX_REQUESTS_PER_SECOND = 20;
 
   private AdversaryFaults() {}
 
@@ -73,7 +73,7 @@ final class AdversaryFaults {
 
   private static AdversaryBehavior flood(FaultContext context, Fault fault) {
     return new RequestFlood(
-        Math.ceilDiv(MOST_REQUESTS_PER_SECOND * fault.strength(), Fault.FULL_STRENGTH));
+        Math.ceilDiv(MAX_REQUESTS_PER_SECOND * fault.strength(), Fault.FULL_STRENGTH));
   }
 
   private static AdversaryBehavior malformed(FaultContext context, Fault fault) {

@@ -18,7 +18,7 @@ final class Downtime {
    * The delay between a stop and the process exit. It is longer than the node's timers for
    * in-flight messages.
    */
-  private static final Duration UNTIL_PROCESS_ENDS = Duration.ofSeconds(4);
+  private static final Duration EXIT_DELAY = Duration.ofSeconds(4);
 
   private final Simulation simulation;
   private final NodeStarter starter;
@@ -44,7 +44,7 @@ final class Downtime {
       int start = node.starts();
       node.stop();
       simulation.plan(
-          UNTIL_PROCESS_ENDS,
+          EXIT_DELAY,
           () -> {
             if (node.starts() == start) {
               node.kill();

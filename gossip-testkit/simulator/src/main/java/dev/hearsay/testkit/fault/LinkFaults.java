@@ -30,7 +30,7 @@ final class LinkFaults {
   private static final Duration LONGEST_REORDERING = Duration.ofMillis(500);
 
   /** At this rate, a heartbeat takes a few seconds and a block takes much longer. */
-  private static final int FEWEST_BYTES_PER_SECOND = 200;
+  private static final int MIN_BYTES_PER_SECOND = 200;
 
   /** If links broke more often than this, no handshake would succeed. */
   private static final int MESSAGES_PER_BREAK = 10;
@@ -67,10 +67,10 @@ final class LinkFaults {
   private static FaultAction breakingLinks(Function<Probability, LinkCondition> condition) {
     return (context, fault) ->
         new ImposedConditions(context, fault)
-            .inBothDirections(randomness -> condition.apply(ofBreak(randomness, fault)));
+            .inBothDirections(randomness -> condition.apply(breakProbability(randomness, fault)));
   }
 
-  private static Probability ofBreak(Randomness randomness, Fault fault) {
+  private static Probability breakProbability(Randomness randomness, Fault fault) {
     return new Probability(randomness, Math.ceilDiv(fault.strength(), MESSAGES_PER_BREAK));
   }
 
@@ -86,7 +86,7 @@ final class LinkFaults {
    */
   private static FaultAction.Undo throttle(FaultContext context, Fault fault) {
     long weakness = (long) Fault.FULL_STRENGTH * Fault.FULL_STRENGTH;
-    long bytesPerSecond = FEWEST_BYTES_PER_SECOND * weakness / fault.strength() / fault.strength();
+    long bytesPerSecond = MIN_BYTES_PER_SECOND * weakness / fault.strength() / fault.strength();
     Simulation simulation = context.simulation();
     Duration end = simulation.elapsed().plus(fault.length());
     return new ImposedConditions(context, fault)

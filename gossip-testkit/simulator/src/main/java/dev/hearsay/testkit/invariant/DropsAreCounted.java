@@ -40,7 +40,7 @@ final class DropsAreCounted implements Invariant {
   /**
    * The reasons that reject a whole message, including all of its blocks, with a single rejection.
    */
-  private static final Set<Rejection> OF_WHOLE_MESSAGE =
+  private static final Set<Rejection> WHOLE_MESSAGE_REJECTIONS =
       Collections.unmodifiableSet(
           EnumSet.of(
               Rejection.LINK_ENDED,
@@ -168,7 +168,7 @@ final class DropsAreCounted implements Invariant {
    */
   private static boolean isWholeMessageRejected(Input input, Account account) {
     return input instanceof Input.Received received
-        && (account.rejected.stream().anyMatch(OF_WHOLE_MESSAGE::contains)
+        && (account.rejected.stream().anyMatch(WHOLE_MESSAGE_REJECTIONS::contains)
             || (account.rejected.contains(Rejection.ILLEGAL_TAG) && hasIllegalTag(received)));
   }
 

@@ -94,13 +94,13 @@ public final class Liveness {
     return Stream.concat(
         missingMembers(node, running).stream(),
         expected.channels().stream()
-            .filter(channel -> takesPart(channel, node))
+            .filter(channel -> participates(channel, node))
             .flatMap(channel ->
                 Stream.concat(
                     missingBlocks(channel, node).stream(), wrongHeights(channel, node, running))));
   }
 
-  private boolean takesPart(ChannelId channel, SimulatedNode node) {
+  private boolean participates(ChannelId channel, SimulatedNode node) {
     return expected.isMember(channel, node.name()) && !expected.wasRemoved(channel, node);
   }
 
@@ -155,7 +155,7 @@ public final class Liveness {
       ChannelId channel, SimulatedNode node, ChannelPeer peer, Map<PkiId, SimulatedNode> running) {
     SimulatedNode other = running.get(peer.member().pkiId());
     long known = peer.properties().ledgerHeight();
-    return other != null && takesPart(channel, other) && expected.height(channel, other) != known
+    return other != null && participates(channel, other) && expected.height(channel, other) != known
         ? Optional.of(
             new Gap("heights agree", node.name(), "knows height " + known + " of " + other.name()))
         : Optional.empty();

@@ -31,7 +31,7 @@ final class RecentEvents implements SimulationListener {
 
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {
-    if (comesWithEveryMessage(event)) {
+    if (isPerMessageEvent(event)) {
       return;
     }
     Deque<TimedEvent> events = byNode.computeIfAbsent(node.name(), ignored -> new ArrayDeque<>());
@@ -41,7 +41,7 @@ final class RecentEvents implements SimulationListener {
     }
   }
 
-  private static boolean comesWithEveryMessage(GossipEvent event) {
+  private static boolean isPerMessageEvent(GossipEvent event) {
     return event instanceof GossipEvent.MessageReceived
         || event instanceof GossipEvent.MessageSent
         || event instanceof GossipEvent.SignaturesChecked

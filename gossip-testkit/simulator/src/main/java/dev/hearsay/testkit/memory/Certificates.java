@@ -62,13 +62,13 @@ final class Certificates {
     }
   }
 
-  boolean speaksTls(String name) {
+  boolean usesTls(String name) {
     return !has(name, TlsLapse.NO_TLS);
   }
 
   /** Returns whether the client and the server agree on whether to use TLS. */
   boolean shakeHands(String client, String server) {
-    boolean same = speaksTls(client) == speaksTls(server);
+    boolean same = usesTls(client) == usesTls(server);
     if (!same) {
       act(client, TlsLapse.NO_TLS);
       act(server, TlsLapse.NO_TLS);
@@ -80,20 +80,20 @@ final class Certificates {
    * Returns the hash of the certificate that a node presents when it dials, or empty if it presents
    * none.
    */
-  Bytes shownByClient(String name) {
+  Bytes clientCertificateHash(String name) {
     if (has(name, TlsLapse.NO_CERTIFICATE)) {
       act(name, TlsLapse.NO_CERTIFICATE);
       return Bytes.EMPTY;
     }
-    return shownByServer(name);
+    return serverCertificateHash(name);
   }
 
   /**
    * Returns the hash of the certificate that a node presents when it is dialed, or empty if it does
    * not use TLS.
    */
-  Bytes shownByServer(String name) {
-    if (!speaksTls(name)) {
+  Bytes serverCertificateHash(String name) {
+    if (!usesTls(name)) {
       return Bytes.EMPTY;
     }
     Integer times = swaps.get(name);

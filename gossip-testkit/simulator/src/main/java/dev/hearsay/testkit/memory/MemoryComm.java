@@ -178,8 +178,8 @@ public final class MemoryComm implements Comm {
   }
 
   /** Returns the names of the nodes at the other end of all links that are up. */
-  List<String> farNames() {
-    return links.values().stream().flatMap(side -> side.farName().stream()).toList();
+  List<String> remoteNames() {
+    return links.values().stream().flatMap(side -> side.remoteName().stream()).toList();
   }
 
   /**
@@ -187,7 +187,7 @@ public final class MemoryComm implements Comm {
    */
   List<MemoryLinkEnd> sidesTo(String other) {
     return links.values().stream()
-        .filter(side -> side.farName().filter(other::equals).isPresent())
+        .filter(side -> side.remoteName().filter(other::equals).isPresent())
         .toList();
   }
 }

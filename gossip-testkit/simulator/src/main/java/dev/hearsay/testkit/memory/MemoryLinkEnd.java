@@ -31,7 +31,7 @@ final class MemoryLinkEnd {
   private static final String RESET = "connection reset";
 
   private enum State {
-    DIALLING,
+    DIALING,
     UP,
     DOWN
   }
@@ -88,7 +88,7 @@ final class MemoryLinkEnd {
   private @Nullable MemoryLinkEnd far;
 
   private @Nullable LinkDirection direction;
-  private State state = State.DIALLING;
+  private State state = State.DIALING;
 
   /**
    * The data that this side has written but not yet sent. Null unless the node's uplink is limited.
@@ -132,7 +132,7 @@ final class MemoryLinkEnd {
   }
 
   /** Returns the name of the node on the other side, or empty until the dial reaches it. */
-  Optional<String> farName() {
+  Optional<String> remoteName() {
     return Optional.ofNullable(far).map(MemoryLinkEnd::ownerName);
   }
 
@@ -140,8 +140,8 @@ final class MemoryLinkEnd {
     return owner.name();
   }
 
-  boolean isDialling() {
-    return state == State.DIALLING;
+  boolean isDialing() {
+    return state == State.DIALING;
   }
 
   boolean isUp() {
@@ -177,7 +177,7 @@ final class MemoryLinkEnd {
     owner.after(
         MemoryNetwork.DIAL_TIMEOUT,
         () -> {
-          if (isDialling()) {
+          if (isDialing()) {
             abandon(LinkEnd.FAILED, "dial timed out");
             owner.report(listener -> listener.linkDown(id, LinkEnd.DIAL_FAILED, "dial timed out"));
           }
@@ -211,7 +211,7 @@ final class MemoryLinkEnd {
     stalled = isWindowFull(to);
     LinkBreak linkBreak = way.linkBreak();
     if (linkBreak == LinkBreak.BOTH) {
-      breakOff(RESET);
+      breakLink(RESET);
       return false;
     }
     send(envelope, () -> to.receive(way.pass(envelope), cost, ownerName()));
@@ -278,16 +278,16 @@ final class MemoryLinkEnd {
   // ---- faults
 
   /** Breaks the link. Both sides report the failure. */
-  void breakOff(String detail) {
+  void breakLink(String detail) {
     discardUnsent();
     if (state == State.DOWN) {
       return;
     }
-    LinkEnd cause = isDialling() ? LinkEnd.DIAL_FAILED : LinkEnd.FAILED;
+    LinkEnd cause = isDialing() ? LinkEnd.DIAL_FAILED : LinkEnd.FAILED;
     shut();
     reportLater(cause, detail);
     if (far != null) {
-      far.breakOff(detail);
+      far.breakLink(detail);
     }
   }
 

@@ -235,7 +235,7 @@ public final class MemoryNetwork {
       Set<String> names = new TreeSet<>();
       MemoryComm node = running.get(name);
       if (node != null) {
-        names.addAll(node.farNames());
+        names.addAll(node.remoteNames());
       }
       return names;
     });
@@ -336,7 +336,7 @@ public final class MemoryNetwork {
     deliver(
         signal(dialler.ownerName(), nameAt(endpoint)),
         () -> {
-          if (dialler.isDialling()) {
+          if (dialler.isDialing()) {
             accept(dialler, endpoint);
           }
         });
@@ -344,12 +344,12 @@ public final class MemoryNetwork {
 
   private void accept(MemoryLinkEnd dialler, Endpoint endpoint) {
     String from = dialler.ownerName();
-    String obstacle = obstacle(from, endpoint);
+    String failureReason = failureReason(from, endpoint);
     MemoryComm target = serving.get(endpoint);
-    if (obstacle.equals(TIMED_OUT)) {
+    if (failureReason.equals(TIMED_OUT)) {
       dialler.timeOutDial();
-    } else if (target == null || !obstacle.isEmpty()) {
-      dialler.refuseDial(nameAt(endpoint), obstacle);
+    } else if (target == null || !failureReason.isEmpty()) {
+      dialler.refuseDial(nameAt(endpoint), failureReason);
     } else if (shakeHands(from, target)) {
       connect(dialler, target, endpoint);
     } else {
@@ -363,7 +363,7 @@ public final class MemoryNetwork {
    */
   private boolean shakeHands(String from, MemoryComm target) {
     boolean succeeds = certificates.shakeHands(from, target.name());
-    if (!succeeds && certificates.speaksTls(target.name())) {
+    if (!succeeds && certificates.usesTls(target.name())) {
       target.report(
           listener -> listener.refused(Rejection.TLS_HANDSHAKE_FAILED, from, "not a TLS record"));
     }
@@ -372,9 +372,9 @@ public final class MemoryNetwork {
 
   private void connect(MemoryLinkEnd dialler, MemoryComm target, Endpoint endpoint) {
     String from = dialler.ownerName();
-    boolean secured = certificates.speaksTls(from);
-    Bytes diallerHash = certificates.shownByClient(from);
-    Bytes targetHash = certificates.shownByServer(target.name());
+    boolean secured = certificates.usesTls(from);
+    Bytes diallerHash = certificates.clientCertificateHash(from);
+    Bytes targetHash = certificates.serverCertificateHash(target.name());
     MemoryLinkEnd.connect(
         dialler,
         new LinkInfo(secured, diallerHash, targetHash, endpoint.text()),
@@ -391,20 +391,21 @@ public final class MemoryNetwork {
     deliver(
         signal(from.name(), to),
         () -> {
-          String obstacle = obstacleToPing(from.name(), endpoint);
-          if (obstacle.equals(TIMED_OUT) || directions.access(to, from.name()) == Access.SILENT) {
+          String failureReason = pingFailureReason(from.name(), endpoint);
+          if (failureReason.equals(TIMED_OUT)
+              || directions.access(to, from.name()) == Access.SILENT) {
             from.after(DIAL_TIMEOUT, () -> answer.accept(TIMED_OUT));
           } else {
-            deliver(signal(to, from.name()), () -> answer.accept(obstacle));
+            deliver(signal(to, from.name()), () -> answer.accept(failureReason));
           }
         });
   }
 
-  private String obstacleToPing(String from, Endpoint endpoint) {
-    String obstacle = obstacle(from, endpoint);
+  private String pingFailureReason(String from, Endpoint endpoint) {
+    String failureReason = failureReason(from, endpoint);
     MemoryComm target = serving.get(endpoint);
-    if (target == null || !obstacle.isEmpty()) {
-      return obstacle;
+    if (target == null || !failureReason.isEmpty()) {
+      return failureReason;
     }
     return shakeHands(from, target) ? "" : NO_HANDSHAKE;
   }
@@ -414,7 +415,7 @@ public final class MemoryNetwork {
   }
 
   /** Returns why {@code endpoint} is unreachable, or an empty string if it is reachable. */
-  private String obstacle(String from, Endpoint endpoint) {
+  private String failureReason(String from, Endpoint endpoint) {
     Access access = directions.access(from, nameAt(endpoint));
     if (access == Access.SILENT) {
       return TIMED_OUT;
@@ -433,7 +434,7 @@ public final class MemoryNetwork {
 
   private int breakLinks(String one, String other, String detail) {
     List<MemoryLinkEnd> sides = sides(one, other);
-    sides.forEach(side -> side.breakOff(detail));
+    sides.forEach(side -> side.breakLink(detail));
     return sides.size();
   }
 

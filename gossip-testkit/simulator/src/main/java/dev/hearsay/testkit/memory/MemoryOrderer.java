@@ -73,7 +73,7 @@ public final class MemoryOrderer {
   private void set(Runnable changes) {
     service.exclusively(() -> {
       changes.run();
-      service.sendWhatIsDue();
+      service.sendPending();
     });
   }
 

@@ -92,7 +92,7 @@ final class MemoryOrdererClient implements OrdererClient {
     });
   }
 
-  void sendWhatIsDue() {
+  void sendPending() {
     List.copyOf(deliveries.values()).forEach(this::send);
   }
 

@@ -68,7 +68,7 @@ public final class MemoryOrderers {
   public void append(ChannelId channel, Bytes block) {
     exclusively(() -> {
       chains.computeIfAbsent(channel, created -> new ArrayList<>()).add(block);
-      sendWhatIsDue();
+      sendPending();
     });
   }
 
@@ -121,7 +121,7 @@ public final class MemoryOrderers {
   }
 
   /** Resumes every delivery after a state change. */
-  void sendWhatIsDue() {
-    List.copyOf(clients).forEach(MemoryOrdererClient::sendWhatIsDue);
+  void sendPending() {
+    List.copyOf(clients).forEach(MemoryOrdererClient::sendPending);
   }
 }

@@ -50,7 +50,7 @@ final class CommittingChannel implements ChannelUnderTest {
 
   private final Simulation simulation;
   private final Randomness randomness;
-  private final int publishersOfOrg;
+  private final int publishersPerOrg;
   private final Map<OrgId, List<SimulatedNode>> members = new LinkedHashMap<>();
   private final Map<String, SimulatedCommitter> committers = new LinkedHashMap<>();
   private final OrderedChain chain;
@@ -70,7 +70,7 @@ final class CommittingChannel implements ChannelUnderTest {
       ViolationReporter reporter) {
     this.simulation = simulation;
     this.randomness = simulation.randomness("chain");
-    this.publishersOfOrg = blocks.publishers();
+    this.publishersPerOrg = blocks.publishers();
     Map<OrgId, List<Endpoint>> endpoints = new LinkedHashMap<>();
     for (SimulatedNode node : simulation.nodes()) {
       members.computeIfAbsent(node.org(), ignored -> new ArrayList<>()).add(node);
@@ -183,7 +183,7 @@ final class CommittingChannel implements ChannelUnderTest {
 
   @Override
   public boolean isPublisher(SimulatedNode node) {
-    return members.getOrDefault(node.org(), List.of()).indexOf(node) < publishersOfOrg;
+    return members.getOrDefault(node.org(), List.of()).indexOf(node) < publishersPerOrg;
   }
 
   @Override

@@ -86,7 +86,7 @@ public final class InteractiveNetwork {
             new SimulationSettings(
                 seed, SHORTEST_LATENCY, LONGEST_LATENCY, Duration.ofMillis(1), rules.node()),
             codec,
-            ScenarioNodes.orgs(NetworkRules.MOST_ORGS));
+            ScenarioNodes.orgs(NetworkRules.MAX_ORGS));
     simulation.keepNoHistory();
     this.links = new VariableLinks(simulation.randomness("links"));
     simulation.network().imposeEverywhere(() -> links, () -> {});
@@ -296,7 +296,7 @@ public final class InteractiveNetwork {
     rules = next;
     links.change(next.lossPercent(), next.delay());
     resize(before);
-    if (!next.nodesAreAsIn(before)) {
+    if (!next.hasSameNodeSettings(before)) {
       restart(simulation.nodes());
     }
     List<SimulatedNode> readdressed =

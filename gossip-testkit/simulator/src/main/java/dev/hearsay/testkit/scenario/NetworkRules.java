@@ -31,9 +31,9 @@ record NetworkRules(
       new NetworkRules(
           8, 1, 0, Heartbeats.faster(1), PushSettings.defaults().strategy(), 0, Duration.ZERO);
 
-  static final int MOST_ORGS = 3;
+  static final int MAX_ORGS = 3;
 
-  private static final int MOST_NODES = 32;
+  private static final int MAX_NODES = 32;
   private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(500);
   private static final Duration LONGEST_DELAY = Duration.ofSeconds(10);
 
@@ -59,9 +59,9 @@ record NetworkRules(
    */
   NetworkRules with(String name, String value) {
     return switch (name) {
-      case "nodes" -> with(number(name, value, 2, MOST_NODES), orgs, hidden);
-      case "orgs" -> with(nodes, number(name, value, 1, MOST_ORGS), hidden);
-      case "hidden" -> with(nodes, orgs, number(name, value, 0, MOST_ORGS));
+      case "nodes" -> with(number(name, value, 2, MAX_NODES), orgs, hidden);
+      case "orgs" -> with(nodes, number(name, value, 1, MAX_ORGS), hidden);
+      case "hidden" -> with(nodes, orgs, number(name, value, 0, MAX_ORGS));
       case "heartbeat" -> with(Heartbeats.every(interval(name, value)));
       case "timeout" -> with(new Heartbeats(heartbeats.aliveTimeInterval(), interval(name, value)));
       case "strategy" ->
@@ -123,7 +123,7 @@ record NetworkRules(
   }
 
   /** Returns whether both rule sets give nodes the same settings. */
-  boolean nodesAreAsIn(NetworkRules other) {
+  boolean hasSameNodeSettings(NetworkRules other) {
     return heartbeats.equals(other.heartbeats) && strategy.equals(other.strategy);
   }
 

@@ -208,7 +208,7 @@ public final class Scenario {
    * @throws ScenarioTooShortException if the duration leaves no time for the faults
    */
   public ScenarioReport run() {
-    punctualNodes().forEach(this::start);
+    initialNodes().forEach(this::start);
     boolean hasFormed = awaitMembership();
     if (hasFormed && settings.links().areLimited()) {
       // Blocks published before the channel has formed would be pulled, which would distort the
@@ -254,7 +254,7 @@ public final class Scenario {
         .allMatch(other -> known.contains(other.pkiId()));
   }
 
-  private List<SimulatedNode> punctualNodes() {
+  private List<SimulatedNode> initialNodes() {
     return simulation.nodes().stream().filter(node -> !late.contains(node)).toList();
   }
 
@@ -296,7 +296,7 @@ public final class Scenario {
           simulation.randomness("faults"),
           count,
           settings.faults().kinds(),
-          punctualNodes().stream()
+          initialNodes().stream()
               .filter(node -> channels.values().stream().noneMatch(c -> c.isPublisher(node)))
               .map(SimulatedNode::name)
               .toList(),
@@ -316,7 +316,7 @@ public final class Scenario {
         simulation.randomness("faults"),
         count,
         settings.faults().kinds(),
-        punctualNodes().stream().map(SimulatedNode::name).toList(),
+        initialNodes().stream().map(SimulatedNode::name).toList(),
         within);
   }
 

@@ -41,7 +41,7 @@ final class ScenarioChannel implements ChannelUnderTest {
   private final Simulation simulation;
   private final ChannelId name;
   private final long subscription;
-  private final int publishersOfOrg;
+  private final int publishersPerOrg;
   private final boolean awaitsReplies;
 
   /** For each publisher, the ticket of the gossiped block that its node has not confirmed yet. */
@@ -89,7 +89,8 @@ final class ScenarioChannel implements ChannelUnderTest {
    * @param subscription the ID that members use to subscribe to blocks, which must be unique per
    *     channel
    * @param admitted the nodes that may join
-   * @param publishersOfOrg the number of members per organization that publish blocks automatically
+   * @param publishersPerOrg the number of members per organization that publish blocks
+   *     automatically
    * @param awaitsReplies whether a publisher waits for its node's reply before gossiping the next
    *     block, as a real leader does, so that slow links apply backpressure to the publisher
    */
@@ -98,13 +99,13 @@ final class ScenarioChannel implements ChannelUnderTest {
       ChannelId name,
       long subscription,
       List<SimulatedNode> admitted,
-      int publishersOfOrg,
+      int publishersPerOrg,
       boolean awaitsReplies) {
     this.simulation = simulation;
     this.name = name;
     this.subscription = subscription;
     this.awaitsReplies = awaitsReplies;
-    this.publishersOfOrg = publishersOfOrg;
+    this.publishersPerOrg = publishersPerOrg;
     admitted.forEach(this::admit);
     this.config = config(1);
   }
@@ -162,7 +163,7 @@ final class ScenarioChannel implements ChannelUnderTest {
   }
 
   private List<SimulatedNode> publishers(OrgId org) {
-    return members.getOrDefault(org, List.of()).stream().limit(publishersOfOrg).toList();
+    return members.getOrDefault(org, List.of()).stream().limit(publishersPerOrg).toList();
   }
 
   @Override

@@ -56,7 +56,7 @@ final class TlsLink {
   private long queuedBytes;
 
   /** Whether the node was told to wait for {@link CommListener#writable}. */
-  private boolean writerWaits;
+  private boolean writerWaiting;
 
   /** How many messages this node may send. */
   private int sendCredit;
@@ -94,9 +94,9 @@ final class TlsLink {
       }
       queue.add(envelope);
       queuedBytes += envelope.weight();
-      writerWaits = queuedBytes > limits.unsentBytes();
+      writerWaiting = queuedBytes > limits.unsentBytes();
       changed.signal();
-      return !writerWaits;
+      return !writerWaiting;
     } finally {
       lock.unlock();
     }
@@ -308,8 +308,8 @@ final class TlsLink {
     Envelope envelope = queue.remove();
     queuedBytes -= envelope.weight();
     sendCredit--;
-    if (writerWaits && queuedBytes <= limits.unsentBytes() / 2 && state == State.UP) {
-      writerWaits = false;
+    if (writerWaiting && queuedBytes <= limits.unsentBytes() / 2 && state == State.UP) {
+      writerWaiting = false;
       listener.writable(id);
     }
     return new TlsFrame.Message(envelope);

@@ -91,7 +91,7 @@ final class DisseminationRun {
    */
   DisseminationResult run() throws InterruptedException, NotFormedException {
     long membershipMillis = form();
-    Optional<MemberProcess> further = startFurtherMember();
+    Optional<MemberProcess> further = startExtraMember();
     double idle = idle();
     int uncounted = warmUp();
     if (further.isPresent() && !further.get().suspend()) {
@@ -132,7 +132,7 @@ final class DisseminationRun {
   /**
    * Starts the member that will be suspended, and waits until the other nodes have discovered it.
    */
-  private Optional<MemberProcess> startFurtherMember()
+  private Optional<MemberProcess> startExtraMember()
       throws InterruptedException, NotFormedException {
     if (!options.stoppedMember) {
       return Optional.empty();

@@ -30,7 +30,7 @@ final class ProgramRun implements AutoCloseable {
   private static final int MAX_LINE = 4096;
 
   /** How long processes may take to exit after SIGTERM. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TERMINATION_TIMEOUT = Duration.ofSeconds(5);
 
   /** The shell's exit codes for a program that cannot be executed or does not exist. */
   private static final List<Integer> NO_PROGRAM = List.of(126, 127);
@@ -151,7 +151,7 @@ final class ProgramRun implements AutoCloseable {
     processes.forEach(ProcessHandle::destroy);
     CompletableFuture.allOf(
             processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-        .completeOnTimeout(null, PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        .completeOnTimeout(null, TERMINATION_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
         .join();
     processes.forEach(ProcessHandle::destroyForcibly);
   }

@@ -157,7 +157,7 @@ final class DemoOptions {
 
   /** Returns whether the user specified how long the demo should last. */
   boolean isLimited() {
-    return isTyped("--blocks") || isTyped("--duration");
+    return isSpecified("--blocks") || isSpecified("--duration");
   }
 
   /**
@@ -165,10 +165,10 @@ final class DemoOptions {
    * not given.
    */
   private <T> T orOnMap(String option, T value, T shown) {
-    return web == null || isTyped(option) ? value : shown;
+    return web == null || isSpecified(option) ? value : shown;
   }
 
-  private boolean isTyped(String option) {
+  private boolean isSpecified(String option) {
     return spec.commandLine().getParseResult().hasMatchedOption(option);
   }
 

@@ -263,7 +263,7 @@ final class DemoTable {
     private static final List<Column> ESSENTIAL = List.of(ALIVE, DEAD, HEIGHT);
 
     /** The optional columns, most important first. */
-    private static final List<Column> FURTHER = List.of(LATENCY, MESSAGES, LINKS, UP);
+    private static final List<Column> OPTIONAL = List.of(LATENCY, MESSAGES, LINKS, UP);
 
     private static int width(Collection<Column> columns) {
       return columns.stream().mapToInt(Column::width).sum();
@@ -272,7 +272,7 @@ final class DemoTable {
     /** Returns as many columns as fit, in display order. */
     private static List<Column> fitting(int width) {
       List<Column> fitting = new ArrayList<>(ESSENTIAL);
-      for (Column column : FURTHER) {
+      for (Column column : OPTIONAL) {
         if (width(fitting) + column.width <= width) {
           fitting.add(column);
         }

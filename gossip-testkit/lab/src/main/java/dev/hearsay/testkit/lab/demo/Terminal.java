@@ -45,7 +45,7 @@ final class Terminal {
    */
   static Display table(PrintWriter out, int fileDescriptor) {
     return new TerminalTable(
-        out, () -> WindowSize.of(fileDescriptor).orElse(WindowSize.USUAL), Symbols.in(charset()));
+        out, () -> WindowSize.of(fileDescriptor).orElse(WindowSize.DEFAULT), Symbols.in(charset()));
   }
 
   private static Charset charset() {

@@ -23,7 +23,7 @@ final class TerminalTable implements Display {
   private final PrintWriter out;
   private final Supplier<WindowSize> window;
   private final Symbols symbols;
-  private WindowSize size = WindowSize.USUAL;
+  private WindowSize size = WindowSize.DEFAULT;
   private final List<String> kept = new ArrayList<>();
   private List<String> response = List.of();
 

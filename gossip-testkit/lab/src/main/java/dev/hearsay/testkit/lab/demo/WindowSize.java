@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** The size of a terminal window in characters. */
 record WindowSize(int columns, int rows) {
   /** The fallback if the size is unknown, which is the size of a classic video terminal. */
-  static final WindowSize USUAL = new WindowSize(80, 24);
+  static final WindowSize DEFAULT = new WindowSize(80, 24);
 
   static final int STANDARD_OUTPUT = 1;
   static final int STANDARD_ERROR = 2;

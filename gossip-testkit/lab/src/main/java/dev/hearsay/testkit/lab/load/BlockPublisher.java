@@ -31,7 +31,7 @@ public final class BlockPublisher {
   private int scheduled;
 
   /** The number of extra blocks that are due immediately. */
-  private int further;
+  private int extraBlocks;
 
   /**
    * Creates a publisher whose first block is due immediately.
@@ -54,7 +54,7 @@ public final class BlockPublisher {
 
   /** Makes extra blocks due immediately, in addition to the workload. */
   public void publishNow(int blocks) {
-    further += blocks;
+    extraBlocks += blocks;
   }
 
   /**
@@ -68,8 +68,8 @@ public final class BlockPublisher {
       return POLL_INTERVAL_NANOS;
     }
     lastAccepted.join();
-    if (further > 0) {
-      further--;
+    if (extraBlocks > 0) {
+      extraBlocks--;
     } else if (scheduled == workload.blocks()) {
       return Long.MAX_VALUE;
     } else {
@@ -91,6 +91,6 @@ public final class BlockPublisher {
 
   /** Returns whether all blocks have been published and accepted. */
   public boolean isDone() {
-    return scheduled == workload.blocks() && further == 0 && lastAccepted.isDone();
+    return scheduled == workload.blocks() && extraBlocks == 0 && lastAccepted.isDone();
   }
 }

@@ -16,11 +16,11 @@ import java.util.function.BiFunction;
 
 /**
  * A text matrix that shows which nodes know each other, with a row for each observer and a column
- * for each member, grouped by organization. With more than {@value #MOST_COLUMNS} nodes, only
- * totals are shown.
+ * for each member, grouped by organization. With more than {@value #MAX_COLUMNS} nodes, only totals
+ * are shown.
  */
 final class MembershipMatrix {
-  static final int MOST_COLUMNS = 80;
+  static final int MAX_COLUMNS = 80;
 
   private static final String LEGEND =
       "O alive and linked   o alive   x dead   ? unknown   . hidden   \\ itself";
@@ -40,7 +40,7 @@ final class MembershipMatrix {
 
   static List<String> lines(MembershipSnapshot known) {
     MembershipMatrix map = new MembershipMatrix(known);
-    return known.nodes().size() > MOST_COLUMNS ? map.sums() : map.matrix();
+    return known.nodes().size() > MAX_COLUMNS ? map.sums() : map.matrix();
   }
 
   private List<String> matrix() {
@@ -110,7 +110,7 @@ final class MembershipMatrix {
     List<String> lines = new ArrayList<>();
     lines.add(
         "final membership, in pairs of an observer and a member (more than "
-            + MOST_COLUMNS
+            + MAX_COLUMNS
             + " nodes are not shown individually)");
     organizations.forEach((observers, rows) ->
         organizations.forEach((members, columns) ->

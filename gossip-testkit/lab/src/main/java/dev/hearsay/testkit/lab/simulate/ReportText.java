@@ -14,7 +14,7 @@ import java.util.List;
 final class ReportText {
   private static final double THOUSAND = 1_000.0;
   private static final int FULL_PERCENT = 100;
-  private static final int MOST_NAMES = 6;
+  private static final int MAX_NAMES = 6;
 
   private final ScenarioReport report;
   private final List<String> lines = new ArrayList<>();
@@ -56,8 +56,8 @@ final class ReportText {
   }
 
   private static String nodes(List<String> names) {
-    int more = names.size() - MOST_NAMES;
-    return String.join(" ", names.subList(0, Math.min(MOST_NAMES, names.size())))
+    int more = names.size() - MAX_NAMES;
+    return String.join(" ", names.subList(0, Math.min(MAX_NAMES, names.size())))
         + (more > 0 ? " and " + more + " more" : "");
   }
 

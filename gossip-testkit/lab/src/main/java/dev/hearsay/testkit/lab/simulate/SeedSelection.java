@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** The seeds to simulate. */
 sealed interface SeedSelection {
   /** The maximum number of seeds in a range. */
-  long MOST = 1_000_000;
+  long MAX_SEEDS = 1_000_000;
 
   /** One seed, with a full report. */
   record One(long seed) implements SeedSelection {}
@@ -24,9 +24,9 @@ sealed interface SeedSelection {
 
     /** Checks that the range is neither empty nor too long. */
     public Range {
-      if (last < first || last - first >= MOST) {
+      if (last < first || last - first >= MAX_SEEDS) {
         throw new IllegalArgumentException(
-            "--seeds %s..%s is not a range of 1 to %s seeds".formatted(first, last, MOST));
+            "--seeds %s..%s is not a range of 1 to %s seeds".formatted(first, last, MAX_SEEDS));
       }
     }
 

@@ -17,11 +17,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The totals across many runs, including a list of up to {@value #MOST_FAILED} failed seeds. This
+ * The totals across many runs, including a list of up to {@value #MAX_FAILED} failed seeds. This
  * class is not thread-safe.
  */
 final class SweepResult {
-  static final int MOST_FAILED = 10_000;
+  static final int MAX_FAILED = 10_000;
 
   private static final double THOUSAND = 1_000.0;
 
@@ -45,7 +45,7 @@ final class SweepResult {
         };
     if (!failure.isEmpty()) {
       failures++;
-      if (failed.size() < MOST_FAILED) {
+      if (failed.size() < MAX_FAILED) {
         failed.add(outcome.seed());
       }
     }

@@ -107,7 +107,7 @@ class DemoTableTest {
             .toList();
 
     List<String> lines =
-        new DemoTable(WindowSize.USUAL, Symbols.UNICODE)
+        new DemoTable(WindowSize.DEFAULT, Symbols.UNICODE)
             .render(manyNodes(6), List.of("live map at http://127.0.0.1:8080/"), STATUS, help);
 
     assertThat(lines)

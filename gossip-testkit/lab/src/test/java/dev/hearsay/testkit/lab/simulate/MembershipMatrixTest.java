@@ -44,7 +44,7 @@ class MembershipMatrixTest {
 
   @Test
   void showsSumsForManyNodes() {
-    int many = MembershipMatrix.MOST_COLUMNS + 1;
+    int many = MembershipMatrix.MAX_COLUMNS + 1;
     List<Node> nodes =
         IntStream.range(0, many).mapToObj(i -> new Node("node" + i, ONE, true)).toList();
     List<List<Standing>> rows =

@@ -11,14 +11,14 @@ import java.util.List;
  * a sample is used.
  */
 final class BlockCoverage {
-  private static final int MOST = 2_000;
+  private static final int MAX_BLOCKS = 2_000;
   private static final double NANOS_PER_MILLI = 1e6;
 
   private final List<double[]> arrivals;
   private final List<Integer> others;
 
   BlockCoverage(List<Propagation> propagations) {
-    int step = 1 + propagations.size() / MOST;
+    int step = 1 + propagations.size() / MAX_BLOCKS;
     List<Propagation> chosen =
         propagations.stream().filter(propagation -> propagation.others() > 0).toList();
     List<Propagation> some =

@@ -13,7 +13,7 @@ final class DisseminationPanel {
   /** The height, including the heading and labels. */
   static final double HEIGHT = 50 + Panel.HEIGHT + 60;
 
-  private static final int MOST_LINES = 300;
+  private static final int MAX_LINES = 300;
   private static final int STEPS = 240;
 
   private final Svg svg;
@@ -57,7 +57,7 @@ final class DisseminationPanel {
   }
 
   private boolean isCrowded() {
-    return coverage.count() > MOST_LINES;
+    return coverage.count() > MAX_LINES;
   }
 
   private void drawEach() {

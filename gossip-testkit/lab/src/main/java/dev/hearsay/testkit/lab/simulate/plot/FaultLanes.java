@@ -10,10 +10,10 @@ import java.util.List;
 
 /**
  * Arranges the names of faults in lanes above a panel, so that they do not overlap. Names that do
- * not fit into {@value #MOST_LANES} lanes are omitted.
+ * not fit into {@value #MAX_LANES} lanes are omitted.
  */
 final class FaultLanes {
-  static final int MOST_LANES = 12;
+  static final int MAX_LANES = 12;
   static final double LANE_HEIGHT = 16;
 
   private static final double LETTER = 6.8;
@@ -74,7 +74,7 @@ final class FaultLanes {
         return lane;
       }
     }
-    if (ends.size() == MOST_LANES) {
+    if (ends.size() == MAX_LANES) {
       return NO_LANE;
     }
     ends.add(right);
@@ -92,7 +92,7 @@ final class FaultLanes {
   /**
    * Returns whether a label that starts at {@code left} would extend past the panel's right edge.
    */
-  static boolean mustEndAtTheRight(double left, String name) {
+  static boolean overflowsRight(double left, String name) {
     return left + LETTER * name.length() > Panel.LEFT + Panel.WIDTH;
   }
 }

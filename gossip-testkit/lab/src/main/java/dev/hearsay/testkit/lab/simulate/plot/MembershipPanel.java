@@ -27,7 +27,7 @@ final class MembershipPanel {
     this.top = top;
     this.report = report;
     double end = Math.max(1, report.run().simulated().toNanos() / NANOS_PER_MILLI);
-    TimeScale time = new TimeScale.Even(end);
+    TimeScale time = new TimeScale.Linear(end);
     this.lanes = new FaultLanes(report.schedule(), report.members().formed(), time);
     this.panel = new Panel(svg, top + HEAD + lanes.height(), time);
   }
@@ -50,7 +50,7 @@ final class MembershipPanel {
     lanes.all().forEach(this::shade);
     panel.drawAxes("virtual time since the start");
     lanes.all().stream().filter(Named::hasLane).forEach(this::name);
-    svg.path("line", course(), false);
+    svg.path("line", curve(), false);
   }
 
   private void shade(Named fault) {
@@ -64,7 +64,7 @@ final class MembershipPanel {
     double left = panel.x(fault.begin());
     double width = Math.max(1, panel.x(fault.end()) - left);
     svg.rectangle("bar", new Point(left, y + 12), width, 3);
-    if (FaultLanes.mustEndAtTheRight(left, fault.name())) {
+    if (FaultLanes.overflowsRight(left, fault.name())) {
       Point right = new Point(Panel.LEFT + Panel.WIDTH, y + 10);
       svg.text("faint", right, Anchor.END, fault.name());
     } else {
@@ -72,7 +72,7 @@ final class MembershipPanel {
     }
   }
 
-  private List<Point> course() {
+  private List<Point> curve() {
     List<Point> points = new ArrayList<>();
     double share = 0;
     for (MembershipSample moment : report.members().timeline()) {

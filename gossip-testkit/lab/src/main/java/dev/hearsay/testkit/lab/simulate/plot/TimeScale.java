@@ -9,12 +9,12 @@ import java.util.Locale;
 /** Maps times to positions on an axis. */
 sealed interface TimeScale {
   /** The maximum ratio of the longest to the shortest time for which a linear scale is used. */
-  double MOST_LINEAR = 100;
+  double MAX_LINEAR_RATIO = 100;
 
   /** Returns a scale that includes both times. It is linear if they are not too far apart. */
   static TimeScale between(double shortest, double longest) {
-    return longest <= shortest * MOST_LINEAR
-        ? new Even(longest * 1.05)
+    return longest <= shortest * MAX_LINEAR_RATIO
+        ? new Linear(longest * 1.05)
         : Logarithmic.around(shortest, longest);
   }
 
@@ -63,12 +63,12 @@ sealed interface TimeScale {
   }
 
   /** A linear scale from 0 to {@code end}. */
-  record Even(double end) implements TimeScale {
+  record Linear(double end) implements TimeScale {
     private static final double[] STEPS = {
       1, 2, 5, 10, 20, 50, 100, 200, 500, 1e3, 2e3, 5e3, 10e3, 15e3, 30e3, 60e3, 120e3, 300e3,
       600e3, 1_800e3, 3_600e3, 7_200e3, 21_600e3, 43_200e3, 86_400e3
     };
-    private static final int MOST_TICKS = 9;
+    private static final int MAX_TICKS = 9;
 
     @Override
     public double millisAt(double place) {
@@ -83,7 +83,7 @@ sealed interface TimeScale {
     @Override
     public List<Tick> ticks() {
       double step = STEPS[STEPS.length - 1];
-      for (int i = STEPS.length - 1; i >= 0 && end / STEPS[i] <= MOST_TICKS; i--) {
+      for (int i = STEPS.length - 1; i >= 0 && end / STEPS[i] <= MAX_TICKS; i--) {
         step = STEPS[i];
       }
       List<Tick> ticks = new ArrayList<>();

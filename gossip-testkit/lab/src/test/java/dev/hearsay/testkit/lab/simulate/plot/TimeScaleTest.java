@@ -17,11 +17,11 @@ class TimeScaleTest {
 
   @Test
   void linearScaleHasRoundTicks() {
-    assertThat(names(new TimeScale.Even(600_000)))
+    assertThat(names(new TimeScale.Linear(600_000)))
         .containsExactly("0", "2 min", "4 min", "6 min", "8 min", "10 min");
-    assertThat(names(new TimeScale.Even(90_000))).startsWith("0", "10 s").contains("1 min");
-    assertThat(names(new TimeScale.Even(86_400_000))).contains("6 h");
-    assertThat(names(new TimeScale.Even(86_400_000 * 10.0))).hasSize(11);
+    assertThat(names(new TimeScale.Linear(90_000))).startsWith("0", "10 s").contains("1 min");
+    assertThat(names(new TimeScale.Linear(86_400_000))).contains("6 h");
+    assertThat(names(new TimeScale.Linear(86_400_000 * 10.0))).hasSize(11);
   }
 
   @Test
