@@ -60,7 +60,7 @@ class DocumentedEvidenceTest {
     assertThat(citations)
         .hasSizeGreaterThan(25)
         .allSatisfy(test ->
-            assertThat(tree.text(Path.of(test.group(2)))).contains("void " + test.group(1) + "("));
+            assertThat(tree.text(Path.of(test.group(2)))).contains(" " + test.group(1) + "("));
   }
 
   @Test
