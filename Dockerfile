@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-# The node in a container, without a shell: after `mvn package`, run `docker build -t hearsay .`
-# JDK: an image of a JDK 25 with the programs `env` and `strip`. `.ci/image` makes one of what the machine has
-# and builds without any registry.
+# Builds a container image that runs a node and has no shell. Run `mvn package`, then `docker build -t hearsay .`
+# JDK: a JDK 25 image that includes `env` and `strip`. `.ci/image` creates such an image from the local machine, so it
+# can build without a registry.
 ARG JDK=eclipse-temurin:25-jdk
 FROM ${JDK} AS files
 LABEL dev.hearsay=files
@@ -13,8 +13,8 @@ FROM scratch
 COPY --from=files /image/ /
 ENV PATH=/opt/hearsay/runtime/bin:/usr/bin
 ENV HOME=/var/hearsay LC_CTYPE=C.UTF-8
-# The ahead-of-time cache holds all classes of a running node, and what this run has told the compiler. Without the first
-# three options, Java 25 and 26 would add machine code that only processors like this one can run.
+# The ahead-of-time cache holds every class that a running node needs, plus the compiler profiles from this training
+# run. Without the first three options, Java 25 and 26 would add machine code that runs only on this type of CPU.
 RUN ["/opt/hearsay/runtime/bin/java", \
   "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching", "-Xlog:disable", \
   "-XX:AOTCacheOutput=/opt/hearsay/hearsay.aot", \
@@ -23,13 +23,14 @@ RUN ["/opt/hearsay/runtime/bin/java", \
 USER 10001:10001
 WORKDIR /var/hearsay
 EXPOSE 7051 9443
-# JAVA_TOOL_OPTIONS is for the node: the check would load an agent once more, and end if that finds its port taken. It
-# needs few classes, so the cache of the node would only slow it down.
+# The health check unsets JAVA_TOOL_OPTIONS, which is meant for the node. Otherwise, it would load any Java agent a
+# second time and exit if the agent's port is in use. The check needs few classes, so the node's cache would only slow
+# it down.
 HEALTHCHECK --interval=30s --timeout=10s --start-period=30s CMD ["/usr/bin/env", \
   "-u", "JAVA_TOOL_OPTIONS", "-u", "_JAVA_OPTIONS", "-u", "JDK_JAVA_OPTIONS", "/opt/hearsay/runtime/bin/java", \
   "-XX:TieredStopAtLevel=1", "-Xlog:disable", \
   "--enable-native-access=ALL-UNNAMED", "-cp", "/opt/hearsay/hearsay.jar", "dev.hearsay.bootstrap.node.ServingCheck"]
-# Further options stand in the runtime itself, where JAVA_TOOL_OPTIONS can replace them: see ImageFiles.
+# Additional JVM options are built into the runtime, where JAVA_TOOL_OPTIONS can override them. See ImageFiles.
 ENTRYPOINT ["/opt/hearsay/runtime/bin/java", "-XX:AOTCache=/opt/hearsay/hearsay.aot", \
   "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", \
   "-jar", "/opt/hearsay/hearsay.jar"]

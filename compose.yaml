@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-# Two organizations of three nodes that share a channel, for Compose 1.29 and 2. After `mvn package`:
+# Two organizations with three nodes each, sharing one channel. Works with Compose 1.29 and 2. After `mvn package`, run:
 #
 #   docker compose up
 #
-# Metrics for Prometheus are at http://localhost:9501/metrics to 9506. `docker compose down -v` also
-# forgets the keys. HEARSAY_IMAGE names another image, such as one that `.ci/image` has built.
+# Prometheus metrics are served at http://localhost:9501/metrics, on ports 9501 to 9506. `docker compose down -v` also
+# deletes the keys. Set HEARSAY_IMAGE to use a different image, such as one built by `.ci/image`.
 
 x-node: &node
   image: ${HEARSAY_IMAGE:-hearsay}

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# Runs the Maven version named below, and fetches it first where it is missing: from MVNW_REPOURL
-# (the root of a Maven repository) if that is set, else by way of the Maven that is installed, which
-# knows its own repositories. So no repository's address stands in this tree; see docs/adr/0003.
+# Runs the Maven version specified below, downloading it first if necessary. The download uses MVNW_REPOURL (the root of
+# a Maven repository) if it is set, and otherwise the installed Maven and its configured repositories. This keeps
+# repository URLs out of the source tree. See docs/adr/0003.
 set -euo pipefail
 version=3.9.16
 sha512=ed41650d42485cfc243fad22158caf9cbb5dc408ce7a09ddb94dd42a019de929ca43065bfa450612cf12bf78b5cafa3884b96c090de326ff590448c933454af3
@@ -29,7 +29,7 @@ fetch() {
       -Dartifact="org.apache.maven:apache-maven:$version:zip:bin" -DoutputDirectory="$1") >&2 ||
       fail "mvn cannot fetch Maven $version"
   else
-    fail "needs MVNW_REPOURL (the root of a Maven repository) or an installed mvn to fetch Maven $version"
+    fail "requires MVNW_REPOURL (the root of a Maven repository) or an installed mvn to fetch Maven $version"
   fi
 }
 
@@ -38,7 +38,7 @@ if [ ! -x "$maven/bin/mvn" ]; then
   work=$(mktemp -d "$dists/fetch.XXXXXX")
   trap 'rm -rf "$work"' EXIT
   fetch "$work"
-  [ "$(digest "$work/$zip")" = "$sha512" ] || fail "$zip is not the file that was expected"
+  [ "$(digest "$work/$zip")" = "$sha512" ] || fail "$zip does not match the expected checksum"
   (cd "$work" && "${JAVA_HOME:+$JAVA_HOME/bin/}jar" xf "$zip")
   chmod +x "$work/apache-maven-$version/bin/mvn"
   [ -x "$maven/bin/mvn" ] || mv "$work/apache-maven-$version" "$maven"

@@ -11,7 +11,7 @@
   <packaging>pom</packaging>
 
   <name>Hearsay</name>
-  <description>Hyperledger Fabric's gossip, rebuilt in Java</description>
+  <description>A Java implementation of Hyperledger Fabric's gossip layer</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -47,17 +47,17 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- The oldest Java that runs the program and its libraries. -->
+    <!-- The minimum Java version for running Hearsay and its libraries. -->
     <java.release>21</java.release>
-    <!-- The JDK that compiles and tests; Maven itself may run on an older one. -->
+    <!-- The JDK used to compile and test. Maven itself may run on an older JDK. -->
     <java.testRelease>25</java.testRelease>
     <java.toolchain>[25,)</java.toolchain>
     <toolchain.jdk.mode>Never</toolchain.jdk.mode>
     <maven.compiler.fork>true</maven.compiler.fork>
-    <!-- True for those who only want the artifacts: neither tests nor the style of sources. -->
+    <!-- Set to true to build only the artifacts, skipping tests and style checks. -->
     <maven.test.skip>false</maven.test.skip>
 
-    <!-- Wire -->
+    <!-- Wire format -->
     <protobuf.version>4.36.2</protobuf.version>
     <grpc.version>1.85.1</grpc.version>
     <fabric-protos.version>0.3.7</fabric-protos.version>
@@ -67,7 +67,7 @@
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <jna.version>5.19.1</jna.version>
 
-    <!-- Program -->
+    <!-- Runtime libraries -->
     <guice.version>7.0.0</guice.version>
     <guava.version>33.8.0-jre</guava.version>
     <picocli.version>4.7.7</picocli.version>
@@ -80,7 +80,7 @@
     <h2.version>2.4.240</h2.version>
     <jspecify.version>1.0.1</jspecify.version>
 
-    <!-- Nodes in a web page -->
+    <!-- Browser page -->
     <teavm.version>0.16.0</teavm.version>
 
     <!-- Tests -->
@@ -91,7 +91,7 @@
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <micrometer.version>1.18.0</micrometer.version>
-    <!-- the last one for JUnit 5 -->
+    <!-- The last release line that supports JUnit 5. -->
     <spring.version>6.2.19</spring.version>
     <testcontainers.version>2.0.5</testcontainers.version>
 
@@ -123,40 +123,43 @@
     <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
 
-    <!-- check: a badly formatted file fails the build; fix: it is rewritten (profile "format"). -->
+    <!-- "check" fails the build on a badly formatted file. "fix" reformats the file (see the "format" profile). -->
     <source.style>check</source.style>
 
-    <!-- The default build leaves these out to stay quick. The profile "full" adds all but the nightly tests. -->
-    <!-- In a class that is tagged "slow", the tag "smoke" marks the test that still runs, so that each feature has one. -->
+    <!-- The default build skips these to stay fast. The "full" profile includes everything except the nightly
+         tests. -->
+    <!-- In a class tagged "slow", a test tagged "smoke" still runs, so that every feature has at least one test in
+         the default build. -->
     <test.excluded>slow &amp; !smoke,nightly</test.excluded>
-    <!-- the formatter and the linters -->
+    <!-- The formatter and the linters -->
     <source.checks.skip>true</source.checks.skip>
-    <!-- the browser page and the archive -->
+    <!-- The browser page and the archive -->
     <distribution.skip>true</distribution.skip>
-    <!-- the users' projects in dist -->
+    <!-- The sample projects in dist -->
     <invoker.skip>true</invoker.skip>
 
-    <!-- Test classes run side by side: in one JVM, which compiles the code once, or each in one of several. -->
+    <!-- Test classes run in parallel, either in a single JVM, which compiles the code only once, or spread across
+         several JVMs. -->
     <test.parallel>true</test.parallel>
     <test.jvms>1</test.jvms>
 
     <!-- Additional options for the test JVM, such as -DargLine=-Xlog:gc. -->
     <argLine/>
-    <!-- Half of the time of a test run goes into compiling machine code. A simple compiler is enough for most. -->
+    <!-- JIT compilation accounts for half of a test run's time. The C1 compiler is enough for most tests. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- For long computations, which are faster with optimized code but do not need all of its inlining. -->
     <test.optimizingCompiler>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=9</test.optimizingCompiler>
     <test.simulationCompiler>-XX:TieredStopAtLevel=1</test.simulationCompiler>
-    <!-- Java refuses a second collector, also in the JVMs that tests start. -->
+    <!-- Java rejects a second garbage collector. This also applies to JVMs that tests start. -->
     <test.without>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.without>
-    <!-- What one module's tests need in addition. -->
+    <!-- Additional JVM options for a specific module's tests. -->
     <test.options/>
     <test.jvm>${test.options} -Xmx1g -XX:+UseSerialGC ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- The modules themselves, gRPC and protobuf -->
+      <!-- Hearsay's own modules, gRPC, and protobuf -->
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-bom</artifactId>
@@ -165,7 +168,7 @@
         <scope>import</scope>
       </dependency>
 
-      <!-- Families of artifacts -->
+      <!-- Third-party BOMs -->
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
@@ -202,7 +205,7 @@
         <version>${jna.version}</version>
       </dependency>
 
-      <!-- Program -->
+      <!-- Runtime libraries -->
       <dependency>
         <groupId>com.google.inject</groupId>
         <artifactId>guice</artifactId>
@@ -259,13 +262,13 @@
         <version>${jspecify.version}</version>
       </dependency>
       <dependency>
-        <!-- guava and gRPC disagree about it -->
+        <!-- Guava and gRPC depend on different versions. -->
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
         <version>${error-prone.version}</version>
       </dependency>
 
-      <!-- Nodes in a web page -->
+      <!-- Browser page -->
       <dependency>
         <groupId>org.teavm</groupId>
         <artifactId>teavm-tooling</artifactId>
@@ -293,7 +296,7 @@
         <artifactId>fabric-protos</artifactId>
         <version>${fabric-protos.version}</version>
         <exclusions>
-          <!-- its protobuf and gRPC are older than ours -->
+          <!-- This artifact depends on older protobuf and gRPC versions than Hearsay does. -->
           <exclusion>
             <groupId>*</groupId>
             <artifactId>*</artifactId>
@@ -408,7 +411,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>${maven-jar-plugin.version}</version>
           <configuration>
-            <!-- modules without classes yet are fine -->
+            <!-- Build a JAR even for modules that have no classes. -->
             <skipIfEmpty>false</skipIfEmpty>
           </configuration>
         </plugin>
@@ -426,11 +429,12 @@
             <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
             <proc>none</proc>
             <compilerArgs>
-              <!-- classfile: about others' jars; serial: nothing here is serialized by the JDK -->
+              <!-- Disables "classfile", which warns about third-party JARs, and "serial", because Hearsay does not
+                   use Java serialization. -->
               <arg>-Xlint:all,-classfile,-serial</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <!-- javac starts with an 8 MB heap otherwise -->
+              <!-- Otherwise, javac starts with an 8 MB heap. -->
               <arg>-J-Xms512m</arg>
             </compilerArgs>
           </configuration>
@@ -516,7 +520,7 @@
 
     <plugins>
       <plugin>
-        <!-- Finds a JDK for compiling and testing, whatever JDK Maven itself runs on. -->
+        <!-- Selects the JDK for compiling and testing, regardless of which JDK runs Maven. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>${maven-toolchains-plugin.version}</version>
@@ -527,7 +531,8 @@
             </goals>
             <configuration>
               <version>${java.toolchain}</version>
-              <!-- Maven's own JDK, too, is made known to the other plugins: the java on the path may be older. -->
+              <!-- Registers the JDK with the other plugins even if Maven runs on it, because the java on the PATH
+                   may be older. -->
               <useJdk>${toolchain.jdk.mode}</useJdk>
             </configuration>
           </execution>
@@ -562,7 +567,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- For the IDEs of those who use the artifacts. `package`, which builds the program, does without. -->
+        <!-- Source JARs for users' IDEs. They are not built by `package`, which builds Hearsay itself. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
         <version>${maven-source-plugin.version}</version>
@@ -577,7 +582,8 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Formatting and licence headers of every source, once for the whole tree: .ci/format repairs. -->
+        <!-- Checks the formatting and license headers of all sources, once for the whole tree. Run .ci/format to
+             reformat. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <inherited>false</inherited>
@@ -624,7 +630,7 @@
 
   <profiles>
     <profile>
-      <!-- Adds Javadoc, see .ci/release. -->
+      <!-- Adds Javadoc. See .ci/release. -->
       <id>release</id>
       <build>
         <plugins>

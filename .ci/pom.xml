@@ -13,16 +13,16 @@
 
   <artifactId>hearsay-linters</artifactId>
   <name>Hearsay :: linters</name>
-  <description>Error Prone and NullAway over the sources of all modules</description>
+  <description>Runs Error Prone and NullAway on the sources of all modules</description>
   <packaging>pom</packaging>
 
   <properties>
-    <!-- nobody depends on it -->
+    <!-- No other artifact depends on this module. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
-  <!-- The modules before the program, and the libraries that only the program uses. -->
+  <!-- The modules that are built before bootstrap, and the libraries that only bootstrap uses. -->
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -45,7 +45,7 @@
       <artifactId>adapter-ledger</artifactId>
     </dependency>
     <dependency>
-      <!-- shared test fixtures -->
+      <!-- Shared test fixtures -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
       <version>${project.version}</version>
@@ -72,7 +72,7 @@
       <artifactId>hearsay-map</artifactId>
     </dependency>
     <dependency>
-      <!-- a browser for tests -->
+      <!-- Browser fixture for tests -->
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-map</artifactId>
       <version>${project.version}</version>
@@ -95,7 +95,7 @@
       <artifactId>adapter-pkcs11</artifactId>
     </dependency>
     <dependency>
-      <!-- a hardware module for tests -->
+      <!-- HSM fixture for tests -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-pkcs11</artifactId>
       <version>${project.version}</version>
@@ -228,7 +228,8 @@
                 <argument>${project.basedir}/Linters.java</argument>
                 <argument>${project.basedir}/..</argument>
                 <argument>${linters.classpath}</argument>
-                <!-- as warnings, since the first error would hide all later ones: each warning fails the build -->
+                <!-- Findings are reported as warnings, because the first error would hide all later ones. Any
+                     warning still fails the build. -->
                 <argument>ErrorProne -XepAllErrorsAsWarnings -Xep:NullAway:WARN -Xep:DefaultLocale:WARN -XepOpt:NullAway:AnnotatedPackages=dev.hearsay -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</argument>
               </arguments>
             </configuration>

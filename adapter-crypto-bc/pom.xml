@@ -43,7 +43,7 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- config.yaml of MSP folders -->
+      <!-- Parses config.yaml in MSP directories. -->
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>

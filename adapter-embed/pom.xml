@@ -13,7 +13,7 @@
 
   <artifactId>hearsay-embed</artifactId>
   <name>Hearsay :: hearsay-embed</name>
-  <description>A node for programs that run it within themselves</description>
+  <description>An embeddable node that runs inside a host application</description>
 
   <properties>
     <!-- Tests capture the output of shared loggers. -->
@@ -46,7 +46,7 @@
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
     </dependency>
-    <!-- not used here, but by programs that show metrics or keep private data -->
+    <!-- Not used by this module. Included for applications that export metrics or store private data. -->
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-metrics</artifactId>
@@ -60,7 +60,7 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <!-- shared test fixtures -->
+      <!-- Shared test fixtures -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
       <version>${project.version}</version>
@@ -117,7 +117,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The node for embedders consists of Hearsay's own modules.</message>
+                  <message>The embeddable node's only direct dependencies may be Hearsay's own modules, JSpecify, and the SLF4J API.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -131,7 +131,7 @@
                   </includes>
                 </bannedDependencies>
                 <bannedDependencies>
-                  <message>Embedders choose their own injection, command line and logging, and need no tools for tests.</message>
+                  <message>Host applications choose their own dependency injection, CLI, and logging libraries, and must not inherit test tools.</message>
                   <searchTransitive>true</searchTransitive>
                   <excludes>
                     <exclude>com.google.inject</exclude>

@@ -43,7 +43,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- the other side of what this module sends to orderers -->
+      <!-- Fabric's own message classes, which tests use for the orderer's side of the protocol. -->
       <groupId>org.hyperledger.fabric</groupId>
       <artifactId>fabric-protos</artifactId>
       <scope>test</scope>

@@ -13,7 +13,7 @@
 
   <artifactId>adapter-http</artifactId>
   <name>Hearsay :: adapter-http</name>
-  <description>The HTTP endpoints of a node: operations, admin API and live map</description>
+  <description>A node's HTTP endpoints: operations, admin API, and live map</description>
 
   <dependencies>
     <dependency>
@@ -60,7 +60,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- shared test fixtures -->
+      <!-- Shared test fixtures -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
       <version>${project.version}</version>
@@ -83,7 +83,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>This adapter depends only on the hexagon, and on what it needs for TLS and metrics.</message>
+                  <message>This adapter may depend only on the core modules and on what it needs for TLS and metrics.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>

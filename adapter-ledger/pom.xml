@@ -13,7 +13,7 @@
 
   <artifactId>adapter-ledger</artifactId>
   <name>Hearsay :: adapter-ledger</name>
-  <description>Ledgers and configuration blocks in files</description>
+  <description>File-based storage for ledgers and configuration blocks</description>
 
   <properties>
     <!-- Tests capture the output of shared loggers. -->
@@ -88,7 +88,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>This adapter depends only on the hexagon and on what reads a block file.</message>
+                  <message>This adapter may depend only on the core modules and on what it needs to read block files.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>

@@ -13,7 +13,7 @@
 
   <artifactId>adapter-metrics</artifactId>
   <name>Hearsay :: adapter-metrics</name>
-  <description>Prometheus metrics of a node</description>
+  <description>Prometheus metrics for a node</description>
 
   <dependencies>
     <dependency>

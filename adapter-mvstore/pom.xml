@@ -13,7 +13,7 @@
 
   <artifactId>adapter-mvstore</artifactId>
   <name>Hearsay :: adapter-mvstore</name>
-  <description>Private data in a file</description>
+  <description>File-based storage for private data</description>
 
   <dependencies>
     <dependency>

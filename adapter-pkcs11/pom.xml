@@ -13,7 +13,7 @@
 
   <artifactId>adapter-pkcs11</artifactId>
   <name>Hearsay :: adapter-pkcs11</name>
-  <description>Private keys in HSMs</description>
+  <description>Support for private keys stored in an HSM</description>
 
   <dependencies>
     <dependency>
@@ -38,7 +38,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The module of the tests, for other modules. -->
+        <!-- Shares the HSM fixture with other modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -51,7 +51,7 @@
               <includes>
                 <include>**/*SoftHsm*</include>
               </includes>
-              <!-- empty without tests, since the reactor needs it all the same -->
+              <!-- The reactor needs this JAR even when tests are skipped, in which case it is empty. -->
               <skip>false</skip>
             </configuration>
           </execution>

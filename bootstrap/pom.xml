@@ -13,10 +13,10 @@
 
   <artifactId>hearsay</artifactId>
   <name>Hearsay :: hearsay</name>
-  <description>The program: command line, settings, composition</description>
+  <description>The Hearsay executable: entry point, configuration, and wiring</description>
 
   <properties>
-    <!-- Nodes of one JVM share their loggers, which many tests read. -->
+    <!-- Nodes in the same JVM share loggers, and many tests capture their output. -->
     <test.parallel>false</test.parallel>
     <test.jvms>1.5C</test.jvms>
     <!-- Jazzer attaches an agent to replay the seeds of fuzz targets, but need not instrument any class. -->
@@ -124,7 +124,7 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
-      <!-- a browser for tests -->
+      <!-- Browser fixture for tests -->
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-map</artifactId>
       <version>${project.version}</version>
@@ -132,7 +132,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- shared test fixtures -->
+      <!-- Shared test fixtures -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
       <version>${project.version}</version>
@@ -140,7 +140,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- a hardware module for tests -->
+      <!-- HSM fixture for tests -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-pkcs11</artifactId>
       <version>${project.version}</version>
@@ -158,13 +158,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- starts networks that are fields of a test -->
+      <!-- Starts networks that are declared as test fields. -->
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers-junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- for the test of an application that is configured by properties -->
+      <!-- Used to test an application that is configured through properties. -->
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>
       <scope>test</scope>
@@ -175,7 +175,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- runs the checks of the course -->
+      <!-- Runs the checks for the course exercises. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
@@ -206,7 +206,8 @@
     <finalName>hearsay</finalName>
     <plugins>
       <plugin>
-        <!-- The commit for the version of the program; a build without a repository has none. -->
+        <!-- Records the Git commit for Hearsay's version information. A build outside a Git repository has no
+             commit. -->
         <groupId>io.github.git-commit-id</groupId>
         <artifactId>git-commit-id-maven-plugin</artifactId>
         <executions>
@@ -238,7 +239,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>Test libraries stay off the program's class path.</message>
+                  <message>Test libraries must not be on the runtime class path.</message>
                   <searchTransitive>true</searchTransitive>
                   <excludes>
                     <exclude>junit:*:*:*:compile</exclude>
@@ -263,7 +264,8 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The class path of the program. Before the jar is made, so that a new jar means all is there. -->
+        <!-- Copies the runtime class path. This runs before the JAR is built, so a new JAR implies that all
+             libraries are in place. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -285,7 +287,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- its age tells ./hearsay whether anything was built since the sources changed -->
+          <!-- ./hearsay uses the JAR's timestamp to tell whether the sources have changed since the last build. -->
           <forceCreation>true</forceCreation>
           <archive>
             <manifest>
@@ -295,24 +297,26 @@
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
-              <!-- for the libraries of TLS and signatures: Java would warn about them if they are started without options -->
+              <!-- Needed by the TLS and signature libraries. Otherwise, Java prints warnings when the JAR is
+                   started without options. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
         </configuration>
       </plugin>
       <plugin>
-        <!-- The tests in containers, which need the packaged program. -->
+        <!-- Runs the container tests, which need the packaged JAR. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <!-- it would have to be pulled; the tests tidy up themselves -->
+            <!-- Ryuk would have to be pulled from a registry, and the tests clean up after themselves. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             <TESTCONTAINERS_REUSE_ENABLE>true</TESTCONTAINERS_REUSE_ENABLE>
           </environmentVariables>
           <properties>
-            <!-- A network that classes share runs until the end and slows all others down, so those come last. -->
+            <!-- A network shared by several test classes runs until the JVM exits and slows down other tests, so
+                 those classes run last. -->
             <configurationParameters>
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>

@@ -13,7 +13,7 @@
 
   <artifactId>gossip-application</artifactId>
   <name>Hearsay :: gossip-application</name>
-  <description>The node: wires the domain's parts and drives them</description>
+  <description>The node, which connects and drives the domain components</description>
 
   <dependencies>
     <dependency>
@@ -50,7 +50,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The application knows the domain, and no adapter.</message>
+                  <message>gossip-application may depend on the domain, but not on any adapter.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>

@@ -13,7 +13,7 @@
 
   <artifactId>gossip-domain</artifactId>
   <name>Hearsay :: gossip-domain</name>
-  <description>The protocol's decisions: pure Java, no clock, no dice, no threads</description>
+  <description>The protocol logic in pure Java, with no clock, random number source, or threads of its own</description>
 
   <properties>
     <!-- The classes that .ci/mutate mutates, and the percentage of mutants that the tests must kill. -->
@@ -30,7 +30,7 @@
         <configuration>
           <targetClasses>${mutation.classes}</targetClasses>
           <targetTests>dev.hearsay.domain.*Test</targetTests>
-          <!-- They would run again for hundreds of mutants. -->
+          <!-- Slow tests would be rerun for hundreds of mutants. -->
           <excludedGroups>slow</excludedGroups>
           <!-- Unlike PIT's implicit set, this one removes conditions instead of negating them, which is harder to detect. -->
           <mutators>DEFAULTS</mutators>
@@ -58,7 +58,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The domain knows the JDK and JSpecify's annotations, nothing else.</message>
+                  <message>The domain may depend only on the JDK and the JSpecify annotations.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>

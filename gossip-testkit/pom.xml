@@ -13,7 +13,7 @@
 
   <artifactId>gossip-testkit</artifactId>
   <name>Hearsay :: gossip-testkit</name>
-  <description>What tests of ports and of whole networks share</description>
+  <description>Shared tools for testing ports and whole networks</description>
   <packaging>pom</packaging>
 
   <properties>
@@ -32,7 +32,7 @@
 
   <profiles>
     <profile>
-      <!-- Measures, and takes its time: benchmarks/README.md. -->
+      <!-- Runs the benchmarks, which take a long time. See benchmarks/README.md. -->
       <id>benchmarks</id>
       <modules>
         <module>benchmarks</module>

@@ -33,7 +33,7 @@
       <artifactId>grpc-protobuf</artifactId>
       <exclusions>
         <exclusion>
-          <!-- only for rich error details, which gossip does not use -->
+          <!-- Needed only for rich error details, which gossip does not use. -->
           <groupId>com.google.api.grpc</groupId>
           <artifactId>proto-google-common-protos</artifactId>
         </exclusion>
@@ -50,7 +50,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- reads test vectors in JSON -->
+      <!-- Reads the JSON test vectors. -->
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
       <scope>test</scope>
@@ -71,7 +71,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>proto may depend only on the domain, protobuf and gRPC stubs, in the versions of their generators.</message>
+                  <message>proto may depend only on the domain, protobuf, and the gRPC stubs, in versions that match their code generators.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>

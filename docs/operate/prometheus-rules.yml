@@ -1,21 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# Alerts for Prometheus. "runbook" names the section of the manual that says what to do.
+# Prometheus alerting rules for Hearsay. Each "runbook" annotation points to the section of the documentation that
+# explains how to respond.
 #
-# increase() sees neither what a new node counted before its first scrape nor what happened while
-# Prometheus did not run. Most faults are counted again and again. For those that may be counted only
-# once, the alert also compares the count with that of an hour before. If Prometheus has none, a new node
-# began with 0; of an older one Prometheus has lost the data.
+# increase() misses events that a new node counted before its first scrape, and events that occurred while Prometheus
+# was down. Most faults recur, so they are detected anyway. For faults that may be counted only once, the alert also
+# compares the counter with its value an hour earlier. If Prometheus has no earlier value, the alert assumes that a new
+# node started at 0, and that the data for an older node has been lost.
 groups:
   - name: hearsay
     rules:
       - alert: HearsayNodeDown
-        # of all targets, only those that have been nodes within a week
+        # Considers only targets that have reported Hearsay metrics within the last week.
         expr: up == 0 and on (job, instance) present_over_time(gossip_comm_links[7d:5m])
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} is not responding"
           runbook: docs/howto/operate.md#hearsaynodedown
 
       - alert: HearsayNodeAlone
@@ -23,7 +24,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} knows no living member"
+          summary: "{{ $labels.instance }} has no live peers"
           runbook: docs/howto/operate.md#hearsaynodealone
 
       - alert: HearsayMemberDead
@@ -31,7 +32,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} members are dead for a node of {{ $labels.job }}"
+          summary: "A node in {{ $labels.job }} has declared {{ $value }} member(s) dead"
           runbook: docs/howto/operate.md#hearsaymemberdead
 
       - alert: HearsaySeedUnavailable
@@ -49,7 +50,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} refuses peers: {{ $labels.reason }}"
+          summary: "{{ $labels.instance }} is rejecting peers: {{ $labels.reason }}"
           runbook: docs/howto/operate.md#hearsaypeersrefused
 
       - alert: HearsayIdentityUsedTwice
@@ -57,7 +58,7 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: "another node uses the identity of {{ $labels.instance }}"
+          summary: "Another node is using the identity of {{ $labels.instance }}"
           runbook: docs/howto/operate.md#hearsayidentityusedtwice
 
       - alert: HearsayCannotSign
@@ -71,19 +72,20 @@ groups:
         expr: gossip_certificate_remaining_seconds < 7 * 86400
         labels: {severity: warning}
         annotations:
-          summary: "the {{ $labels.type }} certificate of {{ $labels.instance }} ends in {{ humanizeDuration $value }}"
+          summary: "The {{ $labels.type }} certificate of {{ $labels.instance }} expires in {{ humanizeDuration $value }}"
           runbook: docs/howto/operate.md#hearsaycertificateends
 
       - alert: HearsayCertificateEnds
         expr: gossip_certificate_remaining_seconds < 86400
         labels: {severity: critical}
         annotations:
-          summary: "the {{ $labels.type }} certificate of {{ $labels.instance }} ends within a day, or has ended"
+          summary: "The {{ $labels.type }} certificate of {{ $labels.instance }} expires within a day or has already expired"
           runbook: docs/howto/operate.md#hearsaycertificateends
 
       - alert: HearsayLedgerBehind
-        # It lacks blocks that another node had two minutes ago. Nodes of one job are compared, and in
-        # Kubernetes, where each may have a Service and thus a job of its own, also those of one namespace.
+        # Fires if a node is missing blocks that another node had two minutes ago. Nodes are compared within a job. They
+        # are also compared within a Kubernetes namespace, because each node may have its own Service and therefore its
+        # own job.
         expr: >-
           gossip_state_height < on (job, channel) group_left () max by (job, channel) (gossip_state_height offset 2m)
           or gossip_state_height{namespace!=""}
@@ -91,16 +93,16 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} lacks blocks of {{ $labels.channel }} above {{ $value }}"
+          summary: "{{ $labels.instance }} is lagging behind on channel {{ $labels.channel }}, at height {{ $value }}"
           runbook: docs/howto/operate.md#hearsayledgerbehind
 
       - alert: HearsayNoOrderer
-        # one that works is not asked again
+        # A node stays connected to a working orderer, so repeated failures mean that it has not found one.
         expr: sum by (job, instance, channel) (increase(gossip_orderer_failures_total{cause!="INVALID_BLOCK"}[5m])) > 0
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} gets no blocks of {{ $labels.channel }} from orderers"
+          summary: "{{ $labels.instance }} is not receiving blocks from any orderer on channel {{ $labels.channel }}"
           runbook: docs/howto/operate.md#hearsaynoorderer
 
       - alert: HearsayOrderedBlocksRejected
@@ -108,7 +110,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} rejects the blocks of {{ $labels.channel }} that orderers send"
+          summary: "{{ $labels.instance }} is rejecting blocks from the orderers on channel {{ $labels.channel }}"
           runbook: docs/howto/operate.md#hearsayorderedblocksrejected
 
       - alert: HearsayBlocksWithheld
@@ -120,7 +122,7 @@ groups:
           or 0 * gossip_orderer_failures_total{cause="LAGGING"})
         labels: {severity: warning}
         annotations:
-          summary: "an orderer has not sent {{ $labels.instance }} blocks of {{ $labels.channel }} that others have"
+          summary: "An orderer did not send {{ $labels.instance }} blocks that others already have on channel {{ $labels.channel }}"
           runbook: docs/howto/operate.md#hearsayblockswithheld
 
       - alert: HearsayBlocksSkipped
@@ -132,7 +134,7 @@ groups:
           or 0 * gossip_blocks_skipped_total)
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has gone on without blocks of {{ $labels.channel }}"
+          summary: "{{ $labels.instance }} has skipped blocks on channel {{ $labels.channel }}"
           runbook: docs/howto/operate.md#hearsayblocksskipped
 
       - alert: HearsayBlocksRejected
@@ -141,7 +143,7 @@ groups:
           > 0
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} rejects blocks: {{ $labels.reason }}"
+          summary: "{{ $labels.instance }} is rejecting blocks: {{ $labels.reason }}"
           runbook: docs/howto/operate.md#hearsayblocksrejected
 
       - alert: HearsayMessagesDropped
@@ -149,7 +151,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} drops messages from a full queue: {{ $labels.queue }}"
+          summary: "{{ $labels.instance }} is dropping messages from a full queue: {{ $labels.queue }}"
           runbook: docs/howto/operate.md#hearsaymessagesdropped
 
       - alert: HearsayPrivateDataRefused
@@ -158,5 +160,5 @@ groups:
           > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} cannot keep private data: {{ $labels.reason }}"
+          summary: "{{ $labels.instance }} cannot store private data: {{ $labels.reason }}"
           runbook: docs/howto/operate.md#hearsayprivatedatarefused

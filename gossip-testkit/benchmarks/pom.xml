@@ -13,10 +13,10 @@
 
   <artifactId>gossip-testkit-benchmarks</artifactId>
   <name>Hearsay :: gossip-testkit-benchmarks</name>
-  <description>JMH benchmarks of single steps, run in the profile "benchmarks" only</description>
+  <description>JMH microbenchmarks, which run only in the "benchmarks" profile</description>
 
   <properties>
-    <!-- A regular expression that selects benchmarks by class.method, and options of JMH -->
+    <!-- A regular expression that selects benchmarks by class.method, followed by any JMH options -->
     <benchmarks>.*</benchmarks>
   </properties>
 
@@ -34,7 +34,7 @@
       <artifactId>adapter-crypto-bc</artifactId>
     </dependency>
     <dependency>
-      <!-- the signature library that a node prefers -->
+      <!-- The signature library that nodes use when it is available -->
       <groupId>software.amazon.cryptools</groupId>
       <artifactId>AmazonCorrettoCryptoProvider</artifactId>
       <classifier>linux-x86_64</classifier>
@@ -52,7 +52,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- JMH generates sources with warnings -->
+          <!-- The sources that JMH generates cause compiler warnings. -->
           <failOnWarning>false</failOnWarning>
           <proc>full</proc>
           <annotationProcessorPaths>

@@ -13,10 +13,10 @@
 
   <artifactId>gossip-testkit-browser</artifactId>
   <name>Hearsay :: gossip-testkit-browser</name>
-  <description>A web page in which nodes run, compiled to JavaScript</description>
+  <description>A web page that runs nodes compiled to JavaScript</description>
 
   <properties>
-    <!-- nobody depends on it -->
+    <!-- No other artifact depends on this module. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -55,7 +55,7 @@
       <artifactId>teavm-jso-impl</artifactId>
     </dependency>
     <dependency>
-      <!-- a browser for tests -->
+      <!-- Browser fixture for tests -->
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-map</artifactId>
       <version>${project.version}</version>

@@ -25,7 +25,7 @@
       <artifactId>gossip-proto</artifactId>
     </dependency>
     <dependency>
-      <!-- generates keys, certificates and blocks -->
+      <!-- Generates keys, certificates, and blocks. -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-crypto-bc</artifactId>
     </dependency>
@@ -38,7 +38,7 @@
       <artifactId>adapter-grpc</artifactId>
     </dependency>
     <dependency>
-      <!-- for nodes within the test's own process -->
+      <!-- Runs nodes inside the test process. -->
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-embed</artifactId>
     </dependency>
@@ -59,7 +59,7 @@
   <build>
     <resources>
       <resource>
-        <!-- from these HearsayImage builds the image of the node -->
+        <!-- HearsayImage builds the node image from these artifacts. -->
         <directory>${project.basedir}/../../bootstrap/src/image</directory>
         <targetPath>dev/hearsay/testkit/containers/image</targetPath>
       </resource>
@@ -84,7 +84,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>This module needs the node for embedders only: the program runs in containers.</message>
+                  <message>From Hearsay, this module may use only the embeddable node, because the executable runs in containers.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>

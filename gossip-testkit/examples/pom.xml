@@ -36,7 +36,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- generates keys and certificates -->
+      <!-- Generates keys and certificates. -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-crypto-bc</artifactId>
       <scope>test</scope>

@@ -13,7 +13,7 @@
 
   <artifactId>gossip-testkit-lab</artifactId>
   <name>Hearsay :: gossip-testkit-lab</name>
-  <description>The commands demo, simulate, bench and replay</description>
+  <description>The demo, simulate, bench, and replay commands</description>
 
   <dependencies>
     <dependency>
@@ -75,7 +75,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- shared test fixtures -->
+      <!-- Shared test fixtures -->
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
       <version>${project.version}</version>

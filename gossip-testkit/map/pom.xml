@@ -17,7 +17,7 @@
   <description>Shows simulations on the live map</description>
 
   <properties>
-    <!-- Each test class has a browser of its own. -->
+    <!-- Each test class starts its own browser. -->
     <test.parallel>false</test.parallel>
   </properties>
 
@@ -58,7 +58,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The browser of the tests, for other modules. -->
+        <!-- Shares the browser fixture with other modules. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -71,7 +71,7 @@
               <includes>
                 <include>**/*Chromium*</include>
               </includes>
-              <!-- empty without tests, since the reactor needs it all the same -->
+              <!-- The reactor needs this JAR even when tests are skipped, in which case it is empty. -->
               <skip>false</skip>
             </configuration>
           </execution>

@@ -13,7 +13,7 @@
 
   <artifactId>gossip-testkit-simulator</artifactId>
   <name>Hearsay :: gossip-testkit-simulator</name>
-  <description>A network under virtual time, reproducible from a seed</description>
+  <description>A network simulator that uses virtual time and is reproducible from a seed</description>
 
   <dependencies>
     <dependency>
@@ -40,7 +40,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- contracts are run against broken adapters, and must fail -->
+      <!-- Runs the contract tests against broken adapters to verify that they fail. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
@@ -61,7 +61,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The simulator knows the domain and the application; the codec is injected.</message>
+                  <message>The simulator may depend only on gossip-domain and gossip-application. The codec is injected.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>

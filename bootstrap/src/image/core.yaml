@@ -1,6 +1,6 @@
-# What a node in a container starts from. Variables say the rest, in Fabric's own names:
-# CORE_PEER_LOCALMSPID, CORE_PEER_GOSSIP_ENDPOINT, CORE_PEER_GOSSIP_BOOTSTRAP and so on.
-# Relative paths start at this file's folder, /etc/hearsay, where msp and tls are to be mounted.
+# Base configuration for a node in a container. Set everything else with Fabric's environment variables:
+# CORE_PEER_LOCALMSPID, CORE_PEER_GOSSIP_ENDPOINT, CORE_PEER_GOSSIP_BOOTSTRAP, and so on.
+# Relative paths are resolved against this file's directory, /etc/hearsay. Mount msp and tls there.
 peer:
   listenAddress: 0.0.0.0:7051
   mspConfigPath: msp

@@ -13,7 +13,7 @@
   </parent>
 
   <artifactId>bootstrap</artifactId>
-  <name>Hearsay :: bootstrap, a former name</name>
+  <name>Hearsay :: bootstrap (relocated)</name>
   <description>Relocates the bootstrap artifact to hearsay</description>
   <packaging>pom</packaging>
 

@@ -13,7 +13,7 @@
   </parent>
 
   <artifactId>proto</artifactId>
-  <name>Hearsay :: proto, a former name</name>
+  <name>Hearsay :: proto (relocated)</name>
   <description>Relocates the proto artifact to gossip-proto</description>
   <packaging>pom</packaging>
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Ordering with BFT, as a part of configtx.yaml. The orderers replace a dead leader in seconds.
+# The BFT ordering section of configtx.yaml. The orderers replace a failed leader within seconds.
       OrdererType: BFT
       ConsenterMapping: ${CONSENTERS}
       SmartBFT:

@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# What a Fabric peer without containers needs, the same for all; what is a peer's own comes from
-# variables.
+# Shared configuration for Fabric peers that run without containers. Per-peer settings come from environment variables.
 peer:
   networkId: interop
   localMspType: bccsp
@@ -15,7 +14,7 @@ peer:
       pullRetryThreshold: 10s
       pushAckTimeout: 3s
       reconciliationEnabled: false
-      # another peer must have the private data before an endorsement
+      # An endorsement succeeds only after another peer has received the private data.
       implicitCollectionDisseminationPolicy: {requiredPeerCount: 1, maxPeerCount: 1}
   handlers:
     endorsers: {escc: {name: DefaultEndorsement}}
@@ -26,7 +25,7 @@ peer:
 vm: {endpoint: ""}
 chaincode:
   mode: net
-  # a peer demands a container engine or a builder: this one is for chaincode that runs in a test
+  # A peer requires either Docker or an external builder. This builder is for chaincode that runs inside a test.
   externalBuilders: [{name: running, path: "${FOLDER}/builder"}]
   executetimeout: 30s
   startuptimeout: 30s

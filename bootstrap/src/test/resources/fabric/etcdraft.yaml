@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Ordering with Raft, as a part of configtx.yaml.
+# The Raft ordering section of configtx.yaml.
       OrdererType: etcdraft
       EtcdRaft:
         Consenters: ${CONSENTERS}

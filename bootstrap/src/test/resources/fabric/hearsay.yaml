@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# One of our nodes beside Fabric's peers.
+# Configuration for a Hearsay node that runs alongside Fabric peers.
 hearsay:
   adminAddress: ${ADMIN}
   dissemination: ${STRATEGY}
@@ -7,12 +7,12 @@ peer:
   localMspId: ${MSPID}
   mspConfigPath: ${MSP}
   listenAddress: ${ENDPOINT}
-  # An orderer that sends nothing is left soon if others have blocks.
+  # Switch away from a silent orderer quickly if others have newer blocks.
   deliveryclient: {blockGossipEnabled: ${BLOCK_GOSSIP}, blockCensorshipTimeoutKey: 5s}
   gossip:
     orgLeader: ${ORG_LEADER}
     useLeaderElection: ${LEADER_ELECTION}
-    # Long enough at the start to hear of a leader, and short afterwards.
+    # Wait long enough at startup to learn about an existing leader, and use short timeouts afterward.
     election: {startupGracePeriod: 6s, membershipSampleInterval: 6s, leaderAliveThreshold: 5s, leaderElectionDuration: 1s}
     endpoint: ${ENDPOINT}
     externalEndpoint: ${ENDPOINT}

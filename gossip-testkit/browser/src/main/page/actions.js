@@ -4,12 +4,12 @@ import { setText } from "./panels.js";
 
 const $ = (id) => document.getElementById(id);
 
-/** What one can do to the chosen node, and to the network. */
+/** The buttons that act on the selected node and on the network. */
 export class Actions {
   #network;
   #act;
 
-  /** @param act does something: act(action, value) */
+  /** @param act performs an action when called as act(action, value) */
   constructor(network, act) {
     this.#network = network;
     this.#act = act;
@@ -22,7 +22,7 @@ export class Actions {
     $("target").onchange = () => this.#label();
   }
 
-  /** The name of the chosen node. */
+  /** The name of the selected node. */
   get node() {
     return $("target").value;
   }
@@ -35,7 +35,7 @@ export class Actions {
     return this.#network.state.views.has(this.#network.idOf(this.node));
   }
 
-  /** The chosen node, or another one if that does not run. */
+  /** The selected node, or another node if the selected one is not running. */
   get #publisher() {
     return this.#isRunning ? this.node : (this.#network.running[0]?.name ?? this.node);
   }
@@ -44,14 +44,14 @@ export class Actions {
     return this.#network.hanging.has(this.node);
   }
 
-  /** Adds the node to those that are separated from all others, or takes it away from them. */
+  /** Moves the selected node into or out of the group that is partitioned from the rest of the network. */
   #cut() {
     const { cutOff } = this.#network;
     const next = cutOff.includes(this.node) ? cutOff.filter((name) => name !== this.node) : [...cutOff, this.node];
     this.#act(next.length > 0 ? "cut" : "heal", next.join());
   }
 
-  /** @param names those of the nodes, in their order on the map */
+  /** @param names the node names, in map order */
   show(names) {
     const shown = [...$("target").options].map(({ value }) => value);
     if (shown.join() !== names.join()) {
@@ -62,14 +62,14 @@ export class Actions {
     this.#label();
   }
 
-  /** Names what the buttons would do. */
+  /** Updates the button labels to match what each button would do. */
   #label() {
     const { cutOff } = this.#network;
     setText($("publish"), this.#isRunning ? "Publish a block" : `Publish a block from ${this.#publisher}`);
     setText($("stop"), this.#isRunning ? "Stop" : "Start");
     $("hang").disabled = !this.#isRunning;
-    setText($("hang"), this.#isHanging ? "Wake up" : "Let hang");
-    setText($("cut"), cutOff.includes(this.node) ? "Rejoin" : "Cut off");
+    setText($("hang"), this.#isHanging ? "Resume" : "Freeze");
+    setText($("cut"), cutOff.includes(this.node) ? "Rejoin" : "Isolate");
     $("heal").hidden = cutOff.length === 0;
   }
 }

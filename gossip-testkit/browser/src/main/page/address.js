@@ -3,11 +3,11 @@
 import { stepsOf } from "./network.js";
 
 /*
- * Behind the # of the address stand a script, which has the seed and what was done, and what the page shows:
+ * The URL fragment contains a script (the seed and the actions taken), followed by the view settings:
  * #seed=1&3s=publish:org1-peer0&scene=publish&node=org1-peer3
  */
 
-/** What the address names: {script, steps, scene, node, channel}. */
+/** Parses the URL fragment into {script, steps, scene, node, channel}. */
 export function readAddress() {
   const text = decoded(location.hash.slice(1));
   const named = new URLSearchParams(location.hash.slice(1));
@@ -32,7 +32,7 @@ function decoded(text) {
   }
 }
 
-/** Changes the address without a new entry in the browser's history. */
+/** Updates the URL without adding an entry to the browser history. */
 export function writeAddress(script, shown) {
   const named = Object.entries(shown).filter(([, value]) => value);
   const rest = new URLSearchParams(named).toString();

@@ -14,60 +14,61 @@ import {
 } from "./facts.js";
 
 /*
- * What there is to see after the user has done something: {look, why, kinds} as in scenes.js, but of the network
- * and the step. Without why, there is nothing to wait for; without kinds, blocks are shown.
+ * The captions shown after each user action. Each entry is {look, why, kinds} as in scenes.js, except that the
+ * functions also receive the step. If why is omitted, there is no outcome to wait for. If kinds is omitted, blocks are
+ * shown.
  */
 
 const EFFECTS = {
   publish: {
     look: (network, { value }) =>
-      `${value} publishes block ${network.newest?.number}: follow it from node to node, and see who passes it on.`,
+      `${value} publishes block ${network.newest?.number}. Follow it from node to node and see who forwards it.`,
     why: (network, { value }) => {
       const number = network.newest?.number;
       const reached = reachable(network, value);
       const isPartial = reached.length < network.running.length;
       return isPartial && allHave(network, number, reached)
-        ? `${reached.length} of ${network.running.length} nodes have block ${number}: the others cannot be reached, ` +
-            "and will ask for it when they are back."
+        ? `${reached.length} of ${network.running.length} nodes have block ${number}. The others are unreachable ` +
+            "and will catch up through anti-entropy when they return."
         : spreadOf(network, number);
     },
   },
   stop: {
-    look: (network, { value }) => `${value} has stopped: see how the others notice.`,
+    look: (network, { value }) => `${value} has stopped. Watch its peers detect the failure.`,
     why: (network, { value, millis }) =>
       isDeadForOthers(network, value)
-        ? `All others know after ${seconds(lastDeath(network, value) - millis)} that ${value} is gone, since nobody ` +
-          "can reach it: publish a block, and see who does its work."
+        ? `Every peer declared ${value} dead within ${seconds(lastDeath(network, value) - millis)} because it is ` +
+          "unreachable. Publish a block and see who takes over."
         : undefined,
   },
   start: {
-    look: (network, { value }) => `${value} starts again: see how it finds the others, and asks for what it missed.`,
+    look: (network, { value }) => `${value} is restarting. Watch it rediscover its peers and catch up.`,
     why: (network, { value, millis }) =>
       areUnited(network)
-        ? `${value} is back after ${seconds(network.millis - millis)}: one node that it knew told it of all others, ` +
-          "and these have the blocks."
+        ? `${value} rejoined after ${seconds(network.millis - millis)}. One known peer told it about all the others, ` +
+          "and they have the blocks."
         : undefined,
   },
   pause: {
     look: (network, { value }) =>
-      `${value} hangs and sends no heartbeats: see how it is taken for dead after ${timeout(network)} of silence.`,
+      `${value} is frozen and sends no heartbeats. Its peers will declare it dead after ${timeout(network)} of silence.`,
     why: (network, step) =>
       isDeadForOthers(network, step.value)
-        ? `All others take ${step.value} for dead ${seconds(silence(network, step))} after its last heartbeat: they ` +
-          "cannot know whether it is gone or only slow."
+        ? `Every peer declared ${step.value} dead ${seconds(silence(network, step))} after its last heartbeat. A ` +
+          "failure detector cannot tell a dead node from a slow one."
         : undefined,
   },
   resume: {
-    look: (network, { value }) => `${value} wakes up: see how the others hear its heartbeats again.`,
+    look: (network, { value }) => `${value} has resumed. Watch its heartbeats reach its peers again.`,
     why: (network, { value }) =>
-      areUnited(network) ? `All nodes count on ${value} again: one new heartbeat was enough.` : undefined,
+      areUnited(network) ? `All nodes see ${value} as alive again. One new heartbeat was enough.` : undefined,
   },
   cut: {
     look: (network, { value }) =>
-      `Nothing gets through from ${namesOf(value)} to the others, or back: see what each side thinks of the other.`,
+      `A partition separates ${namesOf(value)} from the other nodes. See how each side views the other.`,
     why: (network, { value }) =>
       value.split(",").every((name) => isDeadForOthers(network, name))
-        ? "Each side takes the other one for dead, since it hears nothing from it: publish a block, then heal the cut."
+        ? "Each side has declared the other dead after losing contact. Publish a block, then heal the partition."
         : undefined,
   },
   heal: {
@@ -75,32 +76,32 @@ const EFFECTS = {
     look: (network) => reunionOf(network).look,
     why: (network, { millis }) =>
       areUnited(network)
-        ? `Both sides have found each other after ${seconds(network.millis - millis)}, and have the same blocks again.`
+        ? `The two sides reconnected and had the same blocks again after ${seconds(network.millis - millis)}.`
         : undefined,
   },
   forge: {
     kinds: () => ["heartbeat"],
     look: (network, { value }) =>
-      `Somebody sends a heartbeat in the name of ${value}: see whether anybody believes it.`,
+      `An attacker forges a heartbeat from ${value}. See if any node accepts it.`,
     why: (network, { value }) => refusalOf(network, value),
   },
   loss: {
     look: (network, { value }) =>
       value === "0"
-        ? "From now on all messages arrive: publish a block, and compare."
-        : `From now on ${value} % of all messages get lost: publish a block, and see whether all still get it.`,
+        ? "Messages are no longer lost. Publish a block and compare."
+        : `The network now loses ${value}% of messages. Publish a block and see if it still reaches every node.`,
   },
   delay: {
     look: (network, { value }) =>
-      `From now on messages take ${value.replace("s", " s")} longer than usual: publish a block, and compare.`,
+      `Messages now take ${value.replace("s", " s")} longer than usual. Publish a block and compare.`,
   },
 };
 
-/** Other settings are those with which nodes start. */
+/** All other settings take effect only when a node starts. */
 const RESTART = {
-  look: () => "All nodes restart with the new rule, and have to find each other again.",
+  look: () => "All nodes restart with the new setting and must rediscover each other.",
   why: (network) =>
-    areUnited(network) ? "They know each other again: publish a block, and see what has changed." : undefined,
+    areUnited(network) ? "The nodes have reconnected. Publish a block and see what has changed." : undefined,
 };
 
 export function effectOf(action) {
@@ -111,8 +112,8 @@ function timeout(network) {
   return network.settings.timeout.replace("s", " s");
 }
 
-/** Names, or how many they are. */
+/** Lists the node names, or gives their count if there are more than two. */
 function namesOf(value) {
   const names = value.split(",");
-  return names.length > 2 ? `the ${names.length} ringed nodes` : names.join(" and ");
+  return names.length > 2 ? `the ${names.length} circled nodes` : names.join(" and ");
 }

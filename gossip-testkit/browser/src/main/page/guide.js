@@ -3,23 +3,26 @@
 import { effectOf } from "./effects.js";
 import { SCENES } from "./scenes.js";
 
-/** Effects are told after this time, so that one can read what to look at; and nobody waits for them for longer. */
+/**
+ * An outcome is shown no sooner than SHORTEST_MILLIS after the action, so that the user can read the first caption. The
+ * page stops waiting for an outcome after LONGEST_MILLIS.
+ */
 const SHORTEST_MILLIS = 200;
 const LONGEST_MILLIS = 120_000;
 
 /**
- * Says what there is to see. In a scene it takes the steps when they are due; those that a script has taken
- * count, too. Without a scene it tells of what was done last.
+ * Provides the captions. During a scene, it also performs each step when it is due, unless a script has already
+ * performed it. Outside a scene, it describes the most recent action.
  */
 export class Guide {
   scene;
   look = "";
   why = "";
-  /** The last scene that has come to its end. */
+  /** The most recently completed scene. */
   finished;
-  /** When the nodes were ready. */
+  /** The time at which the nodes became ready. */
   #begin;
-  /** The step that is told without a scene. */
+  /** The step being described when no scene is active. */
   #told;
   #network;
 
@@ -27,20 +30,20 @@ export class Guide {
     this.#network = network;
   }
 
-  /** @param id that of a scene; there is none if it is unknown */
+  /** @param id the scene's ID. If the ID is unknown, no scene is active. */
   begin(id) {
     this.scene = SCENES.find((scene) => scene.id === id);
     this.look = this.why = "";
     this.#begin = this.#told = undefined;
   }
 
-  /** The kinds of messages that matter now. */
+  /** The message kinds that are currently relevant. */
   get kinds() {
     const { kinds } = this.scene ?? effectOf(this.#told?.action);
     return kinds?.(this.#network) ?? ["block"];
   }
 
-  /** Whether something is still to come for which the user need not wait long. */
+  /** Whether an outcome is still pending, so that playback should speed up to reach it. */
   get isWaiting() {
     return !this.why && (Boolean(this.scene) || this.#isEffectToCome);
   }
@@ -50,7 +53,7 @@ export class Guide {
     return Boolean(action && effectOf(action).why) && this.#network.millis - millis < LONGEST_MILLIS;
   }
 
-  /** Goes on if it is time to; returns whether all has been seen just now. */
+  /** Performs any steps that are due and updates the captions. Returns true if the outcome has just been reached. */
   update() {
     return this.scene ? this.#playScene() : this.#tellEffect();
   }
@@ -75,7 +78,7 @@ export class Guide {
     return step && this.#network.planned === 0 && step.isDue(this.#network);
   }
 
-  /** The first step that nobody has taken. */
+  /** The first step of the scene that has not been performed yet. */
   get #next() {
     let taken = 0;
     for (const { action } of this.#network.steps) {
@@ -84,7 +87,7 @@ export class Guide {
     return this.scene.steps[taken];
   }
 
-  /** Settings with which the network began are no news. */
+  /** Describes the most recent action, ignoring the network's initial settings. */
   #tellEffect() {
     const step = this.#network.steps.findLast(({ millis }) => millis > 0);
     if (step !== this.#told) {

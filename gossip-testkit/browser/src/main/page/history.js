@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** What scenes tell of a run, and the state of the live map does not keep. */
+/** Facts about a run that the captions need but that the live map's state does not keep. */
 export class History {
-  /** Such as "block 1" or "heartbeat 3 of org1-peer0" -> {lost, senders: ID -> copies}. */
+  /** Maps a name such as "block 1" or "heartbeat 3 of org1-peer0" to {lost, senders: ID -> copies}. */
   #copies = new Map();
-  /** {node, peer, millis}: a node considers another one dead. */
+  /** One {node, peer, millis} entry for each time a node declared a peer dead. */
   deaths = [];
-  /** The messages that were refused although they were new. */
+  /** Messages that were rejected for a reason other than being duplicates or late. */
   refused = [];
-  /** Name of an author -> {sequence, number} of its last heartbeat. */
+  /** Maps an author's name to the {sequence, number} of its latest heartbeat. */
   #heartbeats = new Map();
 
-  /** Counts a copy of a block or of a heartbeat. */
+  /** Counts one copy of a block or heartbeat. */
   sent(message, authorId) {
     const { kind, from, lost, content } = message;
     const name = kind === "heartbeat" ? this.#nameOfHeartbeat(message, authorId) : `block ${content.block}`;
@@ -32,13 +32,13 @@ export class History {
     return `heartbeat ${this.heartbeat(message)} of ${author}`;
   }
 
-  /** The number of a heartbeat, from 1 for each author; undefined for older ones and forged ones. */
+  /** Returns a heartbeat's number, counting from 1 for each author, or undefined if it is outdated or forged. */
   heartbeat({ content }) {
     const last = this.#heartbeats.get(content.author);
     return last?.sequence === content["sequence number"] ? last.number : undefined;
   }
 
-  /** The copies of a block or of a heartbeat: {all, lost, senders: ID -> copies}. */
+  /** Returns the copy counts for a block or heartbeat: {all, lost, senders: ID -> copies}. */
   copies(name) {
     const { lost, senders } = this.#copies.get(name) ?? { lost: 0, senders: new Map() };
     return { all: [...senders.values()].reduce((sum, one) => sum + one, 0), lost, senders };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** The kinds of messages. Each has a colour of page.css and a shape, so that colours need not be told apart. */
+/** The message kinds. Each has a color from page.css and a shape, so that the page does not rely on color alone. */
 export const KINDS = {
   block: {
     plural: "blocks",
@@ -15,14 +15,14 @@ export const KINDS = {
     shape: "M0 1.1C-2 -.3 -1.1 -1.1 -.6 -1.1Q-.1 -1.1 0 -.5Q.1 -1.1 .6 -1.1C1.1 -1.1 2 -.3 0 1.1Z",
   },
   "state info": {
-    plural: "state infos",
-    meaning: "I have so many blocks",
+    plural: "StateInfo",
+    meaning: "this is my ledger height",
     colour: "--state-info",
     shape: "M0 -1.1L1.1 .85H-1.1Z",
   },
   request: {
     plural: "requests",
-    meaning: "what do you have, or know?",
+    meaning: "which blocks or members do you have?",
     colour: "--request",
     shape: "M1 0A1 1 0 1 1 -1 0A1 1 0 1 1 1 0ZM.5 0A.5 .5 0 1 0 -.5 0A.5 .5 0 1 0 .5 0Z",
   },
@@ -33,8 +33,8 @@ export const KINDS = {
     shape: "M-1 -1H1V-.5H-1ZM-1 -.25H1V.25H-1ZM-1 .5H1V1H-1Z",
   },
   other: {
-    plural: "others",
-    meaning: "greetings, receipts and more",
+    plural: "other",
+    meaning: "handshakes, acknowledgments, and more",
     colour: "--other",
     shape: "M.6 0A.6 .6 0 1 1 -.6 0A.6 .6 0 1 1 .6 0Z",
   },

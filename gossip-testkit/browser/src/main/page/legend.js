@@ -4,7 +4,7 @@ import { opinions } from "./state.js";
 
 const $ = (id) => document.getElementById(id);
 
-/** Explains the signs that are on the map, or soon will be. */
+/** Shows legend entries for the symbols that are on the map or are about to appear. */
 export function showLegend(network, block) {
   const routes = [...(block?.arrivals.values() ?? [])].filter(({ from }) => from).map(({ route }) => route);
   $("pushed").hidden = !routes.includes("pushed");

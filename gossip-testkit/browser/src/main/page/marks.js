@@ -5,12 +5,12 @@ import { isRefused } from "./messages.js";
 
 const REACH = 16;
 
-/** Draws messages on their way, above the map. */
+/** Draws in-flight messages on top of the map. */
 export class Marks {
   #canvas;
   #context;
   #picture;
-  /** Where each message was drawn last: {id, x, y}. */
+  /** The position at which each message was last drawn: {id, x, y}. */
   #places = [];
 
   constructor(canvas, picture) {
@@ -19,7 +19,7 @@ export class Marks {
     this.#picture = picture;
   }
 
-  /** @param chosen the ID of a message that stands out */
+  /** @param chosen the ID of the message to highlight */
   draw(messages, millis, chosen) {
     const colours = getComputedStyle(this.#canvas);
     this.#places = [];
@@ -42,7 +42,7 @@ export class Marks {
     }
   }
 
-  /** The ID of the message at a point of the map, unless a node is nearer. */
+  /** Returns the ID of the message at a point on the map, unless a node is closer. */
   at(x, y) {
     const distance = (place) => Math.hypot(place.x - x, place.y - y);
     const nearest = [...this.#places].sort((a, b) => distance(a) - distance(b))[0];
@@ -50,7 +50,7 @@ export class Marks {
     return nearest && distance(nearest) <= reach ? nearest.id : undefined;
   }
 
-  /** The way so far, below the nodes. */
+  /** Draws the path that a message has traveled so far, underneath the nodes. */
   #drawTrail(message, part, colour) {
     this.#context.save();
     this.#context.globalCompositeOperation = "destination-over";
@@ -71,7 +71,7 @@ export class Marks {
     this.#context.fill(outline);
   }
 
-  /** A cross over what was lost, a bar through a ring around what was refused. */
+  /** Marks a lost message with a cross, and a rejected message with a slashed circle. */
   #drawFate(message, place, millis, colour) {
     const context = this.#context;
     if (millis < message.arrival || !(message.lost || isRefused(message))) {
@@ -102,7 +102,7 @@ export class Marks {
   }
 }
 
-/** How much of its way a message has done. A lost one gets halfway. */
+/** Returns the fraction of its path that a message has traveled. A lost message stops halfway. */
 function progress({ sent, arrival, lost }, millis) {
   const done = Math.max(0, Math.min(1, (millis - sent) / (arrival - sent)));
   return lost ? done / 2 : done;

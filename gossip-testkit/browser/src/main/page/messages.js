@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** For how long a lost message is on its way, and for how long lost and refused ones stay on the map. */
+/** How long a lost message is shown in flight, and how long lost and rejected messages remain on the map. */
 const LOST_MILLIS = 60;
 const LOST_LINGER_MILLIS = 120;
 const REFUSED_LINGER_MILLIS = 300;
 const MAX_KNOWN = 3000;
 
-const KNOWN = "The receiver knew it already, which is usual: gossip tells everything several times.";
-const LATE = "The receiver did not wait for it any more, which is usual if another node was faster.";
+const KNOWN = "The receiver already had it. This is normal, because gossip delivers redundant copies.";
+const LATE = "The receiver was no longer waiting for it. This is normal when another node responds first.";
 
-/** Why receivers ignore messages although nobody has done anything wrong. */
+/** Reasons for ignoring a message that occur in normal operation. */
 const USUAL = {
   "stale alive": KNOWN,
   "stale state info": KNOWN,
@@ -19,41 +19,41 @@ const USUAL = {
   unsolicited: LATE,
 };
 
-/** Reasons in other words. */
-const PLAIN = { "handshake expected": "they had not greeted each other yet (handshake expected)" };
+/** Plain-language versions of rejection reasons. */
+const PLAIN = { "handshake expected": "the handshake was not complete (handshake expected)" };
 
-/** This says that a peer cannot be reached, and is no answer to a message. */
+/** This reason reports an unreachable peer and does not refer to a specific message. */
 const OF_CONNECTIONS = "unreachable";
 
 export const plainReason = (reason) => PLAIN[reason] ?? reason;
 
-/** What there is to say about an ignored message; undefined if it was refused for good reason, or not at all. */
+/** Explains why a message was ignored. Returns undefined if it was accepted or was rejected as invalid. */
 export const usualReason = (reason) => USUAL[reason];
 
-/** Whether a message was refused for good reason. */
+/** Whether a message was rejected as invalid, as opposed to being ignored in normal operation. */
 export const isRefused = ({ reason }) => Boolean(reason) && !USUAL[reason];
 
 /**
- * The latest messages, each {id, kind, from, to, sent, arrival, lost, content, reason, detail}: reason is why
- * it was refused, if it was.
+ * The most recent messages. Each is {id, kind, from, to, sent, arrival, lost, content, reason, detail}, where reason is
+ * set only if the message was rejected.
  */
 export class Messages {
-  /** The kinds that are shown. */
+  /** The message kinds to show. */
   kinds;
-  /** If there is one, only the heartbeats of this author are shown. */
+  /** If set, only this author's heartbeats are shown. */
   author;
   #known = new Map();
   #underway = [];
-  /** Those underway, and those that have arrived shortly before. */
+  /** Messages that are in flight or have just arrived. */
   #recent = [];
   #millis = 0;
 
-  /** @param kinds a set that others may change */
+  /** @param kinds a shared set that the caller may modify */
   constructor(kinds) {
     this.kinds = kinds;
   }
 
-  /** @param event the observation that a message was sent */
+  /** @param event the event reporting that a message was sent */
   add({ message: id, kind, node: from, to, millis: sent, arrival, lost, content }) {
     const message = { id, kind, from, to, sent, lost, content, arrival: lost ? sent + LOST_MILLIS : arrival };
     this.#known.set(id, message);
@@ -65,13 +65,13 @@ export class Messages {
     return message;
   }
 
-  /** Notes why a message was refused, and returns it; undefined if it is none. */
+  /** Records why a message was rejected. Returns the message, or undefined if the event refers to no known message. */
   refuse({ message: id, reason, detail }) {
     const message = this.#known.get(id);
     return message && reason !== OF_CONNECTIONS ? Object.assign(message, { reason, detail }) : undefined;
   }
 
-  /** Those that have arrived since the last call, in the order of their arrivals. */
+  /** Returns the messages that have arrived since the last call, in order of arrival. */
   arrivedAt(millis) {
     this.#millis = millis;
     const arrived = this.#underway.filter((message) => message.arrival <= millis);
@@ -82,7 +82,7 @@ export class Messages {
     return arrived.filter((message) => !message.lost).sort((a, b) => a.arrival - b.arrival);
   }
 
-  /** Whether messages of this kind are on their way. */
+  /** Whether any message of the given kind is in flight. */
   isUnderway(kind) {
     return this.#underway.some((message) => message.kind === kind);
   }
@@ -91,7 +91,7 @@ export class Messages {
     return this.kinds.has(kind) && (kind !== "heartbeat" || !this.author || content.author === this.author);
   }
 
-  /** Those that are on the map now: on their way, or just lost or refused. */
+  /** The messages currently on the map: in flight, or recently lost or rejected. */
   get visible() {
     return this.#recent.filter((message) => {
       const lingering = message.lost ? LOST_LINGER_MILLIS : isRefused(message) ? REFUSED_LINGER_MILLIS : 0;
@@ -99,7 +99,7 @@ export class Messages {
     });
   }
 
-  /** The last ones that are shown, the latest first. */
+  /** Returns the most recent messages of the shown kinds, newest first. */
   last(count) {
     return [...this.#known.values()]
       .filter((message) => this.isShown(message))

@@ -6,44 +6,44 @@ import { apply, newestBlock, stateOf } from "./state.js";
 
 export const CHANNEL = "mychannel";
 
-/** A nanosecond in milliseconds; a tenth of it outweighs the errors of fractions. */
+/** One nanosecond, in milliseconds. A tenth of it is enough to absorb floating-point rounding errors. */
 const NANO = 1e-6;
 
-/** What changes the look of a node. */
+/** The event types that change a node's appearance. */
 const SEEN = ["started", "stopped", "alive", "dead", "block"];
 
 const { nodes } = window;
 
-/** The network that runs in this page, and what has happened in it. */
+/** The simulated network that runs in this page, and its history. */
 export class Network {
-  /** As the live map has it: see state.js. */
+  /** The state in the live map's format. See state.js. */
   state;
   messages;
   history;
-  /** The time since the start. */
+  /** The simulated time since the start. */
   millis = 0;
-  /** What was done: {millis, action, value}. */
+  /** The actions performed so far: {millis, action, value}. */
   steps = [];
   settings = {};
   cutOff = [];
-  /** The names of the nodes that hang. */
+  /** The names of the frozen nodes. */
   hanging = new Set();
-  /** How many steps of a script are still to come. */
+  /** The number of script steps that have not run yet. */
   planned = 0;
   script;
-  /** Grows whenever something happens that is shown. */
+  /** Incremented whenever something visible happens. */
   changes = 0;
-  /** The message that was sent, or has arrived, last of those that are shown. */
+  /** The most recent message of a shown kind to be sent or received. */
   latest;
   #kinds;
   #ids = new Map();
 
-  /** @param kinds the kinds of messages that are shown: a set that others may change */
+  /** @param kinds the message kinds to show, as a shared set that the caller may modify */
   constructor(kinds) {
     this.#kinds = kinds;
   }
 
-  /** Begins anew; returns what is wrong with the script, or "". */
+  /** Starts a new run. Returns an error message if the script is invalid, or "" otherwise. */
   open(script) {
     const problem = nodes.open(script);
     if (!problem) {
@@ -58,7 +58,7 @@ export class Network {
     return problem;
   }
 
-  /** Lets time pass until then; returns which step of the script was impossible, or "". */
+  /** Runs the simulation until the given time. Returns an error message if a script step failed, or "" otherwise. */
   runUntil(millis) {
     const problem = nodes.run(Math.max(0, millis - this.millis) + NANO / 10);
     if (this.planned > 0) {
@@ -69,14 +69,14 @@ export class Network {
     return problem;
   }
 
-  /** Does something now; returns why it is impossible, or "". */
+  /** Performs an action immediately. Returns an error message if it is not possible, or "" otherwise. */
   act(action, value = "") {
     const problem = nodes.act(action, String(value));
     this.#update();
     return problem;
   }
 
-  /** The hash of all that the nodes have received until now. */
+  /** A hash of everything that the nodes have received so far. */
   get trace() {
     return JSON.parse(nodes.state()).trace;
   }
@@ -113,7 +113,7 @@ export class Network {
   #apply(event) {
     if (event.type === "started") {
       const [, number] = /^org(\d+)/.exec(event.name);
-      event.organization = `Company ${number} (${event.organization})`;
+      event.organization = `Organization ${number} (${event.organization})`;
     } else if (event.type === "block") {
       event.of = "";
     }
@@ -147,7 +147,7 @@ export class Network {
     }
   }
 
-  /** The way of a heartbeat is drawn like that of a block. */
+  /** Records a heartbeat's path so that it can be drawn like a block's. */
   #follow(message) {
     const number = message.kind === "heartbeat" ? this.history.heartbeat(message) : undefined;
     if (number) {
@@ -158,13 +158,13 @@ export class Network {
     }
   }
 
-  // ---- questions
+  // ---- queries
 
   idOf(name) {
     return this.#ids.get(name);
   }
 
-  /** The running nodes, in the order of their names. */
+  /** The running nodes, sorted by name. */
   get running() {
     return [...this.state.nodes.values()].filter(({ id }) => this.state.views.has(id));
   }
@@ -177,24 +177,24 @@ export class Network {
     return newestBlock(this.state, CHANNEL);
   }
 
-  /** How many blocks a running node has. */
+  /** Returns the ledger height of a running node. */
   heightOf(id) {
     return this.state.views.get(id).heights.get(CHANNEL);
   }
 
-  /** The last heartbeat of a node, like a block. */
+  /** Returns a node's latest heartbeat, in the same format as a block. */
   heartbeat(name) {
     const ofNode = [...this.state.blocks.values()].filter(({ channel }) => channel === `heartbeats of ${name}`);
     return ofNode.at(-1);
   }
 
-  /** The last step with this action. */
+  /** Returns the most recent step with the given action. */
   step(action) {
     return this.steps.findLast((step) => step.action === action);
   }
 }
 
-/** The steps of a script such as seed=1&2.5s=publish:org1-peer0&4s=heal. */
+/** Parses the steps of a script such as seed=1&2.5s=publish:org1-peer0&4s=heal. */
 export function stepsOf(script) {
   return [...script.matchAll(/(?:^|&)([\d.]+)s=([^:&]+):?([^&]*)/g)].map(([, seconds, action, value]) => ({
     millis: 1000 * seconds,

@@ -4,8 +4,8 @@ import { silentSince } from "./facts.js";
 import { opinions } from "./state.js";
 
 /**
- * What stands at nodes instead of what others think of them: ID -> text, which is "" if there is only a
- * reason why others are wrong.
+ * Returns the notes to show next to nodes in place of their peers' opinions, as ID -> text. An empty note only hides
+ * those opinions, for cases in which the peers are known to be wrong.
  */
 export function notesOf(network) {
   const { cutOff, hanging, millis, newest, running, state } = network;
@@ -13,7 +13,7 @@ export function notesOf(network) {
   if (cutOff.length > 0) {
     const begin = network.step("cut").millis;
     const isNews = (id) => newest?.arrivals.get(id)?.millis >= begin;
-    running.forEach(({ id, name }) => notes.set(id, cutOff.includes(name) && !isNews(id) ? "cut off" : ""));
+    running.forEach(({ id, name }) => notes.set(id, cutOff.includes(name) && !isNews(id) ? "isolated" : ""));
   }
   for (const { id, name } of running.filter((node) => hanging.has(node.name))) {
     const pause = network.steps.findLast(({ action, value }) => action === "pause" && value === name);

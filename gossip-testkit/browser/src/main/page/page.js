@@ -22,25 +22,25 @@ import { shapeElement } from "./symbols.js";
 
 const PANEL_MILLIS = 250;
 
-/** The time between two pictures while the nodes compute as fast as they can. */
+/** The interval between redraws while the simulation runs at full speed. */
 const HASTY_MILLIS = 250;
 
-/** After this time all nodes know each other. */
+/** The time by which all nodes have discovered each other. */
 const READY_MILLIS = 3000;
 
-/** With these settings nodes start, or start again, and need some time to find each other. */
+/** Changing these settings starts or restarts nodes, which then need time to discover each other. */
 const RESTARTING = ["nodes", "orgs", "hidden", "heartbeat", "timeout", "strategy"];
 const RESTART_MILLIS = 2000;
 
-/** A script is played from shortly before its first step. */
+/** Playback of a script starts this long before its first step. */
 const BEFORE_STEP_MILLIS = 200;
 
-/** Time stands still if nobody has done anything for so long. */
+/** Playback pauses after this long without user input. */
 const IDLE_MILLIS = 60_000;
 
 const WELCOME =
-  "Companies keep the same records on computers like these, without a boss: publish a block, a new page, and follow " +
-  "it.";
+  "These nodes keep copies of the same ledger in sync by gossip, with no central coordinator. Publish a block and " +
+  "watch it spread.";
 
 const $ = (id) => document.getElementById(id);
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");
@@ -48,33 +48,33 @@ const canvas = $("picture");
 const picture = new Picture(canvas);
 const marks = new Marks(canvas, picture);
 const kinds = new Set();
-/** Those of them that the user has not chosen. */
+/** The shown kinds that the page selected automatically, as opposed to those the user selected. */
 const automaticKinds = new Set();
-/** The kinds that mattered last. */
+/** The kinds that were most recently relevant to the caption. */
 let shownKinds;
 const network = new Network(kinds);
 const guide = new Guide(network);
 const player = new Player(network, guide);
 
-/** What is shown: see Picture.draw. The nodes run so slowly that each hop can be drawn when it happens. */
+/** The scene to draw (see Picture.draw). The simulation is slow enough for each hop to be drawn as it happens. */
 const shown = { state: undefined, spread: { block: undefined, progress: () => 1, isWhole: true }, faulty: new Set() };
 const chooser = new Chooser(canvas, picture, shown, redraw);
-/** The node that was chosen last: buttons concern it, too. */
+/** The most recently selected node, which also becomes the target of the action buttons. */
 let chosen;
 const reader = new Reader(network, redraw);
 const actions = new Actions(network, act);
 const rules = new Rules($("rules"), act);
 let chosenChannel;
-/** What the user wants to do as soon as the nodes are ready. */
+/** A user action that is deferred until the nodes are ready. */
 let pending;
 let frame;
 let drawn = -Infinity;
 let panelTimer;
 let panelsShown = -Infinity;
 
-// ---- the run
+// ---- simulation
 
-/** Begins with what the address names. */
+/** Starts the run that the URL fragment describes. */
 function followAddress() {
   const { script, steps, scene, node, channel } = readAddress();
   const known = SCENES.find(({ id }) => id === scene);
@@ -89,7 +89,7 @@ function followAddress() {
   shown.observer = network.idOf(node);
 }
 
-/** Begins with a new network of the present size, unless nobody has done anything with this one yet. */
+/** Starts a scene in a new network of the current size, or reuses the current network if it is still untouched. */
 function beginScene(scene, seed = /^seed=-?\d+/.exec(network.script ?? "")?.[0]) {
   const { nodes = "8", orgs = "1", hidden = "0" } = network.settings;
   const size = [`nodes:${nodes}`, `orgs:${orgs}`, `hidden:${hidden}`];
@@ -112,7 +112,7 @@ function open(script, scene, ready, isPlaying) {
   $("problem").textContent = problem;
 }
 
-/** Shows a scene, or none, in the present network as soon as that is ready. */
+/** Shows a scene, if one is given, in the current network as soon as the network is ready. */
 function show(scene, ready, isPlaying) {
   $("problem").textContent = "";
   guide.begin(scene?.id);
@@ -126,7 +126,7 @@ function show(scene, ready, isPlaying) {
   redraw();
 }
 
-/** Shows the kinds of messages that matter now, and those that the user has chosen. */
+/** Shows the currently relevant message kinds, plus the kinds that the user has selected. */
 function showKinds() {
   const wanted = guide.kinds;
   shownKinds = wanted.join();
@@ -138,7 +138,7 @@ function showKinds() {
   }
 }
 
-/** Does what the user wants as soon as the nodes are ready. */
+/** Performs a user action as soon as the nodes are ready. */
 function act(action, value) {
   if (player.isHurrying && !(action in network.settings)) {
     guide.begin(undefined);
@@ -151,7 +151,7 @@ function act(action, value) {
   redraw();
 }
 
-/** Does something, which ends a scene, and lets the time go on. */
+/** Performs an action, which ends the current scene, and resumes playback. */
 function actNow(action, value) {
   const problem = network.act(action, value);
   $("problem").textContent = problem;
@@ -169,7 +169,7 @@ function actNow(action, value) {
   }
 }
 
-/** What happens to a node is seen on the map of all nodes. */
+/** Returns to the overview if an action affects the node whose view is shown, so that the effect is visible. */
 function leaveViewOf(names) {
   if (names.some((name) => network.idOf(name) === shown.observer)) {
     shown.observer = undefined;
@@ -196,9 +196,9 @@ function passed() {
   }
 }
 
-// ---- what is shown
+// ---- rendering
 
-/** Draws with the next frame: once, however much happens until then. Nodes that are to hurry do not wait for it. */
+/** Schedules a redraw for the next frame. Repeated calls are coalesced. At full speed, it does not wait for a frame. */
 function redraw() {
   frame ??= player.isHasty ? setTimeout(() => draw(performance.now())) : requestAnimationFrame(draw);
 }
@@ -244,7 +244,7 @@ function draw(now) {
   panelTimer ??= setTimeout(showTexts, Math.max(0, panelsShown + PANEL_MILLIS - now));
 }
 
-/** The state without nodes that the network had when it was larger. */
+/** Returns the state without the nodes that were removed when the network shrank. */
 function present(state) {
   const { nodes, orgs } = network.settings;
   const isWanted = ([, { name = "" }]) => {
@@ -254,7 +254,7 @@ function present(state) {
   return { ...state, nodes: new Map([...state.nodes].filter(isWanted)) };
 }
 
-/** The texts change less often than the picture, so that they can be read. */
+/** Updates the panels less often than the canvas so that they stay readable. */
 function showTexts() {
   panelTimer = undefined;
   panelsShown = performance.now();
@@ -277,31 +277,31 @@ function showTexts() {
   }
 }
 
-/** Adds how many copies were passed on, and how many nodes asked for one, to what is told of the block. */
+/** Appends the number of pushed and pulled copies to the block's status line. */
 function countCopies() {
   const { channel, number } = shown.spread.block ?? {};
   const { all } = network.history.copies(`block ${number}`);
   if (channel === CHANNEL && all > 0) {
     const asked = pulled(network, number);
-    $("block").textContent += `; copies passed on: ${all}${asked > 0 ? `, asked for: ${asked}` : ""}`;
+    $("block").textContent += `; copies pushed: ${all}${asked > 0 ? `, pulled: ${asked}` : ""}`;
   }
 }
 
-/** The only channel is the one that has blocks. */
+/** Labels the network's only channel as the option that shows blocks. */
 function nameChannel() {
   const option = [...$("channel").options].find(({ value }) => value === CHANNEL);
   if (option && option.text === CHANNEL) {
-    option.text = `blocks (of ${CHANNEL})`;
+    option.text = `blocks (${CHANNEL})`;
   }
 }
 
 function showStory() {
   const { planned } = network;
   const isComing = guide.scene || pending;
-  setText($("look"), guide.look || (isComing ? "The nodes get to know each other." : WELCOME));
+  setText($("look"), guide.look || (isComing ? "The nodes are discovering each other." : WELCOME));
   setText($("why"), guide.why);
-  const rest = planned === 1 ? "One more step comes by itself" : `${planned} more steps come by themselves`;
-  setText($("replay"), planned > 0 ? `${rest}, as in the run of this link. Do something yourself to take over.` : "");
+  const rest = planned === 1 ? "One more step will run" : `${planned} more steps will run`;
+  setText($("replay"), planned > 0 ? `${rest} automatically to replay this link. Use any action to take control.` : "");
   const next = guide.scene && !guide.why ? undefined : SCENES[SCENES.indexOf(guide.finished) + 1];
   for (const button of $("scenes").children) {
     button.ariaPressed = button.value === guide.scene?.id;
@@ -309,7 +309,7 @@ function showStory() {
   }
 }
 
-// ---- what the user can do
+// ---- user input
 
 for (const scene of SCENES) {
   const button = document.createElement("button");

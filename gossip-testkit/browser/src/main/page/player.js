@@ -1,45 +1,45 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** How long the nodes may compute in a frame, so that the page stays fluid. */
+/** The simulation's CPU budget per frame, which keeps the page responsive. */
 const BUDGET_MILLIS = 10;
 const MAX_FRAME_MILLIS = 100;
 
-/** A step is not longer than this, even if nothing happens. */
+/** The maximum length of a single step, even if nothing happens. */
 const MAX_STEP_MILLIS = 10_000;
 
-/** How much time passes at once. What begins within it is seen later than it is. */
+/** The size of each time increment. An event that starts within an increment is displayed slightly late. */
 const SHORT_MILLIS = 4;
 const LONG_MILLIS = 20;
 
-/** Scenes go on at multiples of this time only, so that they are the same on all machines. */
+/** Scenes advance only at multiples of this interval, so that they play out identically on every machine. */
 const TICK_MILLIS = 20;
 
-/** Speeds that the page chooses: while messages travel, for results, after a step, while more is to come, and else. */
+/** Automatic speeds: while messages travel, for results, after a step, while waiting for an outcome, and otherwise. */
 const SLOW = 1 / 30;
 const RESULT = 1 / 20;
 const AFTER_STEP = 1 / 2;
 const SOON = 8;
 const REAL = 1;
 
-/** Others notice within this time that a node is gone. */
+/** Peers detect a stopped node within this time. */
 const STEP_MILLIS = 800;
 
-/** Lets the time of the network pass. */
+/** Advances the network's simulated time. */
 export class Player {
   isPlaying = false;
-  /** When the user has let the time go on. */
+  /** The time at which the user last started playback. */
   begin = 0;
-  /** A factor, or undefined to let the page choose. */
+  /** The speed multiplier, or undefined for automatic speed. */
   speed;
-  /** Whether the page chooses low speeds, so that one can see what moves. */
+  /** Whether automatic speed slows down so that the user can follow the animation. */
   isPatient = true;
   #network;
   #guide;
   #last;
   #hurryUntil = 0;
-  /** The time at which a step ends, if one is being taken. */
+  /** The deadline of the single step in progress, if any. */
   #stepEnd;
-  /** How much time passes at once without taking too long. */
+  /** The largest time increment that can be simulated without taking too long. */
   #portion = SHORT_MILLIS;
 
   constructor(network, guide) {
@@ -47,7 +47,7 @@ export class Player {
     this.#guide = guide;
   }
 
-  /** Computes as fast as possible up to a time, and plays from there if wanted. */
+  /** Runs at full speed up to the given time, then plays from there if isPlaying is set. */
   hurry(millis, isPlaying) {
     this.#hurryUntil = millis;
     this.play(isPlaying);
@@ -72,13 +72,13 @@ export class Player {
     this.#last = undefined;
   }
 
-  /** Goes on until something happens that is shown. */
+  /** Runs until the next visible event. */
   step() {
     this.play(false);
     this.#stepEnd = this.#network.millis + MAX_STEP_MILLIS;
   }
 
-  /** The speed just now. */
+  /** The current speed. */
   get pace() {
     if (this.isHurrying || this.isStepping) {
       return Infinity;
@@ -100,7 +100,7 @@ export class Player {
     return isWaiting || planned > 0 ? (scene?.soon ?? SOON) : REAL;
   }
 
-  /** Whether the nodes compute as fast as they can. */
+  /** Whether the simulation is running at full speed. */
   get isHasty() {
     return this.isMoving && this.pace === Infinity;
   }
@@ -111,10 +111,10 @@ export class Player {
   }
 
   /**
-   * Lets as much time pass as since the last frame, or less if the nodes take too long.
+   * Advances the simulation in proportion to the time since the last frame, or by less if it exceeds its budget.
    *
-   * @param onTick is called at each multiple of TICK_MILLIS; it may end the playing
-   * @return what was wrong with a step of the script, or ""
+   * @param onTick called at each multiple of TICK_MILLIS, and may stop playback
+   * @return an error message if a script step failed, or "" otherwise
    */
   advance(now, onTick) {
     const deadline = performance.now() + BUDGET_MILLIS;
@@ -141,7 +141,7 @@ export class Player {
     return problem;
   }
 
-  /** Much happens at some times, such as that of heartbeats, and nothing at others. */
+  /** Adjusts the time increment, because the load comes in bursts, such as when heartbeats are sent. */
   #adapt(taken) {
     const factor = taken > BUDGET_MILLIS / 2 ? 0.5 : taken < BUDGET_MILLIS / 8 ? 2 : 1;
     this.#portion = Math.max(SHORT_MILLIS, Math.min(LONG_MILLIS, this.#portion * factor));

@@ -8,14 +8,14 @@ import { shapeElement } from "./symbols.js";
 const MAX_LISTED = 12;
 const $ = (id) => document.getElementById(id);
 
-/** Shows what is in a message, and lists the last ones. */
+/** Shows the contents of the selected message and lists recent messages. */
 export class Reader {
-  /** The ID of the message that is read. */
+  /** The ID of the selected message. */
   chosen;
   #network;
   #onChosen;
 
-  /** @param onChosen is called when another message is read, or none */
+  /** @param onChosen called when the selection changes or is cleared */
   constructor(network, onChosen) {
     this.#network = network;
     this.#onChosen = onChosen;
@@ -64,7 +64,7 @@ export class Reader {
     return `${nameOf(state, from)} to ${nameOf(state, to)}`;
   }
 
-  /** Leaves the list as it is while somebody is in it. */
+  /** Updates the list, unless it has keyboard focus. */
   #showList() {
     const list = $("messages");
     if (list.contains(document.activeElement) && !this.#isOld(list)) {
@@ -79,7 +79,7 @@ export class Reader {
     }
   }
 
-  /** Whether the messages of the list are of a network that is gone. */
+  /** Whether the listed messages belong to a previous run. */
   #isOld(list) {
     return !this.#network.messages.get(Number(list.firstChild?.dataset.id));
   }
@@ -105,21 +105,21 @@ function textElement(name, text) {
 
 function describe({ kind, content }) {
   const { block, author } = content;
-  return block ? `block ${block}` : author ? `${kind} of ${author}` : kind;
+  return block ? `block ${block}` : author ? `${kind} from ${author}` : kind;
 }
 
 function outcome(message) {
-  return message.lost ? ": lost" : isRefused(message) ? `: refused, ${plainReason(message.reason)}` : "";
+  return message.lost ? ": lost" : isRefused(message) ? `: rejected, ${plainReason(message.reason)}` : "";
 }
 
-/** What became of a message until now. */
+/** Describes what has happened to a message so far. */
 function fate({ sent, arrival, lost, reason, detail }, millis) {
   const at = `Sent at ${(sent / 1000).toFixed(3)} s`;
   if (lost) {
-    return `${at}, and lost on its way.`;
+    return `${at} and lost in transit.`;
   }
   if (millis < arrival) {
-    return `${at}, arrives after ${Math.round(arrival - sent)} ms.`;
+    return `${at}, due to arrive after ${Math.round(arrival - sent)} ms.`;
   }
   const arrived = `${at}, arrived after ${Math.round(arrival - sent)} ms`;
   if (!reason) {
@@ -127,5 +127,5 @@ function fate({ sent, arrival, lost, reason, detail }, millis) {
   }
   return usualReason(reason)
     ? `${arrived}. ${usualReason(reason)}`
-    : `${arrived}, and was refused: ${plainReason(reason)}${detail ? ` (${detail})` : ""}.`;
+    : `${arrived}, and was rejected: ${plainReason(reason)}${detail ? ` (${detail})` : ""}.`;
 }

@@ -1,31 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /*
- * The settings of the network, each with the values that one can choose. Others, from a script, are added
- * when they are there.
+ * The network settings and the values offered for each. If a script uses a different value, it is added to the list.
  */
 
 const inSeconds = (value) => value.replace("s", " s");
-const inPercent = (value) => `${value} %`;
+const inPercent = (value) => `${value}%`;
 const STRATEGIES = {
-  "prefix-tree": "by a plan (tree)",
-  "fabric-push": "to three at random",
-  flood: "to everybody",
+  "prefix-tree": "prefix tree",
+  "fabric-push": "random, fan-out 3",
+  flood: "flood",
 };
 
 const RULES = [
-  { name: "heartbeat", label: "Heartbeat every", values: ["1s", "2s", "5s", "10s"], text: inSeconds },
-  { name: "timeout", label: "Dead if silent for", values: ["3s", "5s", "10s", "25s", "50s"], text: inSeconds },
-  { name: "loss", label: "Lost messages", values: ["0", "10", "20", "33", "40", "50", "70"], text: inPercent },
+  { name: "heartbeat", label: "Heartbeat interval", values: ["1s", "2s", "5s", "10s"], text: inSeconds },
+  { name: "timeout", label: "Failure detector timeout", values: ["3s", "5s", "10s", "25s", "50s"], text: inSeconds },
+  { name: "loss", label: "Message loss", values: ["0", "10", "20", "33", "40", "50", "70"], text: inPercent },
   { name: "delay", label: "Extra delay", values: ["0s", "0.1s", "0.5s", "2s"], text: inSeconds },
-  { name: "strategy", label: "Blocks travel", values: Object.keys(STRATEGIES), text: (value) => STRATEGIES[value] },
-  { name: "nodes", label: "Nodes in each company", values: ["3", "4", "6", "8", "12", "16", "24", "32"] },
-  { name: "orgs", label: "Companies", values: ["1", "2", "3"] },
+  { name: "strategy", label: "Block dissemination", values: Object.keys(STRATEGIES), text: (value) => STRATEGIES[value] },
+  { name: "nodes", label: "Nodes per organization", values: ["3", "4", "6", "8", "12", "16", "24", "32"] },
+  { name: "orgs", label: "Organizations", values: ["1", "2", "3"] },
   {
     name: "hidden",
-    label: "Hidden from other companies",
+    label: "Hidden from other organizations",
     values: ["0", "1", "2", "3"],
-    text: (value) => (value === "0" ? "none" : `Company ${value}`),
+    text: (value) => (value === "0" ? "none" : `Organization ${value}`),
   },
 ];
 
@@ -33,7 +32,7 @@ const RULES = [
 export class Rules {
   #choices = new Map();
 
-  /** @param onChanged is called with the name and the value of a setting that the user has chosen */
+  /** @param onChanged called with a setting's name and new value when the user changes it */
   constructor(parent, onChanged) {
     for (const { name, label, values, text = String } of RULES) {
       const choice = document.createElement("select");

@@ -21,22 +21,22 @@ import { nameOf } from "./state.js";
 /*
  * A scene is {id, title, settings, kinds, path, slow, soon, isResult, steps, look, why}:
  *
- * settings    what is different from the beginning
- * kinds       a function of the network that returns the kinds of messages that are shown
- * path        whose heartbeats are shown instead of blocks, if any
- * slow, soon  the speed while such messages travel, and while something else is to come
- * isResult    a function of the network: whether one should have time to read the sentence before the next step
- * steps       {action, value(network), isDue(network)}: it is the same whether the scene takes a step or a script
- * look, why   functions of the network that return a sentence: what to look at, and why it came like this;
- *             the latter also gets the time when the scene began, and returns undefined until it is known
+ * settings    the initial settings that differ from the defaults
+ * kinds       a function of the network that returns the message kinds to show
+ * path        the node whose heartbeats are traced instead of blocks, if any
+ * slow, soon  the speed while those messages travel, and the speed while waiting for the next event
+ * isResult    a function of the network that returns whether to give the user time to read before the next step
+ * steps       {action, value(network), isDue(network)}. A step has the same effect in a scene as in a script.
+ * look, why   functions of the network that return captions: what to watch, and why the outcome occurred.
+ *             why also receives the scene's start time, and returns undefined until the outcome is known.
  *
- * Each begins with nodes that know each other, and its first block is number 1.
+ * Every scene starts after the nodes have discovered each other, and its first block is number 1.
  */
 
 const AT_ONCE = () => true;
 const COURIER = "org1-peer0";
 
-/** The node that has passed on most copies of the first block, without those that got it from the orderer. */
+/** Returns the node that forwarded the most copies of block 1, excluding nodes that received it from the orderer. */
 function busiest(network) {
   const { senders } = network.history.copies("block 1");
   const relays = [...senders].filter(([id]) => arrivals(network, 1).get(id)?.from);
@@ -44,13 +44,13 @@ function busiest(network) {
   return nameOf(network.state, id);
 }
 
-/** The second half of each organization. */
+/** Returns the second half of each organization's nodes. */
 function oneSide(network) {
   const isSecond = ({ name }) => Number(name.split("peer")[1]) >= network.settings.nodes / 2;
   return network.running.filter(isSecond).map(({ name }) => name);
 }
 
-/** Whether the first block has got as far as a cut lets it. */
+/** Whether block 1 has reached every node on its side of the partition. */
 function isAtCut(network) {
   return network.cutOff.length > 0 && allHave(network, 1, reachable(network, COURIER));
 }
@@ -61,7 +61,7 @@ export const SCENES = [
     title: "Publish a block",
     kinds: () => ["block"],
     steps: [{ action: "publish", value: () => COURIER, isDue: AT_ONCE }],
-    look: () => `${COURIER} has new records for all: see how it tells a few nodes, and these pass the block on.`,
+    look: () => `${COURIER} has a new block. Watch it push the block to a few peers, which forward it.`,
     why: (network) => spreadOf(network, 1),
   },
   {
@@ -80,18 +80,18 @@ export const SCENES = [
     look: (network) => {
       const stopped = network.step("stop")?.value;
       return stopped
-        ? `${stopped}, which passed most copies on, has stopped: see who takes its place for block 2.`
-        : "See who passes most copies of block 1 on: this node will stop.";
+        ? `${stopped} forwarded the most copies and has now stopped. See who takes over for block 2.`
+        : "See which node forwards the most copies of block 1. That node will be stopped.";
     },
     why: (network) =>
       allHave(network, 2)
-        ? `${success(network, 2)}: the plan leaves out who is gone, so others do the work of ` +
+        ? `${success(network, 2)}. The tree excludes dead nodes, so other nodes took over for ` +
           `${network.step("stop").value}.`
         : undefined,
   },
   {
     id: "partition",
-    title: "Cut the network in two",
+    title: "Partition the network",
     kinds: (network) => (network.step("heal") ? reunionOf(network).kinds : ["block"]),
     isResult: isAtCut,
     steps: [
@@ -104,26 +104,26 @@ export const SCENES = [
         return reunionOf(network).look;
       }
       return isAtCut(network)
-        ? `Only ${arrivals(network, 1).size} of ${network.running.length} have block 1: nothing crosses the cut.`
-        : `Nothing gets through to the ringed nodes any more: see how far block 1 gets from ${COURIER}.`;
+        ? `Only ${arrivals(network, 1).size} of ${network.running.length} nodes have block 1. Nothing crosses the partition.`
+        : `A partition isolates the circled nodes. See how far block 1 spreads from ${COURIER}.`;
     },
     why: (network) => {
       const late = [...arrivals(network, 1).values()].filter(({ millis }) => millis > network.step("heal").millis);
       return allHave(network, 1)
-        ? `After ${seconds(since(network, "heal"))} the ${plural(late.length, "other node")} had block 1, too: both ` +
-            "sides had to find each other, and then asked for what they had missed."
+        ? `After ${seconds(since(network, "heal"))}, the ${plural(late.length, "other node")} had block 1 too. The ` +
+            "two sides had to reconnect, and then anti-entropy filled the gap."
         : undefined;
     },
   },
   {
     id: "epidemic",
-    title: "Spread it by chance",
+    title: "Gossip at random",
     settings: ["strategy:fabric-push"],
     kinds: () => ["block"],
     steps: [{ action: "publish", value: () => COURIER, isDue: AT_ONCE }],
     look: () =>
-      "There is no plan now, and each node sends the block to three others at random: see below the map how many " +
-      "copies it takes.",
+      "Instead of using a tree, each node pushes the block to three random peers (a fan-out of 3). Watch the copy " +
+      "count below the map.",
     why: (network) => spreadOf(network, 1),
   },
   {
@@ -134,22 +134,22 @@ export const SCENES = [
     slow: 0.05,
     steps: [],
     look: () =>
-      `Whoever is silent for too long is taken for dead, so ${COURIER} sends a heartbeat to three others: see who ` +
-      "hears of it.",
+      `A node that stays silent too long is declared dead, so ${COURIER} sends a heartbeat to three peers. Watch ` +
+      "it spread.",
     why: (network, begin) => {
       const heartbeat = network.heartbeat(COURIER);
       const heard = heartbeat?.arrivals.size;
       const isOver = heartbeat?.published >= begin && network.messages.visible.length === 0;
       const { all } = network.history.copies(`heartbeat ${heartbeat?.number} of ${COURIER}`);
       return isOver
-        ? `${heard} of ${network.running.length} nodes know after ${lastDelay(network, heartbeat)} ms that ` +
-            `${COURIER} lives: each told three others as soon as it heard it, which made ${all} copies.`
+        ? `${heard} of ${network.running.length} nodes knew within ${lastDelay(network, heartbeat)} ms that ` +
+            `${COURIER} is alive. Each immediately told three peers, for a total of ${all} copies.`
         : undefined;
     },
   },
   {
     id: "timeout",
-    title: "Dead, or only slow?",
+    title: "Dead or just slow?",
     settings: ["heartbeat:2s", "timeout:5s"],
     kinds: () => ["heartbeat"],
     slow: 0.3,
@@ -159,16 +159,16 @@ export const SCENES = [
       { action: "pause", value: (network) => network.running.at(-2).name, isDue: AT_ONCE },
     ],
     look: (network) =>
-      `${network.step("pause")?.value ?? "A node"} hangs, 40 % of all messages get lost, and who is silent for 5 s ` +
-      "is taken for dead: see who, and whether it is true.",
+      `${network.step("pause")?.value ?? "A node"} is frozen, 40% of messages are lost, and the failure detector ` +
+      "times out after 5 s. See who is declared dead.",
     why: (network) => {
       const pause = network.step("pause");
       const { millis, value } = pause;
       const [living] = wronglyDead(network);
-      const wrong = living ? `and some ${living.name}, which lives` : "and nobody else";
+      const wrong = living ? `some also declared ${living.name} dead, a false positive` : "no false positives occurred";
       return isDeadForOthers(network, value) && (living || network.millis - millis > 90_000)
-        ? `All took ${value} for dead ${seconds(silence(network, pause))} after its last heartbeat, ${wrong}: ` +
-            "waiting longer is safer, but slow."
+        ? `Every peer declared ${value} dead ${seconds(silence(network, pause))} after its last heartbeat; ${wrong}. ` +
+            "A longer timeout is safer but slower."
         : undefined;
     },
   },
@@ -180,7 +180,7 @@ export const SCENES = [
       { action: "loss", value: () => "33", isDue: AT_ONCE },
       { action: "publish", value: () => COURIER, isDue: AT_ONCE },
     ],
-    look: () => "A third of all messages gets lost (×): see who misses the block, and how it still arrives.",
+    look: () => "The network loses 33% of messages (×). See which nodes miss the block and how they recover.",
     why: (network) => spreadOf(network, 1),
   },
   {
@@ -189,8 +189,8 @@ export const SCENES = [
     kinds: () => ["heartbeat"],
     steps: [{ action: "forge", value: (network) => network.running[3 % network.running.length].name, isDue: AT_ONCE }],
     look: (network) => {
-      const author = network.step("forge")?.value ?? "another one";
-      return `Somebody sends a heartbeat in the name of ${author}: see whether anybody believes it.`;
+      const author = network.step("forge")?.value ?? "another node";
+      return `An attacker forges a heartbeat from ${author}. See if any node accepts it.`;
     },
     why: (network) => refusalOf(network, network.step("forge").value),
   },

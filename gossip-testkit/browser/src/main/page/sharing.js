@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** For how long one can read what was copied. */
+/** How long the copied text stays visible. */
 const SHOWN_MILLIS = 8000;
 
 let closing;
 
 const $ = (id) => document.getElementById(id);
 
-/** Lets the user take a run along: as a link, or as a command. */
+/** Lets the user share a run as a link or as a command. */
 export class Sharing {
   #network;
 
-  /** @param stop ends the playing, so that the run has an end */
+  /** @param stop pauses playback, so that the run has a fixed duration */
   constructor(network, stop) {
     this.#network = network;
-    $("copy-link").onclick = () => copy("The link", location.href, "Whoever opens it sees the same run.");
+    $("copy-link").onclick = () => copy("The link", location.href, "Anyone who opens it sees the same run.");
     $("copy-command").onclick = () => {
       stop();
       this.#copyCommand();
@@ -28,7 +28,7 @@ export class Sharing {
     this.#network.runUntil(end);
     const { script, trace } = this.#network;
     const command = `hearsay simulate --script '${script}' --duration ${end / 1000}s`;
-    copy("The command", command, `It repeats this run in a terminal, with the trace ${trace}.`);
+    copy("The command", command, `It replays this run in a terminal, with the trace ${trace}.`);
   }
 }
 
@@ -37,7 +37,7 @@ function close() {
   $("copy").hidden = true;
 }
 
-/** Shows the text, too, since a page may not be allowed to copy. */
+/** Copies the text and also displays it, because the page may not have clipboard access. */
 async function copy(what, text, use) {
   clearTimeout(closing);
   $("copy").hidden = false;
@@ -46,9 +46,9 @@ async function copy(what, text, use) {
   $("copied-text").select();
   try {
     await navigator.clipboard.writeText(text);
-    $("copied").textContent = `${what} is copied. ${use}`;
+    $("copied").textContent = `${what} has been copied. ${use}`;
     closing = setTimeout(close, SHOWN_MILLIS);
   } catch {
-    $("copied").textContent = `${what} is here. ${use}`;
+    $("copied").textContent = `${what} is ready for you to copy. ${use}`;
   }
 }

@@ -63,8 +63,7 @@ class CheckoutLauncherTest {
     makeNewerThanTheJar(source);
 
     assertThat(run("hearsay"))
-        .contains(
-            "hearsay: building", "no network", "to run what was built before", "touch '" + jar)
+        .contains("hearsay: building", "no network", "to use the previous build", "touch '" + jar)
         .doesNotContain(STARTED);
   }
 
@@ -81,7 +80,7 @@ class CheckoutLauncherTest {
     write(".ci/find-jdk", Files.readString(inRepository(".ci/find-jdk")));
 
     assertThat(run("hearsay", "HOME", "JAVA_HOME", "JAVA25_HOME"))
-        .matches("(?s)started\n|hearsay needs a JDK.*");
+        .matches("(?s)started\n|hearsay requires JDK.*");
   }
 
   private void makeNewerThanTheJar(Path file) throws IOException {

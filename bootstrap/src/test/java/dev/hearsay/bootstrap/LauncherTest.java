@@ -207,7 +207,7 @@ class LauncherTest {
     assertThat(launch(version, Map.of(), "demo"))
         .singleElement()
         .asString()
-        .startsWith("hearsay: needs Java 21 or newer, but " + java.resolve("bin/java"));
+        .startsWith("hearsay: requires Java 21 or newer, but " + java.resolve("bin/java"));
   }
 
   @Test

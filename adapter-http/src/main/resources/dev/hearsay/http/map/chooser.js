@@ -2,7 +2,7 @@
 
 import { condition, nameOf } from "./state.js";
 
-/** Lets people choose nodes on the map, with a pointer or with keys. */
+/** Lets the user select nodes on the map with a pointer or the keyboard. */
 export class Chooser {
   #picture;
   #scene;
@@ -16,7 +16,7 @@ export class Chooser {
     Escape: () => this.choose(undefined),
   };
 
-  /** @param scene as for Picture.draw: gets its observer, focused and hovered */
+  /** @param scene the scene passed to Picture.draw. This class sets its observer, focused, and hovered fields. */
   constructor(canvas, picture, scene, redraw) {
     this.#picture = picture;
     this.#scene = scene;
@@ -30,7 +30,7 @@ export class Chooser {
     canvas.onpointermove = ({ offsetX, offsetY }) => this.#hover(picture.nodeAt(offsetX, offsetY));
   }
 
-  /** Shows the view of a node, or that of all if it is shown already. */
+  /** Shows a node's view, or returns to the overview if that view is already shown. */
   choose(id) {
     this.#scene.observer = id === this.#scene.observer ? undefined : id;
     this.#redraw();

@@ -3,10 +3,10 @@
 const RETRY_MILLIS = 2000;
 
 /**
- * Reads what is known now, and then either all events of a simulation or those that happen. If the connection
- * ends, it begins anew after a while, since the server may be another one then.
+ * Loads a snapshot of the network, followed by either all events of a simulation or a stream of live events. If the
+ * connection closes, starts over after a delay, because a different server may be listening by then.
  *
- * @param page has onNetwork(network), onSimulation(network, events), onEvent(event) and
+ * @param page provides the callbacks onNetwork(network), onSimulation(network, events), onEvent(event), and
  *     onConnection(connected)
  */
 export async function connect(page) {

@@ -8,17 +8,17 @@ const $ = (id) => document.getElementById(id);
 const words = (name) => name.toLowerCase().replaceAll("_", " ");
 const seconds = (millis) => `${(millis / 1000).toFixed(2)} s`;
 
-/** Plays a simulation: at any speed, forwards and backwards, and from any time that is chosen. */
+/** Plays a simulation forward or backward, at any speed and from any point in time. */
 export class Controls {
   at = 0;
   #timeline;
   #end;
   #onSeek;
-  /** 1 forwards, -1 backwards, 0 paused. */
+  /** 1 for forward, -1 for backward, or 0 when paused. */
   #direction = 0;
   #lastFrame;
 
-  /** @param onSeek is called when the user has changed the time or the direction */
+  /** @param onSeek called when the user changes the time or the direction */
   constructor(timeline, end, onSeek) {
     this.#timeline = timeline;
     this.#end = end;
@@ -47,7 +47,7 @@ export class Controls {
     return this.#direction === -1;
   }
 
-  /** Goes to a time and waits there. */
+  /** Seeks to the given time and pauses. */
   waitAt(millis) {
     this.#direction = 0;
     this.#seek(Math.min(this.#end, millis));
@@ -63,7 +63,7 @@ export class Controls {
     this.#onSeek();
   }
 
-  /** Goes on by the time since the last frame; if that was long ago, the page was hidden. */
+  /** Advances by the time since the last frame. The step is capped, because a long gap means the page was hidden. */
   advance(now) {
     const sinceLastFrame = Math.min(now - (this.#lastFrame ?? now), MAX_FRAME_MILLIS);
     const passed = sinceLastFrame * this.#direction * Number($("speed").value);
@@ -74,7 +74,7 @@ export class Controls {
     }
   }
 
-  /** Shows the time and the faults at this time. */
+  /** Shows the current time and the faults that are active. */
   show(state) {
     $("time").value = this.at;
     $("time").ariaValueText = seconds(this.at);
@@ -97,7 +97,7 @@ export class Controls {
     this.#seek(this.#timeline.neighbour(this.at, forwards) ?? (forwards ? this.#end : 0));
   }
 
-  /** A bar for each fault, in the first row where it has room, or else in the last one. */
+  /** Draws a bar for each fault in the first row that has room for it, or in the last row if none does. */
   #showFaults() {
     const rows = [];
     const bars = this.#timeline.faults.map(({ name, millis, until }) => {

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /*
- * Nodes stand on an ellipse, the organizations side by side, in the order of their names. So a node moves
- * only if a new one becomes known.
- * Links are curves through the inside, where nothing is in their way.
+ * Nodes are arranged on an ellipse, grouped by organization and sorted by name, so they move only when a new node is
+ * discovered. Links are drawn as curves through the empty interior.
  */
 
 const LINE = 15;
@@ -11,12 +10,12 @@ const SAMPLES = 720;
 const byName = new Intl.Collator("en", { numeric: true }).compare;
 
 /**
- * The places of all nodes.
+ * Computes the positions of all nodes.
  *
- * @param nodes {id, name, organization}, name being what is written
- * @param widthOf the width of a text in pixels
- * @return {centre, radius, labels, places: ID -> {x, y, normal}}, in the order around the ellipse, where
- *     labels are "beside" their nodes, "turned" or "none"
+ * @param nodes a list of {id, name, organization}, where name is the label to display
+ * @param widthOf returns the width of a string in pixels
+ * @return {centre, radius, labels, places: ID -> {x, y, normal}}, with places in order around the ellipse.
+ *     labels is "beside" (horizontal), "turned" (rotated), or "none".
  */
 export function layout(nodes, width, height, widthOf) {
   const ordered = [...nodes].sort(
@@ -37,7 +36,7 @@ export function layout(nodes, width, height, widthOf) {
   return turned.spacing >= 11 && centre.x - longest - 24 >= 100 ? turned : ring("none", 40, 40);
 }
 
-/** Puts nodes at equal distances on an ellipse, with a gap of one between organizations. */
+/** Spaces nodes evenly around an ellipse, leaving one empty slot between organizations. */
 function around(ordered, centre, radii) {
   const startsOrganization = (node, i) => node.organization !== ordered.at(i - 1).organization;
   const gaps = ordered.filter(startsOrganization).length;
@@ -68,7 +67,7 @@ function around(ordered, centre, radii) {
   return { spacing, places };
 }
 
-/** Where the text beside a node begins, ends and stands. */
+/** Returns the bounding box of the label next to a node. */
 export function labelBox(place, radius, textWidth) {
   const { x, y, normal } = place;
   const away = radius + 14;
@@ -84,7 +83,9 @@ function overlap(ordered, { places, radius }, widthOf) {
   return boxes.length > 60 || boxes.some((a, i) => boxes.slice(i + 1).some((b) => meet(a, b)));
 }
 
-/** The inner point of the curve between two places: the nearer to the centre, the further they are apart. */
+/**
+ * Returns the control point of the curve between two nodes. The farther apart they are, the closer it is to the center.
+ */
 export function bend(from, to, centre) {
   const apart = Math.hypot(to.x - from.x, to.y - from.y) / Math.hypot(centre.x, centre.y);
   return between(between(from, to, 0.5), centre, Math.min(0.5, apart * 0.6));

@@ -18,13 +18,13 @@ const canvas = $("picture");
 const picture = new Picture(canvas);
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 
-/** What is shown: see Picture.draw. */
+/** The scene to draw. See Picture.draw. */
 const scene = { state: undefined, spread: new Spread(), faulty: new Set() };
 const chooser = new Chooser(canvas, picture, scene, redraw);
 let timeline;
 let controls;
 let chosenChannel;
-/** Whether a simulation has no blocks, so that its heartbeats are shown. */
+/** Whether the simulation has no blocks, in which case heartbeats are shown instead. */
 let isWithoutBlocks = false;
 let frame;
 let panelTimer;
@@ -56,12 +56,12 @@ connect({
     redraw();
   },
   onConnection(connected) {
-    $("connection").textContent = connected ? (timeline ? "Simulation" : "Live") : "No connection; trying again …";
+    $("connection").textContent = connected ? (timeline ? "Simulation" : "Live") : "Connection lost. Retrying …";
     $("connection").classList.toggle("lost", !connected);
   },
 });
 
-/** Shows what the address names, such as #time=12.5s&channel=mychannel&node=org1-peer0. */
+/** Applies the URL fragment, such as #time=12.5s&channel=mychannel&node=org1-peer0. */
 function followAddress() {
   const address = new URLSearchParams(location.hash.slice(1));
   chosenChannel = address.get("channel") ?? chosenChannel;
@@ -79,7 +79,7 @@ function showTitle({ title }) {
   document.title = `${title} - Hearsay`;
 }
 
-/** Draws with the next frame: once, however much happens until then. */
+/** Schedules a redraw for the next frame. Repeated calls are coalesced. */
 function redraw() {
   frame ??= requestAnimationFrame(draw);
 }
@@ -108,8 +108,8 @@ function draw(now) {
 }
 
 /**
- * The texts change less often than the picture, so that they can be read. Events since then may have removed
- * nodes.
+ * Updates the panels less often than the canvas so that they stay readable. Nodes may have been removed since the
+ * canvas was last drawn.
  */
 function drawPanels() {
   panelTimer = undefined;
@@ -118,7 +118,7 @@ function drawPanels() {
   showPanels(scene, order, (id) => chooser.choose(id));
 }
 
-/** Says what happened to screen readers, now and then, and only some of it. */
+/** Announces events to screen readers in periodic batches, naming only the first few of each batch. */
 const news = [];
 function announce(text) {
   news.push(text);

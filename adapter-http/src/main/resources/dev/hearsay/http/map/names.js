@@ -4,8 +4,9 @@ const MIN_PART = 4;
 const MAX_SHORT = 44;
 
 /**
- * Names for places with little room. If one has more than `limit` characters, all lose what is not needed to tell them apart:
- * peer0.manufacturing.europe.example.com becomes peer0.man….eur… beside peer1.sales.asia.example.com.
+ * Abbreviates names for use where space is tight. If any name is longer than `limit`, all names are reduced to the
+ * parts that distinguish them. For example, next to peer1.sales.asia.example.com, the name
+ * peer0.manufacturing.europe.example.com becomes peer0.man….eur…
  */
 export function shortNames(names, limit) {
   if (names.every((name) => name.length <= limit)) {
@@ -23,7 +24,7 @@ export function shortNames(names, limit) {
   return short.map((name) => withoutMiddle(name.replace(/…{2,}/g, "…")));
 }
 
-/** How much of the beginnings of texts tells them apart. */
+/** Returns a prefix length that is long enough to tell the strings apart. */
 function distinctLength(texts) {
   const different = new Set(texts).size;
   let length = MIN_PART;

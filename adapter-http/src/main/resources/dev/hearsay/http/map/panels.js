@@ -19,8 +19,8 @@ import {
 import { symbolElement } from "./symbols.js";
 
 /*
- * The texts beside the map: what it shows, for those who do not see it, and more. Names come from the
- * network: they are set as text only.
+ * The panels next to the map. They provide a text alternative to the map, along with additional details. Names come
+ * from the network and are untrusted, so they are always inserted as text and never as markup.
  */
 
 const MAX_LISTED = 50;
@@ -28,8 +28,9 @@ const MAX_NAMES = 4;
 const $ = (id) => document.getElementById(id);
 
 /**
- * @param scene as for Picture.draw; order are the IDs of the nodes in their order; onChosen(id) is called for
- * the node that the user chooses
+ * @param scene the scene passed to Picture.draw
+ * @param order the node IDs in display order
+ * @param onChosen called with the ID of the node that the user selects
  */
 export function showPanels(scene, order, onChosen) {
   const { state, observer } = scene;
@@ -37,13 +38,13 @@ export function showPanels(scene, order, onChosen) {
   showChannels(state, scene.channel);
   showTable(scene, order, onChosen);
   showList($("disagreements"), disagreements(state).map((difference) => describe(state, difference)));
-  $("viewer-name").textContent = observer ? `What ${nameOf(state, observer)} knows` : "All nodes";
+  $("viewer-name").textContent = observer ? `View from ${nameOf(state, observer)}` : "All nodes";
   $("viewer-text").textContent = observer ? describeView(state, observer) : summary(state);
   $("leave").hidden = !observer;
   $("block").textContent = describeBlock(state, scene.spread.block);
 }
 
-/** Replaces the items only if they differ, so that readers keep their place. */
+/** Replaces the items only if they have changed, so that readers do not lose their place. */
 function showItems(parent, texts, create) {
   const key = JSON.stringify(texts);
   if (parent.dataset.shown !== key) {
@@ -58,7 +59,7 @@ function element(name, ...content) {
   return created;
 }
 
-/** A name that may be broken before its dots, so that all of it is seen however narrow the table is. */
+/** Creates a name that can wrap before its dots, so that it stays fully visible in a narrow table. */
 function nameElement(name) {
   const parts = name.split(/(?=[.:])/);
   return element("span", ...parts.flatMap((part, i) => (i === 0 ? [part] : [element("wbr"), part])));
@@ -113,7 +114,7 @@ function showTable(scene, order, onChosen) {
   }
 }
 
-/** Changes a text only if it differs, so that readers keep their place. */
+/** Sets the text only if it has changed, so that readers do not lose their place. */
 export function setText(element, value) {
   if (element.textContent !== String(value)) {
     element.textContent = value;
@@ -128,28 +129,28 @@ function stateText(state, observer, id, seen) {
 
 function summary(state) {
   const links = linkedPairs(state).length;
-  const hint = links > MAX_LINKS ? " (point at a node to see its own)" : "";
+  const hint = links > MAX_LINKS ? " (hover over a node to see its links)" : "";
   return `${count([...state.nodes.keys()].map((id) => condition(state, id)))}; ${links} links${hint}`;
 }
 
 function describeView(state, observer) {
   const view = state.views.get(observer);
   if (!view) {
-    return "It tells nothing about the others: it does not run, or this program sees other nodes only.";
+    return "This node's view is not available. Either it is not running, or this map observes only other nodes.";
   }
   const others = [...state.nodes.keys()].filter((id) => id !== observer);
   const members = count(others.map((id) => opinion(state, observer, id)));
   const { orderers, rejections } = view;
   return [
     members,
-    ...[...orderers].map(([channel, orderer]) => `gets blocks of ${channel} from orderer ${orderer}`),
-    rejections.size > 0 ? `rejected messages, the latest reason first: ${[...rejections].reverse().join(", ")}` : "",
+    ...[...orderers].map(([channel, orderer]) => `receives blocks for ${channel} from orderer ${orderer}`),
+    rejections.size > 0 ? `rejection reasons, most recent first: ${[...rejections].reverse().join(", ")}` : "",
   ]
     .filter((text) => text)
     .join("; ");
 }
 
-/** Such as "3 alive, 1 dead". */
+/** Returns a summary such as "3 alive, 1 dead". */
 function count(kinds) {
   return [...new Set(kinds)]
     .sort()
@@ -163,7 +164,7 @@ function describeBlock(state, block) {
   }
   const receivers = [...state.views.keys()].filter((id) => hasBlock(state, block, id));
   const delays = receivers.map((id) => delay(block, id)).filter((millis) => millis !== undefined);
-  const last = delays.length > 1 ? `, the last one after ${durationText(Math.max(...delays))}` : "";
+  const last = delays.length > 1 ? `, the slowest after ${durationText(Math.max(...delays))}` : "";
   const owner = block.of ? ` of ${block.of}` : "";
   return `${block.name}${owner}: ${receivers.length} of ${state.views.size} nodes have it${last}`;
 }
@@ -171,13 +172,13 @@ function describeBlock(state, block) {
 function describe(state, { subjects, stopped, alive, dead, unknown }) {
   const others = [...alive].filter((observer) => observer !== subjects[0] || subjects.length > 1);
   if (stopped) {
-    return `${namesOf(state, subjects)}: stopped, but alive for ${namesOf(state, others)}`;
+    return `${namesOf(state, subjects)}: stopped, but alive according to ${namesOf(state, others)}`;
   }
   const themselves = subjects.length > 1 ? "each other" : "itself";
   const onlyThey = others.every((observer) => subjects.includes(observer));
   const texts = [
-    dead.length > 0 ? `dead for ${namesOf(state, dead)}` : "",
-    alive.size > 0 ? `alive for ${onlyThey ? themselves : namesOf(state, others)}` : "",
+    dead.length > 0 ? `dead according to ${namesOf(state, dead)}` : "",
+    alive.size > 0 ? `alive according to ${onlyThey ? themselves : namesOf(state, others)}` : "",
     unknown.length > 0 ? `unknown to ${namesOf(state, unknown)}` : "",
   ];
   return `${namesOf(state, subjects)}: ${texts.filter((text) => text).join("; ")}`;

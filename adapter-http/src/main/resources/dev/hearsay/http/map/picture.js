@@ -7,17 +7,17 @@ import { symbolOf } from "./symbols.js";
 
 const NAME_LIMITS = [22, 10];
 
-/** More links than these are no picture any more. */
+/** With more links than this, the map becomes unreadable. */
 export const MAX_LINKS = 500;
 
-/** Draws the network on a canvas, and finds the node at a point of it. */
+/** Draws the network on a canvas and finds the node at a given point. */
 export class Picture {
   #canvas;
   #context;
   #colours;
   #layout = { places: new Map() };
   #arranged;
-  /** What is written at each node, by its ID. */
+  /** The label of each node, by node ID. */
   #labels = new Map();
 
   constructor(canvas) {
@@ -25,7 +25,7 @@ export class Picture {
     this.#context = canvas.getContext("2d");
   }
 
-  /** The IDs of all nodes in their order around the ellipse. */
+  /** The IDs of all nodes, in order around the ellipse. */
   get order() {
     return [...this.#layout.places.keys()];
   }
@@ -35,7 +35,7 @@ export class Picture {
     return this.#layout.radius;
   }
 
-  /** How far a point is from the middle of a node. */
+  /** Returns the distance from a point to the center of a node. */
   distanceTo(id, x, y) {
     const place = this.#layout.places.get(id);
     return place ? Math.hypot(place.x - x, place.y - y) : Infinity;
@@ -49,10 +49,10 @@ export class Picture {
   }
 
   /**
-   * @param scene {state, channel, spread, now, observer, focused, hovered, faulty, notes}: observer is the node
-   *     whose view is drawn, if any; spread is what it has of the path of a block, or all if spread.isWhole;
-   *     faulty are the nodes that have a fault just now; notes, if there are any, stand at nodes instead of what
-   *     the others think of them: ID -> text
+   * @param scene {state, channel, spread, now, observer, focused, hovered, faulty, notes}. observer is the node whose
+   *     view is drawn, if any. spread is the path of a block. Only the observer's hops are drawn, unless
+   *     spread.isWhole is set. faulty contains the nodes that currently have a fault. The optional notes (ID -> text)
+   *     are shown next to nodes in place of their peers' opinions.
    */
   draw(scene) {
     this.#prepare(scene.state);
@@ -67,7 +67,7 @@ export class Picture {
     }
   }
 
-  /** Adapts to the size, the colours of the page, and the nodes. */
+  /** Adapts to changes in the canvas size, the page colors, and the set of nodes. */
   #prepare(state) {
     const { clientWidth: width, clientHeight: height } = this.#canvas;
     const scale = window.devicePixelRatio;
@@ -87,7 +87,7 @@ export class Picture {
     }
   }
 
-  /** Writes shorter names if there is no room for the others. */
+  /** Lays out the nodes, abbreviating their names if the full names do not fit. */
   #arrange(nodes, width, height) {
     const names = nodes.map((node) => node.name);
     for (const limit of NAME_LIMITS) {
@@ -106,8 +106,8 @@ export class Picture {
   }
 
   /**
-   * All links, the fainter the more there are. Those of one node only, if there is an observer; or if there
-   * are too many, of the one pointed at.
+   * Draws the links, which get fainter as their number grows. If there is an observer, draws only its links. If there
+   * are too many links, draws only the links of the hovered or focused node.
    */
   #drawLinks({ state, observer, focused, hovered }) {
     const all = linkedPairs(state);
@@ -122,7 +122,7 @@ export class Picture {
     this.#context.globalAlpha = 1;
   }
 
-  /** The path of the block, with a dot where a hop is on its way. */
+  /** Draws the block's path, with a dot on each hop that is in progress. */
   #drawHops({ spread, now, observer }) {
     const context = this.#context;
     context.strokeStyle = context.fillStyle = this.#colour("--block");
@@ -142,7 +142,10 @@ export class Picture {
     context.setLineDash([]);
   }
 
-  /** Draws the first part of the way between two nodes, and returns its end; undefined without these nodes. */
+  /**
+   * Draws the given fraction of the curve between two nodes and returns its end point, or undefined if either node is
+   * missing.
+   */
   drawWay(fromId, toId, part) {
     const way = this.#way(fromId, toId);
     if (!way) {
@@ -157,14 +160,14 @@ export class Picture {
     return head;
   }
 
-  /** Which part of the way from the middle of a node to that of another one is done, if `done` is from edge to edge. */
+  /** Converts progress measured between the edges of two nodes (`done`) to progress between their centers. */
   partOfWay(fromId, toId, done) {
     const way = this.#way(fromId, toId);
     const edge = way ? Math.min(0.4, (this.radius + 6) / Math.hypot(way.to.x - way.from.x, way.to.y - way.from.y)) : 0;
     return edge + done * (1 - 2 * edge);
   }
 
-  /** Where a part of the way between two nodes ends; undefined without these nodes. */
+  /** Returns the point at the given fraction of the curve between two nodes, or undefined if either node is missing. */
   pointOnWay(fromId, toId, part) {
     const way = this.#way(fromId, toId);
     return way && pointOn(way.from, way.inner, way.to, part);
@@ -265,7 +268,7 @@ export class Picture {
     }
   }
 
-  /** Draws a text nearer to the middle if it would be cut off at a side. */
+  /** Draws text, shifting it inward if it would be clipped at the edge of the canvas. */
   #drawWithin(text, x, y) {
     const { width } = this.#context.measureText(text);
     const least = { center: width / 2, left: 0, right: width }[this.#context.textAlign];
@@ -274,7 +277,7 @@ export class Picture {
   }
 }
 
-/** How a node looks to the observer, or to all together. */
+/** Returns how to draw a node, based on the observer's view or on the combined view of all nodes. */
 function appearance({ state, observer, notes }, id) {
   const seen = observer ? opinion(state, observer, id) : condition(state, id);
   return {
@@ -285,12 +288,12 @@ function appearance({ state, observer, notes }, id) {
   };
 }
 
-/** Whether a node has the block, but the hop to it is not over in the picture. */
+/** Whether a node has the block, but the animation of the hop to that node has not finished yet. */
 function isOnItsWay({ spread, now }, id) {
   return Boolean(spread.block?.arrivals.has(id)) && spread.progress(id, now) < 1;
 }
 
-/** The height of the ledger; without the block that is still on its way in the picture. */
+/** Returns the ledger height, excluding a block whose arrival is still being animated. */
 function heightShown(scene, id) {
   const { state, channel, spread } = scene;
   const height = state.views.get(id)?.heights.get(channel);

@@ -7,29 +7,28 @@ const MAX_MILLIS = 4000;
 const keyOf = (block) => block && `${block.channel}/${block.number}`;
 
 /**
- * Follows one block at a time from node to node. A real network is quicker than the eye: so a hop takes its
- * time. Hops begin in the order of their times, each when its sender has the block. If there was a pause between
- * two of them, the later one waits until the other is over.
+ * Animates one block at a time as it travels from node to node. A real network is too fast to follow by eye, so each
+ * hop is slowed down. Hops start in chronological order, each as soon as its sender has the block. If there was a pause
+ * between two hops, the later hop waits for the earlier one to finish.
  */
 export class Spread {
   block;
-  /** ID -> when the hop to this node is over. */
+  /** Node ID -> the time at which the animation of the hop to that node ends. */
   #ends = new Map();
   #since = 0;
-  /** When the last hop begins in the picture, and when it was over in the network. */
+  /** When the animation of the last hop starts, and when that hop completed in the network. */
   #last = { begin: 0, millis: 0 };
   #jumped = false;
 
-  /** The next update goes on to the newest block, since another time is shown. */
+  /** Makes the next update switch to the newest block, because the user has moved to a different time. */
   jump() {
     this.#jumped = true;
   }
 
   /**
-   * Takes over the arrivals so far. Goes on to the newest block when all nodes have this one, or after some
-   * seconds.
+   * Picks up new arrivals. Switches to the newest block once all nodes have the current one, or after a few seconds.
    *
-   * @return whether there will be something new to see without any event
+   * @return whether another frame is needed even if no event arrives
    */
   update(state, channel, now, animated) {
     const current = state.blocks.get(keyOf(this.block));
@@ -48,7 +47,7 @@ export class Spread {
     return this.#movesAt(now) || next !== newest;
   }
 
-  /** Plans the hops that are new, in the order of their times, and forgets those that are still to come. */
+  /** Schedules new hops in chronological order, and discards hops that are now in the future. */
   #takeOver(arrivals, now, animated) {
     [...this.#ends.keys()].filter((node) => !arrivals.has(node)).forEach((node) => this.#ends.delete(node));
     const added = [...arrivals].filter(([node]) => !this.#ends.has(node));
@@ -60,7 +59,7 @@ export class Spread {
     }
   }
 
-  /** How much of the hop to a node is done, from 0 to 1. */
+  /** Returns the progress of the hop to a node, from 0 to 1. */
   progress(node, now) {
     const end = this.#ends.get(node);
     return end === undefined ? 0 : Math.min(1, Math.max(0, 1 - (end - now) / HOP_MILLIS));

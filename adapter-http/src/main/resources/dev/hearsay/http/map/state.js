@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /*
- * What the nodes are and what they know, as derived from a snapshot (/network) and from events.
+ * The nodes and their views of the network, built from a snapshot (/network) and subsequent events.
  *
  * state.nodes   ID -> {id, name, organization, endpoint, running}
  * state.views   ID -> {members: ID -> {alive, reason}, links: link -> ID, heights: channel -> number,
- *                      orderers: channel -> address of the orderer from which the node gets blocks,
- *                      rejections: the reasons, the latest last}
+ *                      orderers: channel -> address of the orderer that delivers blocks to the node,
+ *                      rejections: rejection reasons, most recent last}
  * state.blocks  "CHANNEL/NUMBER" -> {channel, number, name, of, published, arrivals: ID -> {millis, from, route}};
- *                      the heartbeats of a simulated node are in it, too, as if they had a channel
+ *                      also holds each simulated node's heartbeats, under a pseudo-channel
  */
 
-/** The paths of older blocks of a channel are forgotten. */
+/** The number of blocks per channel whose paths are kept. Older paths are discarded. */
 const MAX_BLOCKS = 50;
 
-/** @param events those of a simulation: all nodes that will start have their places from the beginning */
+/** @param events a simulation's events, used to reserve a position for every node that starts later */
 export function stateOf(network, events = []) {
   const state = { nodes: new Map(), views: new Map(), blocks: new Map() };
   network.nodes.forEach((node) => describe(state, node.id, node));
@@ -44,7 +44,7 @@ function newView() {
   };
 }
 
-/** An independent copy. */
+/** Returns a copy that can be modified without affecting the original. */
 export function copyOf(state) {
   const copyValues = (map, copy) => new Map([...map].map(([key, value]) => [key, copy(value)]));
   return {
@@ -61,10 +61,7 @@ export function copyOf(state) {
   };
 }
 
-/**
- * Changes the state by one event. Events of an unknown type change nothing, nor what a node reports while it
- * stops.
- */
+/** Applies one event to the state. Ignores events of unknown types and events that a node reports while stopping. */
 export function apply(state, event) {
   const change = changes[event.type];
   if (change && (event.type === "started" || state.nodes.get(event.node)?.running !== false)) {
@@ -142,8 +139,8 @@ const changes = {
 };
 
 /**
- * Adds what is known of a node. A fact that is missing replaces no other, nor does a name that is only the
- * begin of the ID.
+ * Merges facts into a node's entry. Missing values do not overwrite known ones, and neither does a name that is merely
+ * a prefix of the ID.
  */
 function describe(state, id, facts) {
   const known = state.nodes.get(id) ?? { id };
@@ -155,7 +152,7 @@ function describe(state, id, facts) {
   }
 }
 
-/** Text without characters that change how the text around them is shown. */
+/** Replaces control and formatting characters, which could affect how the surrounding text is displayed. */
 function printable(value) {
   return typeof value === "string" ? value.replace(/[\p{Cc}\p{Cf}]/gu, "\uFFFD") : value;
 }
@@ -168,7 +165,10 @@ function viewOf(state, id) {
   return state.views.get(id);
 }
 
-/** Forgets the block with the lowest number: a node that catches up reports old ones last. */
+/**
+ * Evicts the block with the lowest number. Insertion order would not work, because a node that is catching up reports
+ * old blocks last.
+ */
 function forgetOldest(blocks, channel) {
   const same = [...blocks].filter(([, block]) => block.channel === channel);
   if (same.length > MAX_BLOCKS) {
@@ -181,7 +181,10 @@ export function nameOf(state, id) {
   return state.nodes.get(id)?.name || id.slice(0, 12);
 }
 
-/** What one node thinks of another one: "self", "alive", "dead" or "unknown"; of itself "stopped" if it is. */
+/**
+ * Returns one node's opinion of another: "self", "alive", "dead", or "unknown". A stopped node's opinion of itself is
+ * "stopped".
+ */
 export function opinion(state, observer, subject) {
   if (observer === subject) {
     return state.nodes.get(subject)?.running === false ? "stopped" : "self";
@@ -190,7 +193,7 @@ export function opinion(state, observer, subject) {
   return member ? (member.alive ? "alive" : "dead") : "unknown";
 }
 
-/** Who thinks what of a node: {alive: [ID], dead: [ID], unknown: [ID]}. */
+/** Groups the observers by their opinion of a node: {alive: [ID], dead: [ID], unknown: [ID]}. */
 export function opinions(state, subject) {
   const all = { self: [], alive: [], dead: [], unknown: [] };
   for (const observer of state.views.keys()) {
@@ -200,8 +203,8 @@ export function opinions(state, subject) {
 }
 
 /**
- * "running" or "stopped" where the node itself says so; otherwise what the others think of it: "alive",
- * "dead", "disputed" or "unknown".
+ * Returns "running" or "stopped" if the node reports its own state. Otherwise, returns its peers' combined opinion:
+ * "alive", "dead", "disputed", or "unknown".
  */
 export function condition(state, id) {
   if (state.nodes.get(id)?.running === false) {
@@ -218,8 +221,9 @@ export function condition(state, id) {
 }
 
 /**
- * The nodes of which others think differently, or wrongly, together with those of which the same ones think
- * the same: {subjects, stopped, alive, dead, unknown}. Those that are dead for most stand first.
+ * Returns the nodes that their peers disagree or are wrong about, as {subjects, stopped, alive, dead, unknown}. Nodes
+ * are grouped if the same observers hold the same opinions about them. The groups that the most observers have declared
+ * dead come first.
  */
 export function disagreements(state) {
   const found = new Map();
@@ -257,7 +261,7 @@ export function newestBlock(state, channel) {
   return newest;
 }
 
-/** The milliseconds from a block's publication until a node had it, if both are known. */
+/** Returns the milliseconds from a block's publication to its arrival at a node, if both times are known. */
 export function delay(block, id) {
   const arrival = block?.arrivals.get(id);
   return arrival && block.published !== undefined ? arrival.millis - block.published : undefined;
@@ -267,14 +271,14 @@ export function hasBlock(state, block, id) {
   return block.arrivals.has(id) || state.views.get(id)?.heights.get(block.channel) > block.number;
 }
 
-/** Such as "15 ms" or "2.7 s". */
+/** Formats a duration, such as "15 ms" or "2.7 s". */
 export function durationText(millis) {
   return millis < 1000 ? `${millis} ms` : `${(millis / 1000).toFixed(1)} s`;
 }
 
 /**
- * When a node got a block, such as "+15 ms" after its publication, and why no line leads to the node: it has
- * "published" the block, is the "author" of the heartbeat, or it is "unseen" from where it has it.
+ * Describes when a node received a block, such as "+15 ms" after publication. If no line leads to the node, also gives
+ * the reason: the node "published" the block, is the "author" of the heartbeat, or received it from an "unseen" source.
  */
 export function arrivalText(state, block, id) {
   if (!block || !hasBlock(state, block, id)) {
@@ -287,15 +291,15 @@ export function arrivalText(state, block, id) {
   return [source, time].filter((text) => text).join(", ");
 }
 
-/** Whether a node gets the blocks of a channel from an orderer, for its organization. */
+/** Whether a node fetches a channel's blocks from an orderer on behalf of its organization. */
 export function leads(state, id, channel) {
   return state.views.get(id)?.orderers.has(channel) ?? false;
 }
 
-/** Such as "2 say dead". */
+/** Returns a label such as "2 say dead". */
 export const doubtText = (doubts) => `${doubts} ${doubts === 1 ? "says" : "say"} dead`;
 
-/** The pairs of nodes with a link between them, each once. */
+/** Returns each pair of linked nodes once. */
 export function linkedPairs(state) {
   const peers = new Map([...state.views].map(([node, view]) => [node, new Set(view.links.values())]));
   const isFirst = (node, peer) => node < peer || !peers.get(peer)?.has(node);

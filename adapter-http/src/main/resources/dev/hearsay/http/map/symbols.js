@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /*
- * Each organization has a colour and a shape, so that colours need not be told apart. The colours are those
- * of map.css, --organization-0 and so on.
+ * Each organization has both a color and a shape, so that the map does not rely on color alone. The colors are defined
+ * in map.css as --organization-0 and so on.
  */
 
 const COLOURS = 7;
@@ -14,7 +14,7 @@ const SHAPES = [
   "M-.55 -1H.55L1.15 0L.55 1H-.55L-1.15 0Z",
 ];
 
-/** In the order in which the organizations were seen, so that none changes later. */
+/** Organizations are numbered in order of first appearance, so that their symbols never change. */
 const numbers = new Map();
 
 export function symbolOf(organization = "") {
@@ -25,13 +25,13 @@ export function symbolOf(organization = "") {
   return { colour: `--organization-${number % COLOURS}`, shape: SHAPES[number % SHAPES.length] };
 }
 
-/** The symbol as an element to put before a name. */
+/** Creates an element with an organization's symbol, to be placed before a name. */
 export function symbolElement(organization) {
   const { colour, shape } = symbolOf(organization);
   return shapeElement(shape, colour);
 }
 
-/** A shape as an element of the height of the text around it. */
+/** Creates an element that shows a shape at the height of the surrounding text. */
 export function shapeElement(shape, colour) {
   const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");
   const path = document.createElementNS("http://www.w3.org/2000/svg", "path");

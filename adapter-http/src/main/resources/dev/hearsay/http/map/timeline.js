@@ -2,18 +2,18 @@
 
 import { apply, copyOf } from "./state.js";
 
-/** The states that are kept: one of 100 nodes takes about half a megabyte. */
+/** The maximum number of saved states. A state with 100 nodes takes about half a megabyte. */
 const MAX_CHECKPOINTS = 40;
 const MIN_DISTANCE = 1000;
 
-/** The events of a simulation, and the state at any time of it. */
+/** Holds the events of a simulation and computes the state at any point in time. */
 export class Timeline {
   #events;
   #checkpoints;
   #distance;
-  /** How many events are applied to the current state. */
+  /** The number of events that the current state reflects. */
   #applied = 0;
-  /** How many events were applied to reach the states so far. */
+  /** The total number of events applied by all seeks so far. */
   work = 0;
 
   /** @param begin the state before the first event */
@@ -25,7 +25,7 @@ export class Timeline {
     this.state = copyOf(begin);
   }
 
-  /** Sets and returns the state after all events until this time. */
+  /** Moves to the state after all events up to and including the given time, and returns that state. */
   seek(millis) {
     const target = this.#countUntil(millis);
     const checkpoint = Math.min(Math.floor(target / this.#distance), this.#checkpoints.length - 1);
@@ -43,7 +43,7 @@ export class Timeline {
     return this.state;
   }
 
-  /** The time of the next event after this time, or of the last one before it; undefined if there is none. */
+  /** Returns the time of the next or previous event relative to the given time, or undefined if there is none. */
   neighbour(millis, forwards) {
     return forwards
       ? this.#events[this.#countUntil(millis)]?.millis
@@ -54,7 +54,7 @@ export class Timeline {
     return this.faults.filter((fault) => fault.millis <= millis && millis < fault.until);
   }
 
-  /** The number of events at or before this time. */
+  /** Returns the number of events at or before the given time. */
   #countUntil(millis) {
     let low = 0;
     let high = this.#events.length;

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# For promtool: which alerts these series cause. The rules are copied beside this file.
+# promtool tests that check which alerts fire for the given series. The rules file is copied next to this file.
 rule_files: [prometheus-rules.yml]
 evaluation_interval: 1m
 tests:
-  - name: a healthy network causes no alert
+  - name: a healthy network triggers no alerts
     interval: 1m
     input_series:
       - {series: 'up{job="a", instance="n1"}', values: '1x60'}
@@ -25,7 +25,7 @@ tests:
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1h}
 
-  - name: a node that has run does not answer, and others miss it
+  - name: a node stops responding, and its peers declare it dead
     interval: 1m
     input_series:
       - {series: 'up{job="a", instance="n1"}', values: '1x30 0x29'}
@@ -43,7 +43,7 @@ tests:
           - {labels: '{alertname="HearsayMemberDead"}', value: 1}
           - {labels: '{alertname="HearsaySeedUnavailable"}', value: 1}
 
-  - name: a node changes its orderer, and another one finds none
+  - name: one node switches orderers, and another cannot reach any
     interval: 1m
     input_series:
       - {series: 'gossip_orderer_failures_total{job="a", instance="n1", channel="c", cause="CONNECTION_LOST"}', values: '0x30 1x30'}
@@ -54,10 +54,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: a, instance: n2, channel: c}
             exp_annotations:
-              summary: n2 gets no blocks of c from orderers
+              summary: n2 is not receiving blocks from any orderer on channel c
               runbook: docs/howto/operate.md#hearsaynoorderer
 
-  - name: a node rejects one block of an orderer, and another one all of them
+  - name: one node rejects a single block from an orderer, and another rejects every block
     interval: 1m
     input_series:
       - {series: 'gossip_orderer_failures_total{job="a", instance="n1", channel="c", cause="INVALID_BLOCK"}', values: '0x30 1x30'}
@@ -68,12 +68,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: a, instance: n2, channel: c}
             exp_annotations:
-              summary: n2 rejects the blocks of c that orderers send
+              summary: n2 is rejecting blocks from the orderers on channel c
               runbook: docs/howto/operate.md#hearsayorderedblocksrejected
       - alertname: HearsayNoOrderer
         eval_time: 1h
 
-  - name: a ledger is behind and then lacks blocks
+  - name: a ledger falls behind and then skips blocks
     interval: 1m
     input_series:
       - {series: 'gossip_state_height{job="a", instance="n1", channel="c"}', values: '1+10x60'}
@@ -86,24 +86,24 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: a, instance: n2, channel: c}
             exp_annotations:
-              summary: n2 lacks blocks of c above 301
+              summary: n2 is lagging behind on channel c, at height 301
               runbook: docs/howto/operate.md#hearsayledgerbehind
       - alertname: HearsayBlocksSkipped
         eval_time: 1h
         exp_alerts:
           - exp_labels: {severity: critical, job: a, instance: n2, channel: c}
             exp_annotations:
-              summary: n2 has gone on without blocks of c
+              summary: n2 has skipped blocks on channel c
               runbook: docs/howto/operate.md#hearsayblocksskipped
       - alertname: HearsayBlocksRejected
         eval_time: 1h
         exp_alerts:
           - exp_labels: {severity: warning, job: a, instance: n2, reason: WRONG_PREVIOUS_HASH}
             exp_annotations:
-              summary: "n2 rejects blocks: WRONG_PREVIOUS_HASH"
+              summary: "n2 is rejecting blocks: WRONG_PREVIOUS_HASH"
               runbook: docs/howto/operate.md#hearsayblocksrejected
 
-  - name: in Kubernetes each organization has a Service, and one of them is behind
+  - name: in Kubernetes each organization has its own Service, and one organization falls behind
     interval: 1m
     input_series:
       - {series: 'gossip_state_height{namespace="x", job="org1", instance="n1", channel="c"}', values: '1+10x60'}
@@ -127,7 +127,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: a, instance: n1, channel: c, cause: LAGGING}
             exp_annotations:
-              summary: an orderer has not sent n1 blocks of c that others have
+              summary: An orderer did not send n1 blocks that others already have on channel c
               runbook: docs/howto/operate.md#hearsayblockswithheld
 
   - name: new nodes have skipped and missed blocks before their first scrape
@@ -136,9 +136,9 @@ tests:
       - {series: 'gossip_blocks_skipped_total{job="a", instance="new", channel="c"}', values: '_x10 1x200'}
       - {series: 'gossip_orderer_failures_total{job="a", instance="new", channel="c", cause="LAGGING"}', values: '_x10 1x200'}
       - {series: 'gossip_start_time_seconds{job="a", instance="new"}', values: '_x10 590x200'}
-      # another version, without the time of its start
+      # A different version that does not report its start time.
       - {series: 'gossip_blocks_skipped_total{job="a", instance="old", channel="c"}', values: '_x10 1x200'}
-      # a node that was down for two hours
+      # A node that was down for two hours.
       - {series: 'gossip_blocks_skipped_total{job="a", instance="back", channel="c"}', values: '0x10 _x120 1x100'}
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 9m}
@@ -156,7 +156,7 @@ tests:
           - {labels: '{alertname="HearsayBlocksSkipped", instance="back"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 210m}
 
-  - name: Prometheus was down for two hours, and has lost the data of one node
+  - name: Prometheus was down for two hours and lost one node's data
     interval: 1m
     input_series:
       - {series: 'gossip_blocks_skipped_total{job="a", instance="kept", channel="c"}', values: '1x100 _x120 1x100'}
@@ -169,7 +169,7 @@ tests:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 250m}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 300m}
 
-  - name: certificates, keys, queues and disks cause their alerts
+  - name: certificate, key, queue, and disk problems trigger their alerts
     interval: 1m
     input_series:
       - {series: 'gossip_certificate_remaining_seconds{job="a", instance="n1", type="server_tls"}', values: '86370-60x60'}

@@ -29,14 +29,14 @@ class ScenesTest {
   private static Chromium page;
 
   static {
-    ENDS.put("publish", "All 8 nodes have block 1 after \\d+ ms.*7 copies were enough.");
-    ENDS.put("relay", "All 7 nodes have block 2 after \\d+ ms.*the work of org1-peer\\d.");
-    ENDS.put("partition", "After [\\d.]+ s the 4 other nodes had block 1, too.*");
-    ENDS.put("epidemic", "All 8 nodes have block 1 .*a plan needs only 7.*");
-    ENDS.put("heartbeat", "\\d of 8 nodes know after \\d+ ms.*");
-    ENDS.put("timeout", "All took org1-peer6 for dead [\\d.]+ s after its last heartbeat.*");
-    ENDS.put("loss", "All 8 nodes have block 1 after .* got lost.*");
-    ENDS.put("forgery", "All 7 that got it refuse it, since org1-peer3 has not signed it.*");
+    ENDS.put("publish", "Block 1 reached all 8 nodes in \\d+ ms.*7 copies were enough.");
+    ENDS.put("relay", "Block 2 reached all 7 nodes in \\d+ ms.*took over for org1-peer\\d.");
+    ENDS.put("partition", "After [\\d.]+ s, the 4 other nodes had block 1 too.*");
+    ENDS.put("epidemic", "Block 1 reached all 8 nodes .*A tree needs only 7.*");
+    ENDS.put("heartbeat", "\\d of 8 nodes knew within \\d+ ms.*");
+    ENDS.put("timeout", "Every peer declared org1-peer6 dead [\\d.]+ s after its last heartbeat.*");
+    ENDS.put("loss", "Block 1 reached all 8 nodes in .* were lost.*");
+    ENDS.put("forgery", "All 7 recipients rejected it because org1-peer3 did not sign it.*");
   }
 
   @BeforeAll
@@ -80,7 +80,7 @@ class ScenesTest {
     page.resize(1280, 800);
     page.prefer("prefers-reduced-motion", "reduce");
     open("");
-    page.awaitText("look", "Companies");
+    page.awaitText("look", "These nodes");
     hurry();
     for (String scene : ENDS.keySet()) {
       page.evaluate("document.querySelector('" + button(scene) + "').click()");
@@ -137,9 +137,9 @@ class ScenesTest {
     assertThat(page.text("look")).startsWith("org1-peer0 publishes block 1");
 
     page.evaluate("document.querySelector('#nodes tr:nth-child(6) button').click()");
-    page.awaitText("viewer-name", "What org1-peer5 knows");
+    page.awaitText("viewer-name", "View from org1-peer5");
     page.evaluate("document.getElementById('stop').click()");
-    page.awaitText("why", "org1-peer5 is gone");
+    page.awaitText("why", "declared org1-peer5 dead");
     page.awaitText("viewer-name", "All nodes");
   }
 

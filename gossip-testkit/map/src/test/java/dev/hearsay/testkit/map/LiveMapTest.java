@@ -74,7 +74,7 @@ class LiveMapTest {
     page.awaitText("nodes", "running, leader");
     assertThat(stateOf(0)).isEqualTo("running, leader");
     choose(0);
-    page.awaitText("viewer-text", "gets blocks of " + channel + " from orderer orderer0:7050");
+    page.awaitText("viewer-text", "receives blocks for " + channel + " from orderer orderer0:7050");
 
     server.send(network.event(0, "orderer", Map.of("channel", channel, "orderer", "")));
     await().until(() -> stateOf(0).equals("self"));
@@ -128,7 +128,8 @@ class LiveMapTest {
     server.send(network.considerDead(0, 3));
     page.awaitText(
         "disagreements",
-        "peer1.org2: stopped, but alive for peer0.org2, peer1.org1, peer2.org1, peer2.org2");
+        "peer1.org2: stopped, but alive according to peer0.org2, peer1.org1, peer2.org1,"
+            + " peer2.org2");
 
     choose(0);
     assertThat(stateOf(3)).isEqualTo("dead: silent");
@@ -163,12 +164,12 @@ class LiveMapTest {
 
     page.awaitText(
         "disagreements",
-        "peer0.org2, peer1.org2, peer2.org2: dead for peer0.org1, peer1.org1, peer2.org1; alive"
-            + " for");
+        "peer0.org2, peer1.org2, peer2.org2: dead according to peer0.org1, peer1.org1, peer2.org1;"
+            + " alive according to");
     page.awaitText(
         "disagreements",
-        "peer0.org1, peer1.org1, peer2.org1: dead for peer0.org2, peer1.org2, peer2.org2; alive"
-            + " for");
+        "peer0.org1, peer1.org1, peer2.org1: dead according to peer0.org2, peer1.org2, peer2.org2;"
+            + " alive according to");
     assertThat(page.evaluate("document.getElementById('disagreements').children.length"))
         .isEqualTo(2);
   }
@@ -177,7 +178,7 @@ class LiveMapTest {
   void theTableShowsHeightsAndTheTimeFromPublicationUntilANodeHadTheBlock() {
     network.at(500).publish(5).events().forEach(server::send);
 
-    page.awaitText("block", "Block 5 of mychannel: 6 of 6 nodes have it, the last one after 15 ms");
+    page.awaitText("block", "Block 5 of mychannel: 6 of 6 nodes have it, the slowest after 15 ms");
     assertThat(page.text("nodes")).contains("peer0.org2\trunning\t6\t+3 ms");
   }
 
@@ -189,7 +190,7 @@ class LiveMapTest {
     }
     choose(0);
 
-    page.awaitText("viewer-text", "the latest reason first: stale alive, bad signature");
+    page.awaitText("viewer-text", "most recent first: stale alive, bad signature");
   }
 
   @Test
@@ -252,7 +253,7 @@ class LiveMapTest {
             IntStream.range(0, 6).mapToObj(network::name).toList());
 
     page.press("Enter");
-    page.awaitText("viewer-name", "What " + reached.getLast() + " knows");
+    page.awaitText("viewer-name", "View from " + reached.getLast());
     page.press("Escape");
     page.awaitText("viewer-name", "All nodes");
   }
@@ -283,13 +284,13 @@ class LiveMapTest {
         """
             .formatted(id(4)));
 
-    page.awaitText("viewer-name", "What peer2.org1 knows");
+    page.awaitText("viewer-name", "View from peer2.org1");
   }
 
   @Test
   void theMapSaysThatTheConnectionIsLostAndConnectsAgain() {
     server.fail();
-    page.awaitText("connection", "No connection");
+    page.awaitText("connection", "Connection lost");
 
     network.stop(5);
     server.show(network);

@@ -73,7 +73,7 @@ class SimulationMapTest {
     page.awaitText("viewer-text", "6 running");
     page.awaitText("disagreements", "none");
     seek(5_500);
-    page.awaitText("disagreements", "peer1.org2: dead for peer0.org1; alive for");
+    page.awaitText("disagreements", "peer1.org2: dead according to peer0.org1; alive according to");
     seek(8_000);
     page.awaitText("viewer-text", "5 running, 1 stopped");
     seek(10_000);
@@ -142,8 +142,7 @@ class SimulationMapTest {
 
     page.evaluate("location.hash = '#time=9.5s&channel=heartbeats+of+peer0.org1'");
     page.awaitText("clock", "9.50 s of");
-    page.awaitText(
-        "block", "Heartbeat 7 of peer0.org1: 2 of 5 nodes have it, the last one after 8");
+    page.awaitText("block", "Heartbeat 7 of peer0.org1: 2 of 5 nodes have it, the slowest after 8");
   }
 
   /** What a page does with a block: see {@code spread.js}. */
