@@ -99,7 +99,7 @@ public final class ImageFiles {
       image.program();
       image.system();
     } catch (IOException | IllegalStateException e) {
-      System.err.println("the files of the image cannot be made: " + e);
+      System.err.println("cannot create the image files: " + e);
       System.exit(1);
     }
   }
@@ -122,10 +122,11 @@ public final class ImageFiles {
     }
     int linked =
         ToolProvider.findFirst("jlink")
-            .orElseThrow(() -> new IllegalStateException("this Java is no whole JDK: no jlink"))
+            .orElseThrow(() ->
+                new IllegalStateException("this Java runtime is not a full JDK: jlink is missing"))
             .run(System.out, System.err, arguments.toArray(String[]::new));
     if (linked != 0) {
-      throw new IllegalStateException("jlink ended with " + linked);
+      throw new IllegalStateException("jlink exited with " + linked);
     }
     strip(runtime.resolve("lib/server/libjvm.so"));
     for (String unused :
@@ -179,10 +180,10 @@ public final class ImageFiles {
               .start()
               .waitFor();
       if (stripped != 0) {
-        throw new IllegalStateException("strip ended with " + stripped);
+        throw new IllegalStateException("strip exited with " + stripped);
       }
     } catch (IOException missing) {
-      System.err.println("the image gets larger: " + missing.getMessage());
+      System.err.println("the image will be larger: " + missing.getMessage());
     }
   }
 

@@ -116,8 +116,8 @@ public record BcCrypto(
                 .filter(certificate -> now.isAfter(certificate.notAfter()))
                 .ifPresent(certificate ->
                     LOG.warn(
-                        "{}: the authority {} ended at {}; certificates that it issued before"
-                            + " remain valid, but have it renewed",
+                        "{}: the CA certificate {} expired at {}; certificates that it issued"
+                            + " earlier remain valid, but it should be renewed",
                         part.origin(),
                         certificate,
                         certificate.notAfter())));

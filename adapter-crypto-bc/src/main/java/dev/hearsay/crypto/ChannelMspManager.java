@@ -90,7 +90,9 @@ final class ChannelMspManager {
         .filter(mspId -> !mspId.equals(organization.org().mspId()))
         .ifPresent(mspId -> {
           throw new CryptoConfigurationException(
-              where, "its MSP is called '" + mspId + "'", "name the organization like its MSP");
+              where,
+              "its MSP is called '" + mspId + "'",
+              "give the organization the same name as its MSP");
         });
     return decoded.map(msp -> Msp.of(msp, config.rules().level(), provider));
   }

@@ -78,8 +78,7 @@ final class DeliverCall {
     try {
       channels.transports().blocking().execute(this::connect);
     } catch (RejectedExecutionException closed) {
-      context.execute(
-          () -> end(DeliveryEnd.UNREACHABLE, "the transports of the process are closed"));
+      context.execute(() -> end(DeliveryEnd.UNREACHABLE, "the shared transports are closed"));
     }
   }
 
@@ -226,7 +225,7 @@ final class DeliverCall {
       } else if (established) {
         end(
             DeliveryEnd.CONNECTION_LOST,
-            status.isOk() ? "the orderer ended the stream" : StatusText.of(status));
+            status.isOk() ? "the orderer closed the stream" : StatusText.of(status));
       } else if (tls != null && tls.library().onFailure(status.getCause())) {
         disconnect();
         start(); // Retry with the other TLS library.

@@ -36,7 +36,7 @@ final class DeliverMethod {
 
     @Override
     public Bytes parse(InputStream stream) {
-      throw new UnsupportedOperationException("this node is no orderer");
+      throw new UnsupportedOperationException("this node is not an orderer");
     }
   }
 
@@ -45,7 +45,7 @@ final class DeliverMethod {
 
     @Override
     public InputStream stream(Decoded<DeliverCodec.Response> response) {
-      throw new UnsupportedOperationException("this node is no orderer");
+      throw new UnsupportedOperationException("this node is not an orderer");
     }
 
     @Override

@@ -61,7 +61,7 @@ final class DialLimiter {
 
   private void add(Object node, Dial dial) {
     if (waitingCount == maxWaiting) {
-      dial.reject("more than " + maxWaiting + " dials of this process are waiting");
+      dial.reject("more than " + maxWaiting + " dials are queued in this process");
       return;
     }
     waiting.computeIfAbsent(node, first -> new ArrayDeque<>()).add(dial);
@@ -76,7 +76,7 @@ final class DialLimiter {
         running++;
         next.start();
       } else {
-        next.reject("cancelled before it started");
+        next.reject("canceled before it started");
       }
     }
   }

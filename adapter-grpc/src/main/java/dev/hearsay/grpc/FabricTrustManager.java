@@ -172,7 +172,7 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
     List<String> usages = certificate.getExtendedKeyUsage();
     if (usages != null && !usages.contains(purpose) && !usages.contains(ANY_USAGE)) {
       throw new CertificateException(
-          "the extended key usage of '%s' is not for TLS %s"
+          "the extended key usage of '%s' is not valid for TLS %s"
               .formatted(
                   certificate.getSubjectX500Principal(),
                   purpose.equals(SERVER_AUTH) ? "servers" : "clients"));

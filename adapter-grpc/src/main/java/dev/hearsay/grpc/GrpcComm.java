@@ -115,7 +115,8 @@ public final class GrpcComm implements Comm, TlsTrust {
     GrpcServer own = server;
     if (own == null) {
       throw new IllegalStateException(
-          "this node has no server of its own: bind or start it, or ask the embedder's server");
+          "this node has no server of its own: bind or start the transport, or use the"
+              + " application's server");
     }
     return own.port();
   }
@@ -133,7 +134,7 @@ public final class GrpcComm implements Comm, TlsTrust {
   public int bind() {
     if (!(settings.listen() instanceof Listen.OwnServer own)) {
       throw new IllegalStateException(
-          "this node has no server of its own: ask the embedder's server for its port");
+          "this node has no server of its own: get the port from the application's server");
     }
     binding.lock();
     try {

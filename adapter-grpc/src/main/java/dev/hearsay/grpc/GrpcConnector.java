@@ -112,7 +112,7 @@ final class GrpcConnector {
       try {
         awaitConnection(transports.schedule(settings.timeouts().dial(), this::onDialTimeout));
       } catch (RejectedExecutionException e) {
-        end(Status.UNAVAILABLE.withDescription("the transports of the process are closed"));
+        end(Status.UNAVAILABLE.withDescription("the shared transports are closed"));
       }
     }
 
@@ -135,7 +135,7 @@ final class GrpcConnector {
         // Do not make a call, because the channel's threads may have stopped.
         case SHUTDOWN -> {
           if (timeout.cancel(false)) {
-            end(Status.UNAVAILABLE.withDescription("cancelled by this node"));
+            end(Status.UNAVAILABLE.withDescription("canceled by this node"));
           }
         }
       }

@@ -76,7 +76,8 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
     }
     if (isTooLarge(envelope)) {
       closeAndReport(
-          LinkEnd.FAILED, "own message of " + envelope.weight() + " bytes exceeds the send limit");
+          LinkEnd.FAILED,
+          "outgoing message of " + envelope.weight() + " bytes exceeds the send limit");
       return false;
     }
     sends.execute(() -> send(new StreamMessage.Valid(envelope)));

@@ -110,7 +110,7 @@ final class GrpcServer {
                 + listen
                 + ": "
                 + reason
-                + "; choose another listen address or stop the program that uses it"),
+                + "; choose another listen address or stop the process that is using it"),
         cause);
   }
 

@@ -27,7 +27,7 @@ final class GuardedListener<L> {
     try {
       if (listener != null || closed) {
         throw new IllegalStateException(
-            "this transport was started or closed before: create a new one");
+            "this transport has already been started or closed: create a new one");
       }
       listener = newListener;
     } finally {

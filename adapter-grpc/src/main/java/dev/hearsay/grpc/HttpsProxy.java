@@ -33,7 +33,7 @@ final class HttpsProxy {
 
   private static final Pattern MALFORMED_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2})");
 
-  private static final String EXAMPLE = "write one such as http://proxy.example:3128";
+  private static final String EXAMPLE = "use a URL such as http://proxy.example:3128";
   private static final String DEFAULT_PORT = ":443";
   private static final Pattern NETWORK = Pattern.compile("([^/]+)(?:/(\\d{1,3}))?");
 
@@ -55,7 +55,7 @@ final class HttpsProxy {
   static HttpsProxy at(String url) {
     HttpsProxy proxy = new HttpsProxy(url, "");
     if (!url.isEmpty() && proxy.address().isEmpty()) {
-      throw new IllegalArgumentException("the address of the proxy is malformed: " + EXAMPLE);
+      throw new IllegalArgumentException("the proxy URL is malformed: " + EXAMPLE);
     }
     return proxy;
   }
@@ -135,7 +135,8 @@ final class HttpsProxy {
   Endpoint endpoint() {
     return address()
         .orElseThrow(() ->
-            new IllegalArgumentException("the variable HTTPS_PROXY names no proxy: " + EXAMPLE));
+            new IllegalArgumentException(
+                "the HTTPS_PROXY environment variable does not specify a proxy: " + EXAMPLE));
   }
 
   private Optional<Endpoint> address() {

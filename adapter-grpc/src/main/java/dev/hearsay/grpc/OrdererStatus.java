@@ -26,19 +26,21 @@ final class OrdererStatus {
   /** Returns a one-line explanation that lists the likely causes. */
   static String explain(int code, DeliverRequest request) {
     return switch (end(code)) {
-      case SUCCESS -> "SUCCESS: the orderer sends no more, though it was asked for all blocks";
+      case SUCCESS -> "SUCCESS: the orderer stopped sending, although all blocks were requested";
       case BAD_REQUEST ->
-          "BAD_REQUEST: the clocks of this machine and the orderer differ by more than 15 minutes,"
-              + " or the orderer sees another TLS certificate than this node's, as behind a proxy";
+          "BAD_REQUEST: this machine's clock differs from the orderer's by more than 15 minutes, or"
+              + " the orderer sees a TLS certificate other than this node's, for example because of"
+              + " a proxy";
       case FORBIDDEN ->
-          "FORBIDDEN: this node may not read channel %s: its organization is no member, its"
+          "FORBIDDEN: this node may not read channel %s: its organization is not a member, its"
                   .formatted(request.channel())
-              + " certificate has expired or is revoked, or the channel is in maintenance mode";
+              + " certificate has expired or been revoked, or the channel is in maintenance mode";
       case NOT_FOUND ->
-          "NOT_FOUND: the orderer does not have channel %s, or not all blocks below %s yet"
+          "NOT_FOUND: the orderer does not have channel %s, or does not yet have all blocks below %s"
               .formatted(request.channel(), Long.toUnsignedString(request.first()));
       case SERVICE_UNAVAILABLE ->
-          "SERVICE_UNAVAILABLE: the orderers have no leader, or this one cannot read its blocks";
+          "SERVICE_UNAVAILABLE: the ordering service has no leader, or this orderer cannot read its"
+              + " blocks";
       default -> "status " + code + ": see the orderer's log";
     };
   }

@@ -48,8 +48,8 @@ final class OrdererTls {
     List<X509Certificate> authorities = TlsFileReader.authorities(orderer.tlsRoots());
     if (authorities.isEmpty()) {
       throw new IllegalArgumentException(
-          "the channel's configuration has no TLS certificate of the orderer's organization, so"
-              + " nobody vouches for the orderer: add tls_root_certs to the organization's MSP");
+          "the channel configuration has no TLS CA for the orderer's organization, so the orderer"
+              + " cannot be authenticated: add tls_root_certs to the organization's MSP");
     }
     library.onAuthorities(authorities);
     return TlsContexts.clientContext(

@@ -94,10 +94,10 @@ final class StatusText {
       return "the other side does not use TLS";
     }
     if (UNKNOWN_AUTHORITY.matcher(message).find()) {
-      return "the other side's TLS certificate is of no authority that this node trusts";
+      return "the other side's TLS certificate was not issued by a CA that this node trusts";
     }
     if (INTERNAL_ERROR.matcher(message).find()) {
-      return "the other side ended the handshake because of an error of its own; see its log";
+      return "the other side aborted the handshake because of an internal error; see its log";
     }
     Matcher refusal = CERTIFICATE_REFUSED.matcher(message);
     return refusal.find()

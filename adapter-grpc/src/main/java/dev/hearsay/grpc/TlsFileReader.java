@@ -52,14 +52,14 @@ final class TlsFileReader {
     if (!(certified instanceof ECKey
         || certified instanceof RSAKey
         || certified instanceof EdECKey)) {
-      throw unsupportedKey(files.certificate(), "of the kind " + certified.getAlgorithm());
+      throw unsupportedKey(files.certificate(), "of type " + certified.getAlgorithm());
     }
     PrivateKey key = key(files.key(), certified);
     if (!matches(key, certified)) {
       throw unusable(
           files.key(),
-          "is not the key of the certificate in " + files.certificate(),
-          "name a certificate and the key it was issued for",
+          "does not match the certificate in " + files.certificate(),
+          "specify a certificate and its matching private key",
           null);
     }
     return new CertifiedKey(chain, key);
@@ -93,8 +93,9 @@ final class TlsFileReader {
   private static CommException unsupportedKey(Path file, String kind) {
     return unusable(
         file,
-        "certifies a key " + kind + " that TLS does not have",
-        "have a P-256, P-384 or RSA key certified for TLS, whatever keys identities have",
+        "has a key " + kind + " that TLS does not support",
+        "use a P-256, P-384, or RSA certificate for TLS, regardless of the key type used for"
+            + " identities",
         null);
   }
 
@@ -104,13 +105,13 @@ final class TlsFileReader {
     try {
       List<X509Certificate> found = PemFile.certificates(content);
       if (found.isEmpty()) {
-        throw unusable(file, "contains no certificate", "put PEM certificates there", null);
+        throw unusable(file, "contains no certificate", "provide PEM certificates", null);
       }
       return found;
     } catch (CertificateException e) {
       throw String.valueOf(e.getMessage()).contains("named curve")
           ? unsupportedKey(file, "on a curve")
-          : unusable(file, "is not a PEM certificate", "put PEM certificates there", e);
+          : unusable(file, "is not a PEM certificate", "provide PEM certificates", e);
     }
   }
 
@@ -144,14 +145,14 @@ final class TlsFileReader {
             .orElseThrow(() ->
                 unusable(
                     file,
-                    "contains no private key in PEM",
-                    "put the key there, unencrypted",
+                    "contains no PEM private key",
+                    "provide an unencrypted private key",
                     null));
     if (block.encrypted()) {
       throw unusable(
           file,
           "contains an encrypted key",
-          "decrypt it with 'openssl pkey -in FILE -out NEWFILE', and name the new file",
+          "decrypt it with 'openssl pkey -in FILE -out NEWFILE', and specify the new file",
           null);
     }
     return KEY_ALGORITHMS.stream()
@@ -161,7 +162,7 @@ final class TlsFileReader {
             unusable(
                 file,
                 "contains no valid EC, RSA or Ed25519 key for the certificate",
-                "put the key of the certificate there",
+                "provide the certificate's private key",
                 null));
   }
 
@@ -180,7 +181,7 @@ final class TlsFileReader {
       // Limit the bytes read, because devices and pipes do not report a size.
       byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
       if (content.length > MAX_FILE_BYTES) {
-        throw unusable(file, "is larger than 4 MiB", "put a PEM file there", null);
+        throw unusable(file, "is larger than 4 MiB", "provide a PEM file", null);
       }
       return Bytes.wrap(content);
     } catch (NoSuchFileException e) {

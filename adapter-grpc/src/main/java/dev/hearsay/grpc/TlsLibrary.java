@@ -90,8 +90,8 @@ final class TlsLibrary {
   private void useJdk(String owner) {
     if (boringSsl.getAndSet(false)) {
       LOG.warn(
-          "using the JDK's TLS, which is slower, since BoringSSL does not support the certificate"
-              + " of {}",
+          "using the JDK's slower TLS implementation because BoringSSL does not support the"
+              + " certificate of {}",
           StatusText.oneLine(owner));
     }
   }

@@ -33,7 +33,7 @@ public sealed interface TransportSecurity {
       roots = List.copyOf(roots);
       versions = List.copyOf(versions);
       if (versions.isEmpty()) {
-        throw new IllegalArgumentException("no TLS version is allowed: name at least one");
+        throw new IllegalArgumentException("no TLS version is allowed: specify at least one");
       }
     }
 

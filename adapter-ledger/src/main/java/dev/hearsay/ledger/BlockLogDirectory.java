@@ -84,8 +84,8 @@ public final class BlockLogDirectory implements LedgerStore {
 
   private void warnUnwritable(String reason) {
     LOG.warn(
-        "cannot write to {} ({}), so blocks are not stored, and come again after a restart: set"
-            + " peer.fileSystemPath to another folder, or hearsay.ledger to off",
+        "cannot write to {} ({}), so blocks are not stored and must be fetched again after a"
+            + " restart: set peer.fileSystemPath to another directory, or hearsay.ledger to off",
         directory,
         reason);
   }
@@ -98,8 +98,8 @@ public final class BlockLogDirectory implements LedgerStore {
   public Ledger replace(JoinBlock channel, SetupException failure) {
     if (isCausedBy(BlockLogInUseException.class, failure)) {
       LOG.warn(
-          "blocks of channel '{}' are not stored, since another node does that in the same folder:"
-              + " give each its own peer.fileSystemPath ({})",
+          "blocks of channel '{}' are not stored because another node is using the same directory:"
+              + " give each node its own peer.fileSystemPath ({})",
           channel.channel(),
           failure.getMessage());
       return LedgerStore.none().open(channel);
@@ -115,8 +115,8 @@ public final class BlockLogDirectory implements LedgerStore {
       return withoutLedger(channel, cannotMove);
     }
     LOG.warn(
-        "the stored blocks of channel '{}' cannot be used, so they are in {} now, and the node"
-            + " gets all blocks again: {}",
+        "the stored blocks of channel '{}' are unusable, so they were moved to {} and the node will"
+            + " fetch all blocks again: {}",
         channel.channel(),
         aside,
         failure.getMessage());
@@ -125,7 +125,7 @@ public final class BlockLogDirectory implements LedgerStore {
 
   private static Ledger withoutLedger(JoinBlock channel, RuntimeException reason) {
     LOG.warn(
-        "blocks of channel '{}' are not stored before the node starts again: {}",
+        "blocks of channel '{}' are not stored until the node is restarted: {}",
         channel.channel(),
         reason.getMessage());
     return LedgerStore.none().open(channel);

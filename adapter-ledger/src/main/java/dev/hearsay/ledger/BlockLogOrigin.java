@@ -118,7 +118,7 @@ final class BlockLogOrigin {
             .filter(stored -> stored.isKnown() && !stored.hash().equals(start))
             .isPresent();
     if (isOther && !hasDecided) {
-      throw wrongNetwork(joined, "is not that of " + channel.source());
+      throw wrongNetwork(joined, "does not match " + channel.source());
     }
   }
 
@@ -142,7 +142,7 @@ final class BlockLogOrigin {
 
   private SetupException damaged(String problem) {
     return new SetupException(
-        "%s: %s is damaged: %s; move the log away, or specify another file"
+        "%s: %s is damaged: %s; move the log aside, or specify another file"
             .formatted(setting, blockLog, problem));
   }
 
@@ -167,11 +167,11 @@ final class BlockLogOrigin {
             .summarize(block)
             .orElseThrow(() ->
                 new SetupException(
-                    "%s: %s holds other data than blocks of Fabric; name another file"
+                    "%s: %s contains data other than Fabric blocks; specify another file"
                         .formatted(setting, blockLog)));
     if (!summary.channel().equals(channel.channel())) {
       throw new SetupException(
-          "%s: the file holds blocks of channel '%s', not of '%s'; name another file"
+          "%s: the file holds blocks of channel '%s', not of '%s'; specify another file"
               .formatted(setting, summary.channel(), channel.channel()));
     }
     return summary;
@@ -186,7 +186,7 @@ final class BlockLogOrigin {
     }
     if (link.isKnown() && !link.hasZerosAsPrevious()) {
       LOG.warn(
-          "block {} in {} does not follow {}: if the channel was created again, move the log away",
+          "block {} in {} does not follow {}: if the channel was re-created, move the log aside",
           Long.toUnsignedString(number),
           blockLog,
           channel.source());
@@ -195,7 +195,7 @@ final class BlockLogOrigin {
 
   private SetupException wrongNetwork(long number, String reason) {
     return new SetupException(
-        "%s: %s holds blocks of another network with a channel '%s': block %s %s; move the log away, or name another file"
+        "%s: %s holds blocks from another network that also has a channel '%s': block %s %s; move the log aside, or specify another file"
             .formatted(
                 setting, blockLog, channel.channel(), Long.toUnsignedString(number), reason));
   }

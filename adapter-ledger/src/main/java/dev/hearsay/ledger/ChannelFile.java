@@ -48,8 +48,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   private static final int MEMORY_PER_BYTE = 8;
 
   private static final String CORRECT_FILE_HINT =
-      "name the genesis block of the node's channel, or the block that 'peer channel fetch config'"
-          + " gets";
+      "specify the channel's genesis block, or the block from 'peer channel fetch config'";
   private static final String FIX = "fetch it again, for example with 'peer channel fetch config'";
 
   /**
@@ -77,10 +76,10 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
       writeNew(file, block);
     } catch (FileAlreadyExistsException e) {
       throw new SetupException(
-          file + ": exists already and is not overwritten; name another file", e);
+          file + ": already exists and will not be overwritten; specify another file", e);
     } catch (IOException e) {
       throw new SetupException(
-          "%s: cannot be written (%s); check the folder and its rights"
+          "%s: cannot be written (%s); check the directory and its permissions"
               .formatted(file, e.getClass().getSimpleName()),
           e);
     }
@@ -133,7 +132,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     int equals = text.indexOf('=');
     if (equals < 1 || equals == text.length() - 1) {
       throw new SetupException(
-          "%s %s: channel or file is missing; write both, such as %s mychannel=genesis.block"
+          "%s %s: the channel or the file is missing; specify both, as in %s mychannel=genesis.block"
               .formatted(option, text, option));
     }
     Path file = Path.of(text.substring(equals + 1));
@@ -154,7 +153,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     BlockHeadline headline = headline(file, block);
     if (!headline.channel().equals(channel)) {
       throw new SetupException(
-          "%s: the block belongs to channel '%s', not to '%s'; write %s=%s, or name another file"
+          "%s: the block belongs to channel '%s', not to '%s'; use %s=%s, or specify another file"
               .formatted(file, headline.channel(), channel, headline.channel(), file));
     }
     return new ChannelFile(file, headline, config(file, headline, block));
@@ -176,7 +175,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     }
     if (ConfigBlocks.isOfSystemChannel(block)) {
       throw new SetupException(
-          "%s: the block belongs to '%s', the system channel of the orderers, which peers cannot join; %s"
+          "%s: the block belongs to '%s', the orderer system channel, which peers cannot join; %s"
               .formatted(file, headline.channel(), CORRECT_FILE_HINT));
     }
     return headline;
@@ -200,7 +199,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
                           file, Long.toUnsignedString(headline.number()), CORRECT_FILE_HINT)));
     } catch (UnusableConfigException unusable) {
       throw new SetupException(
-          "%s: the configuration cannot be used: %s; name the newest configuration block, as 'peer channel fetch config' gets it; if it is that one, an administrator of the channel must change it"
+          "%s: the configuration cannot be used: %s; specify the latest configuration block from 'peer channel fetch config'; if this is the latest block, a channel administrator must change the configuration"
               .formatted(file, unusable.getMessage()),
           unusable);
     }
@@ -209,7 +208,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   private static Bytes content(Path file) {
     if (Files.isDirectory(file)) {
       throw new SetupException(
-          file + ": is a folder; name the file with the channel's genesis block");
+          file + ": is a directory; specify the file that contains the channel's genesis block");
     }
     long memory = Runtime.getRuntime().maxMemory();
     int max = (int) Math.min(MAX_BYTES, memory / MEMORY_PER_BYTE);
@@ -220,17 +219,17 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
               max == MAX_BYTES
                   ? error(file, "larger than any configuration block")
                   : new SetupException(
-                      "%s: larger than %s MB, and so too large for the %s MB of memory that Java may use; if it is a configuration block, raise the limit with Java's option -Xmx"
+                      "%s: larger than %s MB, which is too large for a heap of %s MB; if it is a configuration block, increase the heap with -Xmx"
                           .formatted(file, max >> 20, memory >> 20)));
     } catch (NoSuchFileException e) {
       throw new SetupException(
           file
-              + ": no such file; name the channel's genesis block, or create one with"
-              + " 'hearsay channel create'",
+              + ": no such file; specify the channel's genesis block, or create one with 'hearsay"
+              + " channel create'",
           e);
     } catch (IOException e) {
       throw new SetupException(
-          "%s: cannot be read (%s); check the file and its rights"
+          "%s: cannot be read (%s); check the file and its permissions"
               .formatted(file, e.getClass().getSimpleName()),
           e);
     }
@@ -249,7 +248,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   public Bytes block() {
     Bytes block = content(file);
     if (!BlockHeadline.of(block).filter(headline::equals).isPresent()) {
-      throw new SetupException(file + ": has another content now; start the node again");
+      throw new SetupException(file + ": the file has changed; restart the node");
     }
     return block;
   }

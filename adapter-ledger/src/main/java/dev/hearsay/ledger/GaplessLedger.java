@@ -101,8 +101,8 @@ final class GaplessLedger implements Ledger {
     Path aside = putAside(file);
     move(copy, file);
     LOG.warn(
-        "the ledger in {} is damaged at byte {}: it goes on behind the block before that, and gets"
-            + " the others again; the damaged file is {} now",
+        "the ledger in {} is damaged at byte {}: it resumes after the last intact block and fetches"
+            + " the rest again; the damaged file was moved to {}",
         file,
         damaged.intactBytes(),
         aside);
@@ -116,7 +116,7 @@ final class GaplessLedger implements Ledger {
       for (long at = 0; at < length; ) {
         long copied = from.transferTo(at, length - at, to);
         if (copied == 0) {
-          throw new EOFException("it became shorter");
+          throw new EOFException("it was truncated");
         }
         at += copied;
       }
@@ -214,8 +214,8 @@ final class GaplessLedger implements Ledger {
       log = openLog();
     }
     LOG.warn(
-        "the ledger in {} begins again with block {}, since no peer has the one before it; older"
-            + " blocks are in {}",
+        "the ledger in {} restarts at block {} because no peer has the previous block; older blocks"
+            + " were moved to {}",
         file,
         Long.toUnsignedString(first),
         aside);

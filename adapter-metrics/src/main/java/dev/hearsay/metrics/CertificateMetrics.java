@@ -28,7 +28,7 @@ public final class CertificateMetrics {
       PrometheusGossipMetrics metrics, InstantSource clock, Supplier<Map<String, Instant>> ends) {
     GaugeWithCallback.builder()
         .name("gossip_certificate_remaining_seconds")
-        .help("seconds until a certificate of this node ends; negative afterwards")
+        .help("seconds until one of this node's certificates expires; negative once it has expired")
         .labelNames("type")
         .callback(gauge -> {
           Instant now = clock.instant();

@@ -39,7 +39,7 @@ public final class MetricsEndpoint implements AutoCloseable {
               Map.of(PATH, handler(metrics))));
     } catch (IOException e) {
       throw new IOException(
-          "cannot serve metrics on %s:%s (%s): choose another address, or port 0 for any"
+          "cannot serve metrics on %s:%s (%s): choose another address, or port 0 for any free port"
               .formatted(settings.host(), settings.port(), e.getMessage()),
           e);
     }

@@ -16,7 +16,8 @@ public record MetricsEndpointSettings(String host, int port) {
   /** Rejects an empty host or an out-of-range port. */
   public MetricsEndpointSettings {
     if (host.isBlank()) {
-      throw new IllegalArgumentException("the host for metrics is empty: name one, or 127.0.0.1");
+      throw new IllegalArgumentException(
+          "the metrics host is empty: specify one, such as 127.0.0.1");
     }
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException(

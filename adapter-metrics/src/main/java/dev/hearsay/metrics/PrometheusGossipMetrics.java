@@ -95,7 +95,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   private final Histogram verificationDuration =
       histogram(
           "gossip_verification_duration",
-          "seconds from the request of a verification to its result, by lane",
+          "seconds from requesting a verification to its result, by lane",
           "lane");
   private final Map<Lane, DistributionDataPoint> verificationDurations = new EnumMap<>(Lane.class);
   private final Counter subscriberFailures =
@@ -121,15 +121,15 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
       new MemberGauge(
           gauge(
               "gossip_membership_members",
-              "known members by state, without this node",
+              "known members by state, excluding this node",
               MemberGauge.LABEL));
   private final EnumCounter<DeathCause> deaths =
       enumCounter(
-          "gossip_membership_deaths", "members marked dead, by cause", "cause", DeathCause.class);
+          "gossip_membership_deaths", "members declared dead, by cause", "cause", DeathCause.class);
   private final Counter duplicateIdentities =
       counter(
           "gossip_membership_duplicate_identities",
-          "messages of another node that uses this node's identity");
+          "messages from another node that uses this node's identity");
   private final Gauge hiddenFromOtherOrgs =
       gauge(
           "gossip_membership_invisible_abroad",
@@ -155,12 +155,12 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   private final Gauge channelPeers =
       gauge(
           "gossip_membership_total_peers_known",
-          "eligible peers of the channel that are alive, without this node",
+          "live, eligible peers in the channel, excluding this node",
           CHANNEL);
   private final Gauge ledgerHeight =
       gauge("gossip_state_height", "number of blocks in the ledger", CHANNEL);
   private final Gauge waitingBlocks =
-      gauge("gossip_payload_buffer_size", "blocks that wait for a lower one", CHANNEL);
+      gauge("gossip_payload_buffer_size", "blocks waiting for an earlier block", CHANNEL);
   private final Gauge leader =
       gauge(
           "gossip_leader_election_leader",
@@ -169,7 +169,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   private final Histogram commitDuration =
       histogram("gossip_state_commit_duration", "seconds to commit a block", CHANNEL);
   private final Counter blocksDelivered =
-      counter("gossip_blocks_delivered", "blocks delivered, by the way they came", CHANNEL, ROUTE);
+      counter("gossip_blocks_delivered", "blocks delivered, by route", CHANNEL, ROUTE);
   private final Histogram deliveryLatency =
       histogram(
           "gossip_block_delivery_latency",
@@ -179,23 +179,31 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   private final Counter blockCopiesPushed =
       counter("gossip_block_copies_pushed", "copies of blocks pushed to peers", CHANNEL);
   private final Counter blocksSkipped =
-      counter("gossip_blocks_skipped", "missing blocks that no peer has any more", CHANNEL);
+      counter(
+          "gossip_blocks_skipped",
+          "missing blocks that were skipped because no peer has them anymore",
+          CHANNEL);
   private final Gauge ordererConnected =
-      gauge("gossip_orderer_connected", "1 if an orderer sends blocks to this node", CHANNEL);
+      gauge("gossip_orderer_connected", "1 if an orderer is sending blocks to this node", CHANNEL);
   private final Gauge ordererLastBlock =
       gauge(
           "gossip_orderer_last_block_seconds",
-          "when the last block came from an orderer, in seconds since 1970",
+          "when the last block arrived from an orderer, in seconds since the Unix epoch",
           CHANNEL);
   private final Counter ordererFailures =
       counter(
-          "gossip_orderer_failures", "how often orderers stopped to send blocks", CHANNEL, "cause");
+          "gossip_orderer_failures",
+          "number of times that delivery from an orderer failed",
+          CHANNEL,
+          "cause");
   private final Map<PrivateDataStep, Histogram> privateDataDurations =
       new EnumMap<>(PrivateDataStep.class);
 
   /** Registers all metrics. Per-channel metrics have no series until the channel is configured. */
   public PrometheusGossipMetrics() {
-    gauge("gossip_start_time_seconds", "when all counters were at zero, in seconds since 1970")
+    gauge(
+            "gossip_start_time_seconds",
+            "when the counters started from zero, in seconds since the Unix epoch")
         .set((double) Instant.now().getEpochSecond());
     for (Lane lane : Lane.values()) {
       verificationDurations.put(lane, verificationDuration.labelValues(lane.name()));

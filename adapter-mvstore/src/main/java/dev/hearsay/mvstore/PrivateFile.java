@@ -33,7 +33,7 @@ final class PrivateFile {
     boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
     Path above = folder == null ? null : folder.getParent();
     if (folder == null || above == null) {
-      throw new IOException("it has no folder of its own");
+      throw new IOException("it is not in a directory of its own");
     }
     Files.createDirectories(above);
     try {

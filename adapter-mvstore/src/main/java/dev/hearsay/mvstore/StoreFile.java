@@ -160,7 +160,8 @@ final class StoreFile {
   /** Returns a description of a failure for the operator, including how to fix it. */
   static String reason(Throwable failure) {
     if (failure instanceof OutOfMemoryError) {
-      return "it is damaged, or the heap too small; move it away, and a new one is created";
+      return "it is damaged, or the heap is too small; move it aside so that a new store is"
+                 + " created";
     }
     int code = failure instanceof MVStoreException known ? known.getErrorCode() : 0;
     boolean isDamaged =
@@ -169,7 +170,7 @@ final class StoreFile {
             || failure.getCause() instanceof EOFException
             || isInconsistency(failure);
     if (isDamaged) {
-      return "it is damaged; move it away, and a new one is created";
+      return "it is damaged; move it aside so that a new store is created";
     }
     if (code == DataUtils.ERROR_READING_FAILED && failure.getCause() != null) {
       return "it cannot be opened and locked: " + failure.getCause().getMessage();

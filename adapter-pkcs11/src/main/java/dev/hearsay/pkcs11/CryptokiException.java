@@ -74,8 +74,8 @@ final class CryptokiException extends Exception {
   TokenException explain(TokenSettings token) {
     if (isPinRefused()) {
       return TokenException.permanent(
-          token + " refuses the PIN: " + getMessage(),
-          "correct the PIN and start again, before too many attempts lock the token",
+          token + " rejected the PIN: " + getMessage(),
+          "correct the PIN before restarting, because too many failed attempts lock the token",
           this);
     }
     String reason = token + " cannot be used: " + getMessage();

@@ -101,9 +101,7 @@ final class NativeCryptoki implements Cryptoki {
   private Linked load() {
     if (name.contains("/") && !Files.exists(Path.of(name))) {
       throw TokenException.permanent(
-          "there is no file " + name,
-          "install the PKCS #11 library of the HSM, or correct the path",
-          null);
+          "no such file: " + name, "install the HSM's PKCS #11 library, or correct the path", null);
     }
     try {
       return link();
@@ -117,7 +115,7 @@ final class NativeCryptoki implements Cryptoki {
               .orElse("");
       throw TokenException.permanent(
           "the library " + name + " cannot be loaded: " + reason,
-          "name the PKCS #11 library of the HSM, and install what it needs",
+          "specify the HSM's PKCS #11 library, and install its dependencies",
           e);
     }
   }

@@ -56,12 +56,12 @@ final class TokenSignature extends SignatureSpi {
 
   @Override
   protected void engineInitVerify(PublicKey publicKey) throws InvalidKeyException {
-    throw new InvalidKeyException("only signs");
+    throw new InvalidKeyException("only signing is supported");
   }
 
   @Override
   protected boolean engineVerify(byte[] signature) throws SignatureException {
-    throw new SignatureException("only signs");
+    throw new SignatureException("only signing is supported");
   }
 
   @Override

@@ -77,7 +77,7 @@ final class Watchdog {
     }
     if (abandoned.size() >= MAX_ABANDONED || now - pauseEndNanos < 0) {
       throw TokenException.unavailable(
-          "the HSM has not responded to an earlier call of " + library, null);
+          "the HSM has not responded to an earlier call to " + library, null);
     }
   }
 
@@ -101,7 +101,7 @@ final class Watchdog {
 
   private TokenException timedOut(Duration timeout) {
     return TokenException.unavailable(
-        "the HSM did not respond to a call of %s within %s ms"
+        "the HSM did not respond to a call to %s within %s ms"
             .formatted(library, timeout.toMillis()),
         new TimeoutException());
   }

@@ -47,7 +47,7 @@ import picocli.CommandLine.IVersionProvider;
 /** The entry point of the CLI. {@link dev.hearsay.cli.support.ExitCodes} defines the exit codes. */
 @Command(
     name = "hearsay",
-    description = "Hyperledger Fabric's gossip, rebuilt in Java.",
+    description = "Hyperledger Fabric's gossip layer, reimplemented in Java.",
     mixinStandardHelpOptions = true,
     versionProvider = Main.Version.class)
 public final class Main extends CommandGroup {
@@ -104,7 +104,7 @@ public final class Main extends CommandGroup {
     String program = Main.class.getProtectionDomain().getCodeSource().getLocation().getPath();
     if (program.endsWith(".jar") && program.contains(END_OF_JAR)) {
       System.err.println(
-          "hearsay: Java cannot run " + program + ": rename the folder with ! at its end");
+          "hearsay: Java cannot run " + program + ": rename the directory whose name ends with !");
       System.exit(ExitCodes.WRONG_USAGE);
     }
     PrintWriter out =

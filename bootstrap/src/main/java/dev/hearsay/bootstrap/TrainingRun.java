@@ -74,7 +74,7 @@ public final class TrainingRun {
   private void run(List<String> command) {
     int exitCode = Main.run(command.toArray(String[]::new), terminal, terminal);
     if (exitCode != ExitCodes.GOAL_MET) {
-      throw new IllegalStateException(command + " ended with " + exitCode);
+      throw new IllegalStateException(command + " exited with " + exitCode);
     }
   }
 }

@@ -84,7 +84,7 @@ public final class AdminClient implements AutoCloseable {
       context.init(new KeyManager[0], new TrustManager[0], null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no TLS", e);
+      throw new IllegalStateException("this Java runtime does not support TLS", e);
     }
   }
 
@@ -237,20 +237,20 @@ public final class AdminClient implements AutoCloseable {
 
   private AdminException noResponse(Exception cause) {
     return new AdminException(
-        "no node responds at %s; name the hearsay.adminAddress of a running node with --admin"
+        "no node responds at %s; pass the hearsay.adminAddress of a running node to --admin"
             .formatted(node),
         cause);
   }
 
   private AdminException timedOut(Duration timeout, Exception cause) {
     return new AdminException(
-        "%s has not answered within %s s; the node may hang".formatted(node, timeout.toSeconds()),
+        "%s did not respond within %s s; the node may be hung".formatted(node, timeout.toSeconds()),
         cause);
   }
 
   private AdminException tooLong(ProtocolException cause) {
     return new AdminException(
-        "%s answers with %s, as no node does; name the hearsay.adminAddress of a running node with --admin"
+        "%s is not a node: it responded with %s; pass the hearsay.adminAddress of a running node to --admin"
             .formatted(node, cause.getMessage()),
         cause);
   }
@@ -277,7 +277,7 @@ public final class AdminClient implements AutoCloseable {
       byte[] body = read(response, timeout);
       if (isPlain(response)) {
         throw new AdminException(
-            "%s shows nothing of its state: nodes that other machines reach need hearsay.adminTls for that"
+            "%s does not expose its state: a node that is reachable from other machines requires hearsay.adminTls"
                 .formatted(node));
       }
       Map<String, Object> json =
@@ -296,10 +296,10 @@ public final class AdminClient implements AutoCloseable {
       throw tooLong(e);
     } catch (IOException e) {
       if (Thread.interrupted()) {
-        throw new InterruptedException("while it read a response");
+        throw new InterruptedException("interrupted while reading a response");
       }
       throw new AdminException(
-          "%s closed the connection without a response (%s); see the log of the node, or name its hearsay.adminAddress if this is another port"
+          "%s closed the connection without a response (%s); check the node's log, and make sure that this is its hearsay.adminAddress"
               .formatted(node, e),
           e);
     }

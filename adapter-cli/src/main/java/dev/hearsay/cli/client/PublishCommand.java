@@ -57,8 +57,8 @@ public final class PublishCommand implements Callable<Integer> {
       paramLabel = "[MSPID=]DIR",
       required = true,
       description =
-          "the folder of the orderer that signs, or of its organization, as for hearsay channel"
-              + " create; then the first orderer signs")
+          "the directory of the signing orderer, or of its organization as in hearsay channel"
+              + " create, in which case the first orderer signs")
   private String orderer = "";
 
   @Option(
@@ -81,8 +81,8 @@ public final class PublishCommand implements Callable<Integer> {
       paramLabel = "HOST:PORT",
       defaultValue = AdminOptions.DEFAULT_ADDRESS,
       description =
-          "the hearsay.adminAddress of a node that publishes; repeatable: name one node of each"
-              + " organization, since blocks are sent within organizations only (default:"
+          "the hearsay.adminAddress of a publishing node; repeatable: specify one node per"
+              + " organization, because blocks are sent only within an organization (default:"
               + " ${DEFAULT-VALUE})")
   private List<String> nodes = List.of();
 
@@ -104,7 +104,7 @@ public final class PublishCommand implements Callable<Integer> {
     ChannelId name = ChannelId.of(channel);
     if (!name.isWellFormed()) {
       throw new ParameterException(
-          spec.commandLine(), "--channel: '" + channel + "' is not a channel name");
+          spec.commandLine(), "--channel: '" + channel + "' is not a valid channel name");
     }
     try (Closer closer = new Closer()) {
       List<AdminClient> clients =
@@ -188,7 +188,7 @@ public final class PublishCommand implements Callable<Integer> {
       }
       if (System.nanoTime() > deadline) {
         throw new AdminException(
-            "the nodes do not have the same last block, or lack blocks of their peers: heights %s; publish through nodes that have all blocks"
+            "the nodes do not have the same last block, or are behind their peers: heights %s; publish through nodes that have all blocks"
                 .formatted(
                     ledgers.stream().map(each -> Long.toUnsignedString(each.height())).toList()));
       }

@@ -62,7 +62,7 @@ final class ResponseBody implements AutoCloseable {
       return all;
     } catch (IOException e) {
       if (timedOut) {
-        throw new HttpTimeoutException("the response does not end");
+        throw new HttpTimeoutException("timed out while reading the response");
       }
       throw e;
     }

@@ -16,21 +16,21 @@ public final class TlsOptions {
       names = "--tls-cert",
       paramLabel = "FILE",
       required = true,
-      description = "the own certificate, for nodes with hearsay.adminTls")
+      description = "the client certificate, for nodes that use hearsay.adminTls")
   private Path certificate = Path.of("");
 
   @Option(
       names = "--tls-key",
       paramLabel = "FILE",
       required = true,
-      description = "the key of that certificate")
+      description = "the private key of the client certificate")
   private Path key = Path.of("");
 
   @Option(
       names = "--tls-root",
       paramLabel = "FILE",
       required = true,
-      description = "the authority of the nodes' certificates")
+      description = "the certificate of the CA that issued the nodes' certificates")
   private Path root = Path.of("");
 
   /**

@@ -32,7 +32,7 @@ public record Workload(int blocks, int blockBytes, double perSecond) {
     UsageCheck.requireRange("--block-size", blockBytes, 0, BlockMaker.MAX_PAYLOAD_BYTES);
     if (!(perSecond > 0 && perSecond <= MAX_PER_SECOND)) {
       throw new IllegalArgumentException(
-          "--rate " + perSecond + " is not above 0 and at most " + MAX_PER_SECOND);
+          "--rate " + perSecond + " must be greater than 0 and at most " + MAX_PER_SECOND);
     }
   }
 

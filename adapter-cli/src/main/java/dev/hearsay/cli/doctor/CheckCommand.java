@@ -33,9 +33,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check",
     description =
-        "Reads a configuration as 'hearsay node' does, without starting a node, and prints what the"
-            + " node would be. Exits with 0 if it would start, with 1 if its HSM is unavailable,"
-            + " and with 2 and the reason if the configuration is invalid.",
+        "Validates a configuration as 'hearsay node' does, without starting a node, and prints the"
+            + " resulting settings. Exits with 0 if the node would start, with 1 if its HSM is"
+            + " unavailable, and with 2 and the reason if the configuration is invalid.",
     mixinStandardHelpOptions = true)
 public final class CheckCommand implements Callable<Integer> {
   private final NodeLauncher launcher;
@@ -63,7 +63,10 @@ public final class CheckCommand implements Callable<Integer> {
     line(out, "listens at", settings.listen().toString());
     line(out, "admin", describe(settings.admin().address()));
     line(out, "endpoint", settings.endpoints().internal().text());
-    line(out, "external", orNone(settings.endpoints().external(), "none: hidden from others"));
+    line(
+        out,
+        "external",
+        orNone(settings.endpoints().external(), "none: hidden from other organizations"));
     line(out, "bootstrap", joined(settings.endpoints().bootstrap(), "none"));
     line(out, "TLS", describe(settings.transport().security()));
     for (LocalCertificate certificate : settings.certificates()) {
@@ -115,13 +118,13 @@ public final class CheckCommand implements Callable<Integer> {
       case TransportSecurity.Plaintext ignored -> "off";
       case MutualTls tls ->
           tls.clientAuth() instanceof ClientAuth.Required
-              ? "on; clients need a certificate of a known authority"
+              ? "on; clients need a certificate from a trusted CA"
               : "on";
     };
   }
 
   private static String describe(ChannelFile channel) {
-    return "%s, from block %s, of %s"
+    return "%s, from block %s, with members %s"
         .formatted(
             channel.channel(),
             Long.toUnsignedString(channel.headline().number()),

@@ -36,10 +36,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "doctor",
     description =
-        "Looks for mistakes in the configuration of a node, and contacts the peers and orderers"
-            + " that it names. The node may be running. Exits with 0 if nothing was found, with 1"
-            + " if something was or the HSM is unavailable, and with 2 if the configuration is"
-            + " invalid.",
+        "Checks a node's configuration for problems, and contacts the peers and orderers that it"
+            + " lists. Safe to use while the node is running. Exits with 0 if no problem was found,"
+            + " with 1 if a problem was found or the HSM is unavailable, and with 2 if the"
+            + " configuration is invalid.",
     mixinStandardHelpOptions = true)
 public final class DoctorCommand implements Callable<Integer> {
   private final NodeLauncher launcher;
@@ -106,7 +106,7 @@ public final class DoctorCommand implements Callable<Integer> {
     String transport = settings.transportName();
     if (!transport.equalsIgnoreCase("grpc")) {
       throw new SetupException(
-          "hearsay.transport is '%s', but hearsay doctor contacts peers by gRPC only; use hearsay check"
+          "hearsay.transport is '%s', but hearsay doctor supports only gRPC; use hearsay check"
               .formatted(transport));
     }
     FileChecks files = new FileChecks(settings, clock.instant());
@@ -146,11 +146,11 @@ public final class DoctorCommand implements Callable<Integer> {
     out.println(
         result.node()
             + ": "
-            + (count == 0 ? "no mistake" : Quantity.of(count, "mistake"))
+            + (count == 0 ? "no problems" : Quantity.of(count, "problem"))
             + " found");
     out.println(
         "contacted: "
-            + (result.contacts().isEmpty() ? "nobody" : String.join(", ", result.contacts())));
+            + (result.contacts().isEmpty() ? "none" : String.join(", ", result.contacts())));
     javaFaults.ifPresent(faults -> out.println("update Java: " + faults));
     for (Finding finding : result.findings()) {
       out.println();

@@ -63,7 +63,7 @@ final class FileChecks {
     tls()
         .map(MutualTls::roots)
         .orElse(List.of())
-        .forEach(file -> checkDates("the TLS authority", file, now));
+        .forEach(file -> checkDates("the TLS CA certificate", file, now));
   }
 
   /**
@@ -76,9 +76,9 @@ final class FileChecks {
         .ifPresent(certificate -> {
           Instant end = certificate.end();
           if (now.isAfter(end)) {
-            add(Problem.CERTIFICATE_ENDS, "%s in %s ended at %s".formatted(name, file, end));
+            add(Problem.CERTIFICATE_ENDS, "%s in %s expired at %s".formatted(name, file, end));
           } else if (now.isAfter(noticeDate)) {
-            add(Problem.CERTIFICATE_ENDS, "%s in %s ends at %s".formatted(name, file, end));
+            add(Problem.CERTIFICATE_ENDS, "%s in %s expires at %s".formatted(name, file, end));
           }
           checkClock(certificate.begin(), "%s in %s is valid from".formatted(name, file));
         });
@@ -103,7 +103,8 @@ final class FileChecks {
         .ifPresent(certificate ->
             add(
                 Problem.CERTIFICATE_PURPOSE,
-                "the node's TLS certificate is not for servers: " + certificate));
+                "the node's TLS certificate is not valid for server authentication: "
+                    + certificate));
     for (ChannelFile channel : node.channels()) {
       ConfigBlocks.creationTime(channel.block())
           .ifPresent(time -> checkClock(time, channel.file() + " was created at"));
@@ -117,13 +118,13 @@ final class FileChecks {
           > 0) {
         add(
             Problem.OTHER_CONFIGURATION,
-            "%s does not accept this node's certificate: its key is Ed25519, and the channel lacks the capability V3_0, which such keys need"
+            "%s does not accept this node's certificate: its key is Ed25519, which requires the channel capability V3_0"
                 .formatted(channel.file()));
       } else {
         add(
             Problem.OTHER_CONFIGURATION,
-            ("%s does not accept this node's certificate: %s has other authorities there than in"
-                    + " %s, or its peers may not read")
+            ("%s does not accept this node's certificate: the CAs that it lists for %s differ from"
+                 + " the CAs in %s, or the organization's peers do not have read access")
                 .formatted(channel.file(), own(), settings.mspFolder()));
       }
     }
@@ -139,8 +140,9 @@ final class FileChecks {
     if (keepalive.clientInterval().compareTo(keepalive.minInterval()) < 0) {
       add(
           Problem.KEEPALIVE_TOO_FREQUENT,
-          ("this node sends a keepalive ping after %s s (peer.keepalive.client.interval); peers"
-                  + " that are configured like it allow one in %s s (peer.keepalive.minInterval)")
+          ("this node sends a keepalive ping every %s s (peer.keepalive.client.interval); peers"
+               + " with the same configuration allow only one every %s s"
+               + " (peer.keepalive.minInterval)")
               .formatted(
                   keepalive.clientInterval().toSeconds(), keepalive.minInterval().toSeconds()));
     }
@@ -155,7 +157,7 @@ final class FileChecks {
         .forEach(endpoint ->
             add(
                 Problem.ENDPOINT_NOT_IN_CERTIFICATE,
-                "the node's endpoint is %s, and its TLS certificate is for %s"
+                "the node's endpoint is %s, but its TLS certificate is for %s"
                     .formatted(endpoint, server.hosts())));
   }
 
@@ -182,7 +184,7 @@ final class FileChecks {
       if (!hasOwnAnchor && other.anchors().isEmpty()) {
         add(
             Problem.ANCHOR_PEERS_MISSING,
-            "channel %s names no anchor peer of %s, and none of %s"
+            "channel %s has no anchor peer for either %s or %s"
                 .formatted(channel.channel(), own(), other.org()));
       }
     }
@@ -199,13 +201,13 @@ final class FileChecks {
       if (org.tlsCertificates().isEmpty()) {
         add(
             Problem.TLS_ROOTS_MISSING,
-            "the configuration of channel %s has no TLS authority of %s"
+            "the configuration of channel %s has no TLS CA for %s"
                 .formatted(channel.channel(), org.org()));
       } else if (org.org().equals(own()) && !server.isIssuedBy(org.tlsCertificates())) {
         add(
             Problem.TLS_ROOTS_MISSING,
-            ("the configuration of channel %s has other TLS authorities of %s than that of this"
-                    + " node's certificate %s")
+            ("in the configuration of channel %s, none of the TLS CAs of %s issued this node's"
+                 + " certificate %s")
                 .formatted(channel.channel(), own(), server));
       }
     }

@@ -150,7 +150,7 @@ final class GossipProbe implements AutoCloseable {
           codec.decode(envelope) instanceof Decoded.Value<SignedMessage>(SignedMessage first)
                   && first.content() instanceof ConnEstablish claim
               ? new Answer.Handshake(claim, verify(first, info), introduce ? refusal(link) : "")
-              : new Answer.NoHandshake("its first message is no handshake");
+              : new Answer.NoHandshake("its first message is not a handshake");
       case Event.Down down -> new Answer.NoHandshake(down.detail());
       case Event.Up ignored -> throw new IllegalStateException("linkUp twice");
     };
@@ -181,7 +181,7 @@ final class GossipProbe implements AutoCloseable {
     Event event =
         Objects.requireNonNull(events.get(link)).poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     return event == null
-        ? new Event.Down(LinkEnd.CLOSED_HERE, "no answer within " + TIMEOUT.toSeconds() + " s")
+        ? new Event.Down(LinkEnd.CLOSED_HERE, "no response within " + TIMEOUT.toSeconds() + " s")
         : event;
   }
 

@@ -201,7 +201,7 @@ final class OrdererChecks implements AutoCloseable {
         return Optional.of(
             new Finding(
                 Problem.NOBODY_FETCHES_BLOCKS,
-                "channel %s: the orderers have block %s, and the node does not get it"
+                "channel %s: the orderers have block %s, but the node has not received it"
                     .formatted(channel.channel(), Long.toUnsignedString(next))));
       }
       Pacer.pause(POLLING);
@@ -302,7 +302,7 @@ final class OrdererChecks implements AutoCloseable {
     }
     BlockLink link = node.crypto().linkOf(header);
     if (link.isKnown() && !link.previousHash().equals(end.hash())) {
-      return Optional.of("it does not continue the node's ledger");
+      return Optional.of("it does not extend the node's ledger");
     }
     return node.crypto().verifyHeader(channel.channel(), end.height(), header)
             instanceof BlockVerdict.Refused(String detail)
@@ -339,7 +339,7 @@ final class OrdererChecks implements AutoCloseable {
         await(delivery, patience)
             .orElseGet(() ->
                 Answer.failed(
-                    DeliveryEnd.LAGGING, "no answer within " + patience.toSeconds() + " s"));
+                    DeliveryEnd.LAGGING, "no response within " + patience.toSeconds() + " s"));
     return before.end() == null
         ? await(delivery, NEXT_BLOCK)
             .filter(next -> next.end() == null)

@@ -190,7 +190,7 @@ final class PeerChecks implements AutoCloseable {
     if (other.isPresent()) {
       add(
           Problem.OWN_ENDPOINT_UNREACHABLE,
-          "something listens at %s, but at the node's endpoint %s answers another peer, of %s"
+          "a process is listening on %s, but the node's endpoint %s leads to a different peer, which belongs to %s"
               .formatted(node.settings().listen(), endpoint, other.get().org()));
       return;
     }
@@ -199,7 +199,7 @@ final class PeerChecks implements AutoCloseable {
         case PEER_UNREACHABLE, NO_GOSSIP_PEER ->
             add(
                 Problem.OWN_ENDPOINT_UNREACHABLE,
-                "something listens at %s, but the node is not reachable at its endpoint %s"
+                "a process is listening on %s, but the node is not reachable at its endpoint %s"
                     .formatted(node.settings().listen(), finding.evidence()));
         case ENDPOINT_NOT_IN_CERTIFICATE, CERTIFICATE_ENDS, CLOCK_OFF -> {
           // The file checks have already reported this.
@@ -214,7 +214,7 @@ final class PeerChecks implements AutoCloseable {
     if (other.isPresent()) {
       add(
           Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION,
-          "the bootstrap peer %s is of %s, and this node of %s"
+          "the bootstrap peer %s belongs to %s, but this node belongs to %s"
               .formatted(endpoint, other.get(), org()));
     } else {
       report(endpoint, "bootstrap peer", contact);
@@ -227,7 +227,7 @@ final class PeerChecks implements AutoCloseable {
     if (other.isPresent()) {
       add(
           Problem.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION,
-          "channel %s names %s as anchor peer of %s, but it is of %s"
+          "channel %s lists %s as an anchor peer of %s, but it belongs to %s"
               .formatted(channel.channel(), endpoint, declared, other.get()));
     } else {
       String role = "anchor peer of %s in %s".formatted(declared, channel.channel());
@@ -275,7 +275,7 @@ final class PeerChecks implements AutoCloseable {
         ? proxy(endpoint, org)
         : new Finding(
             Problem.OTHER_CONFIGURATION,
-            "%s of %s refuses this node: %s".formatted(endpoint, org, refusal));
+            "%s of %s rejects this node: %s".formatted(endpoint, org, refusal));
   }
 
   private static Finding rejected(Endpoint endpoint, String org, Rejection reason, String detail) {
@@ -286,14 +286,14 @@ final class PeerChecks implements AutoCloseable {
       default ->
           new Finding(
               Problem.OTHER_CONFIGURATION,
-              "this node refuses %s of %s: %s, %s".formatted(endpoint, org, reason, detail));
+              "this node rejects %s of %s: %s, %s".formatted(endpoint, org, reason, detail));
     };
   }
 
   private static Finding proxy(Endpoint endpoint, String org) {
     return new Finding(
         Problem.TLS_ENDED_BY_PROXY,
-        "at %s answers a peer of %s, but its TLS connection is another one than that of this node"
+        "%s leads to a peer of %s, but TLS is terminated between this node and that peer"
             .formatted(endpoint, org));
   }
 
@@ -306,7 +306,7 @@ final class PeerChecks implements AutoCloseable {
     return NO_CLIENT_CERTIFICATE.matcher(detail).find()
         ? Contact.failed(
             Problem.TLS_ENDED_BY_PROXY,
-            "this node presents a TLS certificate at %s, but the peer says that it gets none"
+            "this node presents a TLS certificate to %s, but the peer reports that it received none"
                 .formatted(endpoint))
         : Contact.failed(Problem.NO_GOSSIP_PEER, "%s: %s".formatted(endpoint, detail));
   }
@@ -320,7 +320,7 @@ final class PeerChecks implements AutoCloseable {
       return Optional.of(
           Contact.failed(
               Problem.CERTIFICATE_PURPOSE,
-              "%s refuses this node's TLS certificate, which is not for clients: %s"
+              "%s rejects this node's TLS certificate, which is not valid for client authentication: %s"
                   .formatted(endpoint, detail)));
     }
     return detail.contains("does not accept this node's TLS certificate")
@@ -364,7 +364,7 @@ final class PeerChecks implements AutoCloseable {
     if (clock.instant().isAfter(server.end())) {
       return Contact.failed(
           Problem.CERTIFICATE_ENDS,
-          "the TLS certificate of %s ended at %s: %s".formatted(endpoint, server.end(), server));
+          "the TLS certificate of %s expired at %s: %s".formatted(endpoint, server.end(), server));
     }
     if (clock.instant().isBefore(server.begin())) {
       return Contact.failed(
@@ -375,7 +375,8 @@ final class PeerChecks implements AutoCloseable {
     if (!server.isForServers()) {
       return Contact.failed(
           Problem.CERTIFICATE_PURPOSE,
-          "the TLS certificate of %s is not for servers: %s".formatted(endpoint, server));
+          "the TLS certificate of %s is not valid for server authentication: %s"
+              .formatted(endpoint, server));
     }
     if (!server.isIssuedBy(node.tlsRoots())) {
       return ofUnknownAuthority(endpoint, server);
@@ -419,7 +420,7 @@ final class PeerChecks implements AutoCloseable {
                   handshake.claim().tlsCertHash().equals(server.hash())
                       ? new Finding(
                           Problem.TLS_ROOTS_MISSING,
-                          "%s of %s has a TLS certificate of an authority that this node does not know: %s"
+                          "%s of %s has a TLS certificate from a CA that this node does not trust: %s"
                               .formatted(endpoint, org, server))
                       : proxy(endpoint, org)));
         }
@@ -434,8 +435,8 @@ final class PeerChecks implements AutoCloseable {
   private static Contact stranger(Endpoint endpoint, TlsCertificate server, String detail) {
     return Contact.failed(
         Problem.TLS_ENDED_BY_PROXY,
-        ("the TLS certificate at %s is of no organization that this node knows (%s), and no peer"
-                + " says who it is: %s")
+        ("the TLS certificate at %s does not belong to any known organization (%s), and no peer"
+             + " identified itself: %s")
             .formatted(endpoint, server, detail));
   }
 

@@ -48,7 +48,8 @@ record TlsCertificate(List<X509Certificate> chain) {
    */
   private static final Pattern REFUSED =
       Pattern.compile(
-          "does not accept this node's TLS certificate|ended the handshake because of an error");
+          "does not accept this node's TLS certificate|aborted the handshake because of an internal"
+              + " error");
 
   /** Copies the list. */
   TlsCertificate {
@@ -116,7 +117,7 @@ record TlsCertificate(List<X509Certificate> chain) {
     @Override
     public void checkClientTrusted(X509Certificate[] presented, String type)
         throws CertificateException {
-      throw new CertificateException("this is no server");
+      throw new CertificateException("this is not a server");
     }
 
     @Override
@@ -267,7 +268,7 @@ record TlsCertificate(List<X509Certificate> chain) {
 
   private static String describe(int type, String name) {
     return type == DNS_NAME && looksLikeAddress(name)
-        ? "%1$s as a DNS name, which has to be IP:%1$s".formatted(name)
+        ? "%1$s as a DNS name instead of IP:%1$s".formatted(name)
         : name;
   }
 

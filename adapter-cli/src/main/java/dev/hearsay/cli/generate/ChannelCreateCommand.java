@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "create",
-    description = "Writes the genesis block of a new channel, from which nodes join it.",
+    description = "Writes the genesis block that nodes use to join a new channel.",
     mixinStandardHelpOptions = true)
 public final class ChannelCreateCommand implements Callable<Integer> {
   private static final String CAPABILITY = "--capability";
@@ -62,8 +62,8 @@ public final class ChannelCreateCommand implements Callable<Integer> {
       paramLabel = "LEVEL",
       defaultValue = "V2_0",
       description =
-          "required of all peers and orderers: V2_0 or V3_0 (default: ${DEFAULT-VALUE}, and V3_0"
-              + " if an organization has Ed25519 keys, which need it)")
+          "the capability level required of all peers and orderers: V2_0 or V3_0 (default:"
+              + " ${DEFAULT-VALUE}, or V3_0 if an organization has Ed25519 keys, which require it)")
   private Capability capability = Capability.V2_0;
 
   @Option(
@@ -73,7 +73,9 @@ public final class ChannelCreateCommand implements Callable<Integer> {
       description = "the file to write; it must not exist")
   private Path out = Path.of("");
 
-  @Option(names = "--if-missing", description = "does nothing, successfully, if the file exists")
+  @Option(
+      names = "--if-missing",
+      description = "succeeds without writing anything if the file exists")
   private boolean ifMissing;
 
   private final SignatureAlgorithms algorithms;
@@ -102,16 +104,16 @@ public final class ChannelCreateCommand implements Callable<Integer> {
         paramLabel = "[MSPID=]DIR",
         required = true,
         description =
-            "the folder of a member organization; the MSP identifier may be omitted if hearsay"
-                + " crypto generate created the folder; repeatable")
+            "the directory of a member organization; the MSP ID may be omitted if hearsay crypto"
+                + " generate created the directory; repeatable")
     private String folder = "";
 
     @Option(
         names = "--anchor",
         paramLabel = "HOST:PORT",
         description =
-            "an anchor peer of the organization named before, which peers of other organizations"
-                + " contact first; repeatable")
+            "an anchor peer of the preceding --org, which peers of other organizations contact"
+                + " first; repeatable")
     private String[] anchors = {};
   }
 
@@ -121,15 +123,15 @@ public final class ChannelCreateCommand implements Callable<Integer> {
         names = "--orderer-org",
         paramLabel = "[MSPID=]DIR",
         required = true,
-        description = "the folder of an orderer organization; repeatable")
+        description = "the directory of an orderer organization; repeatable")
     private String folder = "";
 
     @Option(
         names = "--orderer",
         paramLabel = "HOST:PORT",
         description =
-            "the address of an orderer of the organization named before, in the order of their"
-                + " names; default: the name of the orderer and port 7050; repeatable")
+            "the address of an orderer of the preceding --orderer-org, in order of orderer name;"
+                + " default: the orderer's name and port 7050; repeatable")
     private String[] addresses = {};
   }
 
@@ -148,7 +150,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
     Path folder = out.toAbsolutePath().getParent();
     if (folder != null && !Files.isDirectory(folder)) {
       throw new SetupException(
-          "--out %s: there is no folder %s; create it first".formatted(out, folder));
+          "--out %s: directory %s does not exist; create it first".formatted(out, folder));
     }
     try {
       Set<String> newerKeys = organizationsWithNewerKeys();
@@ -166,13 +168,14 @@ public final class ChannelCreateCommand implements Callable<Integer> {
       if (!newerKeys.isEmpty()) {
         text.printf(
             capability == Capability.V3_0
-                ? "capability V3_0, which the Ed25519 keys of %s need%n"
-                : "capability V2_0, with which nobody accepts the Ed25519 keys of %s: they need"
-                    + " V3_0%n",
+                ? "capability V3_0, required by the Ed25519 keys of %s%n"
+                : "capability V2_0, so the Ed25519 keys of %s will be rejected: they require"
+                      + " V3_0%n",
             String.join(" and ", newerKeys));
       }
-      algorithm.ifPresent(
-          needed -> text.printf("hearsay.crypto must be %s in every node, for its keys%n", needed));
+      algorithm.ifPresent(needed ->
+          text.printf(
+              "hearsay.crypto must be %s on every node to support the channel's keys%n", needed));
       written.config().applicationOrgs().stream()
           .map(ChannelCreateCommand::anchors)
           .forEach(text::println);
@@ -202,7 +205,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
         && given.indexOf(address) < given.indexOf(organization)) {
       throw new ParameterException(
           spec.commandLine(),
-          "%s stands before the first %s; write it after the organization that it belongs to"
+          "%s appears before the first %s; put it after the organization that it belongs to"
               .formatted(address, organization));
     }
   }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** The {@code hearsay crypto} command group. */
 @Command(
     name = "crypto",
-    description = "Keys and certificates for development.",
+    description = "Creates keys and certificates for development.",
     mixinStandardHelpOptions = true,
     subcommands = CryptoGenerateCommand.class)
 public final class CryptoCommand extends CommandGroup {}

@@ -34,7 +34,7 @@ import picocli.CommandLine.TypeConversionException;
  */
 @Command(
     name = "generate",
-    description = "Writes keys and certificates for development in Fabric's folder layout.",
+    description = "Writes keys and certificates for development in Fabric's directory layout.",
     mixinStandardHelpOptions = true)
 public final class CryptoGenerateCommand implements Callable<Integer> {
   private static final int ORDERERS = 1;
@@ -43,7 +43,7 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
       names = "--out",
       paramLabel = "DIR",
       required = true,
-      description = "the folder to write to; it must be empty or missing")
+      description = "the output directory; it must be empty or not exist")
   private Path out = Path.of("");
 
   @Option(
@@ -66,19 +66,19 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
       defaultValue = "p256",
       completionCandidates = SignatureAlgorithms.class,
       description =
-          "of identity keys: ${COMPLETION-CANDIDATES}, or that of a plugin (default:"
-              + " ${DEFAULT-VALUE})")
+          "the algorithm for identity keys: ${COMPLETION-CANDIDATES}, or one provided by a plugin"
+              + " (default: ${DEFAULT-VALUE})")
   private String algorithm = "p256";
 
   @Option(
       names = "--san",
       paramLabel = "HOST[,HOST...]",
-      description = "further host names and addresses for the TLS certificates of the nodes")
+      description = "additional host names and IP addresses for the nodes' TLS certificates")
   private List<String> hosts = List.of();
 
   @Option(
       names = "--if-missing",
-      description = "does nothing, successfully, if the folder is not empty")
+      description = "succeeds without writing anything if the directory is not empty")
   private boolean ifMissing;
 
   private final SignatureAlgorithms algorithms;
@@ -93,7 +93,7 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
       Matcher parts = FORMAT.matcher(text);
       if (!parts.matches()) {
         throw new TypeConversionException(
-            "'" + text + "' is not a name and a number of peers such as Org1MSP:3");
+            "'" + text + "' is not an MSP ID and a peer count such as Org1MSP:3");
       }
       try {
         return OrganizationPlan.of(parts.group(1), Integer.parseInt(parts.group(2)));

@@ -57,7 +57,7 @@ public record OrganizationFiles(String mspId, Path folder) {
     Path folder = HomeDirectory.expand(equals > 0 ? text.substring(equals + 1) : text);
     if (!Files.isDirectory(folder)) {
       throw new SetupException(
-          "%s %s: there is no folder '%s'; name the folder of an organization"
+          "%s %s: directory '%s' does not exist; specify an organization's directory"
               .formatted(option, text, folder));
     }
     return new OrganizationFiles(
@@ -73,7 +73,7 @@ public record OrganizationFiles(String mspId, Path folder) {
       return read(organization.resolve(GeneratedNetwork.MSP_ID_FILE)).toUtf8().strip();
     } catch (IOException unnamed) {
       throw new SetupException(
-          "%s %s: the MSP identifier of the organization is unknown; write it before the folder, such as %s Org1MSP=%s"
+          "%s %s: the organization's MSP ID is unknown; put it before the directory, as in %s Org1MSP=%s"
               .formatted(option, folder, option, folder),
           unnamed);
     }
@@ -151,7 +151,7 @@ public record OrganizationFiles(String mspId, Path folder) {
     List<Path> nodes = orderers();
     if (!endpoints.isEmpty() && endpoints.size() != nodes.size()) {
       throw new SetupException(
-          "%s has %s, but %s addresses are given; name one for each, or none"
+          "%s has %s, but %s addresses were given; specify one per orderer, or none"
               .formatted(folder, Quantity.of(nodes.size(), "orderer"), endpoints.size()));
     }
     List<Orderer> orderers = new ArrayList<>();
@@ -188,8 +188,8 @@ public record OrganizationFiles(String mspId, Path folder) {
     if (found.isEmpty()) {
       throw new SetupException(
           all
-              + ": no orderers found; name the folder of an orderer organization, not only its MSP"
-              + " folder");
+              + ": no orderers found; specify the directory of an orderer organization, not just"
+              + " its MSP directory");
     }
     return found;
   }

@@ -33,16 +33,16 @@ public final class ChannelsCommand extends StateCommand {
         role = role(peer.text("id").equals(leader));
         table.add(name, peer.text("name"), peer.shortId(), peer.text("height"), role);
       }
-      add(sentences, "%s is stored from block %s on", name, channel.text("firstBlock"));
+      add(sentences, "%s is stored starting at block %s", name, channel.text("firstBlock"));
       add(
           sentences,
-          "%s has its newest configuration in block %s",
+          "%s has its latest configuration in block %s",
           name,
           channel.text("lastConfig"));
-      add(sentences, "%s gets its blocks from orderer %s", name, channel.text("orderer"));
+      add(sentences, "%s receives its blocks from orderer %s", name, channel.text("orderer"));
       add(
           sentences,
-          "%s gets no blocks from orderers: %s; 'hearsay doctor' says what to do",
+          "%s receives no blocks from orderers: %s; run 'hearsay doctor' for advice",
           name,
           channel.text("ordererProblem"));
       add(sentences, "%s has stopped: %s", name, channel.text("stopped"));

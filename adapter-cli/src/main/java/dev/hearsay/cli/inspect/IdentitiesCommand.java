@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "identities",
     description =
-        "Lists the identities that a running node knows, with the end of their certificates.",
+        "Lists the identities known to a running node, and when their certificates expire.",
     mixinStandardHelpOptions = true)
 public final class IdentitiesCommand extends StateCommand {
   @Override

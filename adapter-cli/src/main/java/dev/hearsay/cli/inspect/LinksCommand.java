@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 /** The {@code hearsay links} command, which lists a running node's connections to its peers. */
 @Command(
     name = "links",
-    description = "Lists the connections of a running node to its peers.",
+    description = "Lists a running node's connections to its peers.",
     mixinStandardHelpOptions = true)
 public final class LinksCommand extends StateCommand {
   @Override

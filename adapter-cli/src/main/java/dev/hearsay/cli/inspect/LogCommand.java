@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
 /** The {@code hearsay log} command, which shows or changes a running node's log levels. */
 @Command(
     name = "log",
-    description = "Shows or changes how much a running node logs, until it ends.",
+    description =
+        "Shows or changes the log levels of a running node. Changes last until the node exits.",
     mixinStandardHelpOptions = true)
 public final class LogCommand implements Callable<Integer> {
   @Mixin private AdminOptions node = new AdminOptions();
@@ -26,7 +27,8 @@ public final class LogCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "LEVEL",
       description =
-          "debug, info, warn or error, or a specification like Fabric's, such as gossip=debug:warn")
+          "debug, info, warn, or error, or a Fabric-style logging specification such as"
+              + " gossip=debug:warn")
   private @Nullable String level;
 
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "map",
     description =
-        "Shows in the browser what several running nodes know of their network, side by side, until"
-            + " it is stopped.",
+        "Shows how several running nodes see their network, side by side in the browser. Runs until"
+            + " interrupted.",
     mixinStandardHelpOptions = true)
 public final class MapCommand implements Callable<Integer> {
   private static final int MAX_EVENTS = 20_000;
@@ -52,7 +52,7 @@ public final class MapCommand implements Callable<Integer> {
       names = "--web",
       paramLabel = "PORT",
       defaultValue = "0",
-      description = "the port of the page (default: any free one)")
+      description = "the port on which to serve the page (default: any free port)")
   private int port;
 
   @ArgGroup(exclusive = false)

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
  */
 @Command(
     name = "members",
-    description = "Lists the members that a running node knows, alive and dead.",
+    description = "Lists the members known to a running node, both alive and dead.",
     mixinStandardHelpOptions = true)
 public final class MembersCommand extends StateCommand {
   @Override

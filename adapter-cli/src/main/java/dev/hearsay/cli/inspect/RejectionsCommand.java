@@ -13,12 +13,14 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "rejections",
-    description = "Lists what a running node has rejected lately, and why.",
+    description = "Lists what a running node has recently rejected, and why.",
     mixinStandardHelpOptions = true)
 public final class RejectionsCommand extends StateCommand {
   @Option(
       names = "--all",
-      description = "also what every healthy node rejects, such as messages that it has already")
+      description =
+          "includes routine rejections that occur on every healthy node, such as duplicate"
+              + " messages")
   private boolean all;
 
   @Override

@@ -26,7 +26,8 @@ abstract class StateCommand implements Callable<Integer> {
       paramLabel = "FILE",
       arity = "0..1",
       fallbackValue = "-",
-      description = "writes the state as JSON; without a file, to standard output")
+      description =
+          "writes the state as JSON to this file, or to standard output if no file is given")
   private @Nullable String json;
 
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 /** The {@code hearsay status} command, which shows a running node's identity and member counts. */
 @Command(
     name = "status",
-    description = "Shows who a running node is, and how many others it knows.",
+    description = "Shows a running node's identity, endpoints, and member counts.",
     mixinStandardHelpOptions = true)
 public final class StatusCommand extends StateCommand {
   @Override

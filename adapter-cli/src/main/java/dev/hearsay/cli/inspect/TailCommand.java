@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "tail",
     description =
-        "Prints the blocks of a channel as a running node gets them, until it is stopped.",
+        "Prints a channel's blocks as a running node receives them. Runs until interrupted.",
     mixinStandardHelpOptions = true)
 public final class TailCommand implements Callable<Integer> {
   @Mixin private AdminOptions node = new AdminOptions();

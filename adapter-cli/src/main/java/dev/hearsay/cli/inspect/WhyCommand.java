@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "why",
     description =
-        "Shows why a running node considers a member alive or dead: its decisions in order.",
+        "Shows why a running node considers a member alive or dead, by listing its decisions in"
+            + " order.",
     mixinStandardHelpOptions = true)
 public final class WhyCommand extends StateCommand {
   @Parameters(

@@ -18,15 +18,16 @@ public final class ConfigurationOptions {
       names = "--config",
       required = true,
       paramLabel = "FILE",
-      description = "the configuration, like Fabric's core.yaml; CORE_PEER_… variables override it")
+      description =
+          "the configuration file, in the format of Fabric's core.yaml; CORE_PEER_… environment"
+              + " variables override it")
   private Path config = Path.of("core.yaml");
 
   @Option(
       names = "--channel",
       paramLabel = "NAME=FILE",
       description =
-          "a channel that the node joins, and its genesis block or a later configuration block;"
-              + " repeatable")
+          "a channel to join, and its genesis block or a later configuration block; repeatable")
   private List<String> channels = List.of();
 
   /**

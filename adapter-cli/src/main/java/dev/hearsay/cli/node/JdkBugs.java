@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 /** Known JDK bugs that can hang a node or make it misbehave. Both were introduced in Java 24. */
 public enum JdkBugs {
   /** A thread waits for a lock that is already free. */
-  STUCK_THREAD("threads of the node can stop for ever", "JDK-8373120", "25.0.4", "26.0.1"),
+  STUCK_THREAD("node threads can hang forever", "JDK-8373120", "25.0.4", "26.0.1"),
 
   /** The remote side of a TLS connection cannot decrypt what this side has encrypted. */
   WRONG_ENCRYPTION(
-      "AES-GCM encrypts data of certain sizes wrongly on x86-64", "JDK-8371864", "25.0.3");
+      "AES-GCM encrypts data of certain sizes incorrectly on x86-64", "JDK-8371864", "25.0.3");
 
   private static final int FIRST_FEATURE = 24;
 
@@ -60,7 +60,7 @@ public enum JdkBugs {
         .flatMap(fault -> fault.fixFor(java).stream())
         .max(Comparator.naturalOrder())
         .map(update ->
-            "Java %s has faults that are corrected in %s: %s"
+            "Java %s has bugs that are fixed in %s: %s"
                 .formatted(
                     java,
                     update,

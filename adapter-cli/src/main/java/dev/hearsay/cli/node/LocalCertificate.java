@@ -19,7 +19,7 @@ public record LocalCertificate(Use use, Path file, Instant end) {
   /** The purpose of a certificate. */
   public enum Use {
     /** The node's identity, which authenticates it to every recipient of its messages. */
-    ENROLLMENT("enrollment", "other peers reject this node, and it takes them for dead"),
+    ENROLLMENT("enrollment", "other peers reject this node, and it declares them dead"),
 
     /**
      * The TLS server certificate, which authenticates the node to its clients. It often doubles as
@@ -30,7 +30,7 @@ public record LocalCertificate(Use use, Path file, Instant end) {
     /**
      * The TLS client certificate, if the node has a separate certificate for outbound connections.
      */
-    CLIENT_TLS("client TLS", "peers that check it close the connections of this node");
+    CLIENT_TLS("client TLS", "peers that verify it close this node's connections");
 
     private final String words;
     private final String effectOfItsEnd;

@@ -32,7 +32,8 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "node",
-    description = "Runs a gossip node that is configured like a Fabric peer, until Ctrl-C.",
+    description =
+        "Runs a gossip node that is configured like a Fabric peer. Press Ctrl-C to stop it.",
     mixinStandardHelpOptions = true)
 public final class NodeCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -45,8 +46,8 @@ public final class NodeCommand implements Callable<Integer> {
       names = "--block-log",
       paramLabel = "FILE",
       description =
-          "appends the blocks of the channel to this file, and continues from there after a"
-              + " restart; only for a node with one channel")
+          "appends the channel's blocks to this file, and resumes from it after a restart; requires"
+              + " exactly one channel")
   private @Nullable Path blockLog;
 
   @Option(
@@ -60,8 +61,8 @@ public final class NodeCommand implements Callable<Integer> {
       names = "--record",
       paramLabel = "FILE",
       description =
-          "records all inputs of the node for hearsay replay in this new file, which only its owner"
-              + " may read; it contains internal endpoints and blocks")
+          "records all of the node's inputs for hearsay replay in this new file, which only its"
+              + " owner can read; it contains internal endpoints and blocks")
   private @Nullable Path recording;
 
   /** Completes when the reader of the {@code --tail} output has gone away. */
@@ -96,11 +97,11 @@ public final class NodeCommand implements Callable<Integer> {
       print(spec.commandLine().getOut(), node.introduction());
       if (!configuration.hasChannels()) {
         LOG.info(
-            "no channel is joined: name one with --channel to get blocks and to meet other"
+            "no channel joined: specify one with --channel to receive blocks and discover other"
                 + " organizations");
       }
       CompletableFuture.anyOf(end, node.termination().toCompletableFuture()).get();
-      LOG.info("stops after a signal");
+      LOG.info("received a signal, shutting down");
       return ExitCodes.GOAL_MET;
     } catch (InterruptedException stopped) {
       // An application that runs this command in a thread stops it by interrupting it.
@@ -127,10 +128,10 @@ public final class NodeCommand implements Callable<Integer> {
     NodeLauncher.Definition node = configuration.read(launcher, this::printError);
     NodeOptions options = options(end);
     if (end.isDone()) {
-      throw new CancellationException("stopped before the start");
+      throw new CancellationException("stopped during startup");
     }
     JdkBugs.describe(Runtime.version())
-        .ifPresent(faults -> LOG.warn("this node needs an update of Java: {}", faults));
+        .ifPresent(faults -> LOG.warn("this node needs a Java update: {}", faults));
     return node.start(options);
   }
 

@@ -43,12 +43,13 @@ public record NodeOptions(
     for (ChannelFile channel : channels) {
       if (!names.add(channel.channel())) {
         throw new SetupException(
-            "--channel: %s is named twice; name one block of it".formatted(channel.channel()));
+            "--channel: %s is specified twice; specify one block per channel"
+                .formatted(channel.channel()));
       }
     }
     if (blockLog != null && names.size() != 1) {
       throw new SetupException(
-          "--block-log %s holds the blocks of one channel, but --channel names %s; name one"
+          "--block-log %s holds the blocks of one channel, but --channel specifies %s; specify exactly one"
               .formatted(blockLog, names.isEmpty() ? "none" : names));
     }
   }

@@ -15,7 +15,8 @@ public final class BlockSizeOption {
       paramLabel = "BYTES",
       converter = ByteSizeConverter.class,
       description =
-          "the payload of each block, such as 1024, 100KB or 2MiB (default: ${DEFAULT-VALUE})")
+          "the payload size of each block, such as 1024, 100KB, or 2MiB (default:"
+              + " ${DEFAULT-VALUE})")
   private int bytes = 1024;
 
   /** Returns the size in bytes, without checking its range. */

@@ -58,7 +58,7 @@ public final class HomeDirectory {
       return literal;
     }
     throw new SetupException(
-        "%s: cannot expand %s to a home directory; write the absolute path, or ./%s for a directory with that name"
+        "%s: cannot expand %s to a home directory; use an absolute path, or ./%s for a directory with that name"
             .formatted(path, first, first));
   }
 }

@@ -13,7 +13,7 @@ public final class LostOutputException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   LostOutputException(IOException cause) {
-    super("standard output cannot be written: " + cause.getMessage(), cause);
+    super("cannot write to standard output: " + cause.getMessage(), cause);
   }
 
   /**

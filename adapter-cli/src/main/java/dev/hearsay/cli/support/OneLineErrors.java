@@ -50,7 +50,7 @@ public final class OneLineErrors
     } catch (OutOfMemoryError failed) {
       errorsOf(parsed)
           .println(
-              "hearsay: out of memory: %s. The heap has at most %s MB; enlarge it with -Xmx"
+              "hearsay: out of memory: %s. The heap is limited to %s MB; increase it with -Xmx"
                   .formatted(
                       oneLine(String.valueOf(failed.getMessage())),
                       Runtime.getRuntime().maxMemory() >> 20));

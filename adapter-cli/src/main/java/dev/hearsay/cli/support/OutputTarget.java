@@ -38,14 +38,14 @@ public sealed interface OutputTarget {
     private void requireWritable() {
       Path folder = path.toAbsolutePath().getParent();
       if (Files.isDirectory(path)) {
-        throw error("this is a folder; name a file");
+        throw error("this is a directory; specify a file");
       }
       if (folder == null || !Files.isDirectory(folder)) {
-        throw error("there is no folder %s; create it first".formatted(folder));
+        throw error("directory %s does not exist; create it first".formatted(folder));
       }
       if (Files.exists(path)) {
         if (!Files.isWritable(path)) {
-          throw error("cannot be written (access denied); name another file");
+          throw error("cannot be written (access denied); specify another file");
         }
         return;
       }
@@ -82,7 +82,7 @@ public sealed interface OutputTarget {
                 Objects.requireNonNullElse(files.getReason(), files.getClass().getSimpleName());
             default -> String.valueOf(e.getMessage());
           };
-      return error("cannot be written (%s); name another file".formatted(reason));
+      return error("cannot be written (%s); specify another file".formatted(reason));
     }
 
     private SetupException error(String problem) {
@@ -107,7 +107,7 @@ public sealed interface OutputTarget {
       return new File(option, HomeDirectory.expand(argument));
     } catch (InvalidPathException e) {
       throw new SetupException(
-          "%s %s: %s; name another file".formatted(option, argument, e.getReason()), e);
+          "%s %s: %s; specify another file".formatted(option, argument, e.getReason()), e);
     }
   }
 

@@ -26,7 +26,7 @@ public record TemporaryDirectory(Path path) implements AutoCloseable {
       return new TemporaryDirectory(Files.createTempDirectory("hearsay-"));
     } catch (IOException e) {
       throw new SetupException(
-          "this command needs a folder for temporary files, and cannot create one (%s): name another place by the Java option -Djava.io.tmpdir"
+          "cannot create a temporary directory (%s): specify another location with the Java option -Djava.io.tmpdir"
               .formatted(e.getMessage()),
           e);
     }

@@ -87,7 +87,7 @@ public final class Termination implements AutoCloseable {
   public void haltIfStuckAfter(BooleanSupplier hasFailed) {
     PrintStream err = System.err;
     byte[] message =
-        "hearsay: halting after a failure; if the heap is exhausted, enlarge it with -Xmx%n"
+        "hearsay: halting after a failure; if the heap is exhausted, increase it with -Xmx%n"
             .formatted()
             .getBytes(StandardCharsets.US_ASCII);
     Runtime runtime = Runtime.getRuntime();

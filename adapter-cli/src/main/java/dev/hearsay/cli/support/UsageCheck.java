@@ -61,7 +61,7 @@ public final class UsageCheck {
   public static void requireRange(String option, int value, int least, int most) {
     if (value < least || value > most) {
       throw new IllegalArgumentException(
-          option + " " + value + " is not from " + least + " to " + most);
+          option + " " + value + " must be between " + least + " and " + most);
     }
   }
 }

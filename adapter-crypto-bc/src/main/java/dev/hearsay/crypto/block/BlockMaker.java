@@ -140,7 +140,7 @@ public final class BlockMaker {
 
   private static CryptoConfigurationException unusable(Path file, String reason) {
     return new CryptoConfigurationException(
-        file.toString(), reason, "name a file with the last block of the channel");
+        file.toString(), reason, "specify a file that contains the channel's last block");
   }
 
   /**
@@ -172,7 +172,7 @@ public final class BlockMaker {
   private static void requireSize(int payloadBytes) {
     if (payloadBytes < 0 || payloadBytes > MAX_PAYLOAD_BYTES) {
       throw new IllegalArgumentException(
-          "a payload of %s bytes: it must be from 0 to %s"
+          "a payload of %s bytes: it must be between 0 and %s"
               .formatted(payloadBytes, MAX_PAYLOAD_BYTES));
     }
   }

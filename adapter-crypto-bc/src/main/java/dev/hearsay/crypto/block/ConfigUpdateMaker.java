@@ -54,7 +54,7 @@ public final class ConfigUpdateMaker {
 
   private ConfigUpdateMaker(RandomGenerator random, List<Signer> administrators) {
     if (administrators.isEmpty()) {
-      throw new IllegalArgumentException("no administrator; name one");
+      throw new IllegalArgumentException("no administrator; specify at least one");
     }
     this.administrators = administrators;
     this.random = random;

@@ -191,7 +191,7 @@ public final class FabricBlockVerifier {
     }
     return BlockHashes.hasValidDataHash(block, hash)
         ? Optional.empty()
-        : Optional.of("its data hash is not that of its transactions");
+        : Optional.of("its data hash does not match its transactions");
   }
 
   // ---- signatures
@@ -206,8 +206,7 @@ public final class FabricBlockVerifier {
       return Optional.of("it has more than " + MAX_SIGNATURES + " signatures");
     }
     return signatures.getValue().size() + block.getHeader().getSerializedSize() > MAX_SIGNED_BYTES
-        ? Optional.of(
-            "its header and signed metadata have more than " + MAX_SIGNED_BYTES + " bytes")
+        ? Optional.of("its header and signed metadata exceed " + MAX_SIGNED_BYTES + " bytes")
         : Optional.empty();
   }
 
@@ -231,7 +230,7 @@ public final class FabricBlockVerifier {
     return policy.isSatisfiedBy(List.copyOf(signers.values()))
         ? Optional.empty()
         : Optional.of(
-            "it is not signed as the channel demands: %s of its %s signatures are valid%s; its last configuration is in block %s"
+            "its signatures do not satisfy the channel's policy: %s of its %s signatures are valid%s; its last configuration is in block %s"
                 .formatted(
                     signers.size(),
                     signatures.getSignaturesCount(),

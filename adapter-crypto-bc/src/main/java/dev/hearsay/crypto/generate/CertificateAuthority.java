@@ -122,7 +122,7 @@ public final class CertificateAuthority {
     } catch (IOException | GeneralSecurityException e) {
       throw new CryptoConfigurationException(
           String.valueOf(keyFile.getParent()),
-          "contains no authority (" + e + ")",
+          "contains no CA (" + e + ")",
           "generate the network again");
     }
   }

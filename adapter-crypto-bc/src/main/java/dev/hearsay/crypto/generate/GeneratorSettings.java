@@ -61,7 +61,7 @@ public record GeneratorSettings(
         || !NAME.matcher(name).matches()
         || NUMERIC.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "'%s' is neither a host name nor an IP address: write it without port, brackets and blanks"
+          "'%s' is neither a host name nor an IP address: omit any port, brackets, and spaces"
               .formatted(text));
     }
     return name;
@@ -79,7 +79,8 @@ public record GeneratorSettings(
   private static void requireDifferentNames(
       List<OrganizationPlan> peers, List<OrganizationPlan> orderers) {
     if (peers.isEmpty() && orderers.isEmpty()) {
-      throw new IllegalArgumentException("there is no organization to generate: name at least one");
+      throw new IllegalArgumentException(
+          "there is no organization to generate: specify at least one");
     }
     Set<String> names = new HashSet<>();
     Stream.concat(peers.stream(), orderers.stream())

@@ -39,7 +39,7 @@ public enum KeyAlgorithm {
         .findFirst()
         .orElseThrow(() ->
             new CryptoConfigurationException(
-                option, "'" + value + "' is no key algorithm", "use p256, p384 or ed25519"));
+                option, "'" + value + "' is not a key algorithm", "use p256, p384 or ed25519"));
   }
 
   /** Returns the name of this algorithm as an option value. */

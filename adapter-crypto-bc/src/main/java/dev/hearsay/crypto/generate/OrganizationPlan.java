@@ -30,14 +30,16 @@ public record OrganizationPlan(String mspId, String domain, int nodes) {
     requireName(domain);
     if (nodes < 1 || nodes > MAX_NODES) {
       throw new IllegalArgumentException(
-          mspId + " has " + nodes + " nodes: it must have from 1 to " + MAX_NODES);
+          mspId + " has " + nodes + " nodes: the number must be between 1 and " + MAX_NODES);
     }
   }
 
   private static void requireName(String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "'" + name + "' cannot name an organization: use letters, digits, dots and hyphens");
+          "'"
+              + name
+              + "' is not a valid organization name: use letters, digits, dots, and hyphens");
     }
   }
 

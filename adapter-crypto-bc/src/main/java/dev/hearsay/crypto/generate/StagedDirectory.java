@@ -125,14 +125,14 @@ final class StagedDirectory implements AutoCloseable {
   private CryptoConfigurationException exists() {
     return new CryptoConfigurationException(
         target.toString(),
-        "it exists already, and nothing is overwritten",
-        "name another folder, or remove it");
+        "it already exists and will not be overwritten",
+        "specify another directory, or remove it");
   }
 
   private static CryptoConfigurationException unwritable(Path file, IOException e) {
     return new CryptoConfigurationException(
         file.toString(),
         "cannot be written (" + e.getClass().getSimpleName() + ")",
-        "check the permissions of the folder, and the free space");
+        "check the directory's permissions and the free disk space");
   }
 }

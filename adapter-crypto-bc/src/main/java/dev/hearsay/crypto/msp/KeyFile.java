@@ -63,7 +63,7 @@ public record KeyFile(String origin, Bytes key) {
 
   private static CryptoConfigurationException invalid(MspPart part, String reason) {
     return new CryptoConfigurationException(
-        part.origin(), reason, "put the unencrypted private key there, in PKCS #8 and PEM");
+        part.origin(), reason, "provide an unencrypted PKCS #8 private key in PEM format");
   }
 
   /**

@@ -57,11 +57,11 @@ public final class Msp {
     String where = "MSP " + configuration.mspId();
     if (configuration.mspId().isEmpty()) {
       throw new CryptoConfigurationException(
-          where, "it has no identifier", "name the organization, for example Org1MSP");
+          where, "it has no MSP ID", "specify the organization's MSP ID, for example Org1MSP");
     }
     if (configuration.authorities().roots().isEmpty()) {
       throw new CryptoConfigurationException(
-          where, "it has no root certificate", "put one into the folder cacerts");
+          where, "it has no root certificate", "add one to the cacerts directory");
     }
     this.org = new OrgId(configuration.mspId());
     this.provider = provider;
@@ -86,7 +86,7 @@ public final class Msp {
     if (hash == null) {
       throw new CryptoConfigurationException(
           where,
-          "unknown hash for identifiers '" + name + "'",
+          "unknown identifier hash function '" + name + "'",
           "use SHA256, SHA384, SHA3_256 or SHA3_384");
     }
     return hash;
@@ -215,7 +215,7 @@ public final class Msp {
                   .formatted(
                       certificate,
                       key.isEmpty()
-                          ? "it is none of " + provider.supportedKeys()
+                          ? "it is not one of " + provider.supportedKeys()
                           : "Ed25519 needs the channel capability "
                               + certificate.requiredLevel())));
     }
@@ -264,7 +264,7 @@ public final class Msp {
     if (authorities.hasIntermediates(issuer)) {
       return Optional.of(
           Rejected.invalid(
-              issuer + " has intermediate authorities below it, and must not issue identities"));
+              issuer + " has intermediate CAs below it, so it must not issue identities"));
     }
     return authorities
         .checkRevocation(certificate, issuer)
@@ -308,8 +308,8 @@ public final class Msp {
     if (listed.isEmpty() && !units.defines(Role.ADMIN)) {
       throw new CryptoConfigurationException(
           "MSP " + org,
-          "it has neither administrators nor a role for them",
-          "put a certificate into admincerts, or enable NodeOUs with an AdminOUIdentifier");
+          "it has neither administrators nor an admin role",
+          "add a certificate to admincerts, or enable NodeOUs with an AdminOUIdentifier");
     }
     listed.forEach(this::checkAdmin);
   }
@@ -327,7 +327,7 @@ public final class Msp {
       Certificate certificate = Certificate.parsePem(admin.content()).orElseThrow();
       Set<Role> roles = units.rolesOf(certificate);
       if (!roles.contains(Role.ADMIN) && !roles.contains(Role.CLIENT)) {
-        throw unusableAdmin(admin, certificate + " has neither the role admin nor client");
+        throw unusableAdmin(admin, certificate + " has neither the admin role nor the client role");
       }
     }
   }

@@ -73,14 +73,14 @@ final class MspAuthorities {
                   new CryptoConfigurationException(
                       part.origin(),
                       "contains no valid certificate",
-                      "put one PEM block of type CERTIFICATE there"));
+                      "provide one PEM block of type CERTIFICATE"));
       return new Authority(part.origin(), certificate);
     }
 
     CryptoConfigurationException unusable(String reason) {
       return new CryptoConfigurationException(
           origin,
-          "the certificate " + certificate + " cannot be an authority: " + reason,
+          "the certificate " + certificate + " cannot be used as a CA: " + reason,
           "replace or remove it");
     }
   }
@@ -154,8 +154,8 @@ final class MspAuthorities {
         .orElseThrow(() ->
             new CryptoConfigurationException(
                 part.origin(),
-                "the certificate " + named + " is not an authority of this organization",
-                "name one of the root or intermediate certificates"));
+                "the certificate " + named + " is not one of this organization's CAs",
+                "specify one of the root or intermediate certificates"));
   }
 
   /**
@@ -183,7 +183,7 @@ final class MspAuthorities {
               new CryptoConfigurationException(
                   part.origin(),
                   "contains no valid revocation list",
-                  "put one X.509 CRL there, in PEM or DER, or remove it"));
+                  "provide one X.509 CRL in PEM or DER format, or remove the file"));
     }
 
     /**

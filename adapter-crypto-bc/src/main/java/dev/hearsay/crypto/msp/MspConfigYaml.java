@@ -153,18 +153,18 @@ public final class MspConfigYaml {
       requireSmall(new Parse(settings).parseInputStream(new ByteArrayInputStream(content)));
       return new Load(settings).loadFromInputStream(new ByteArrayInputStream(content));
     } catch (MarkedYamlEngineException e) {
-      String line = e.getProblemMark().map(mark -> " in line " + (mark.getLine() + 1)).orElse("");
-      throw invalid("is not YAML: " + e.getProblem() + line);
+      String line = e.getProblemMark().map(mark -> " on line " + (mark.getLine() + 1)).orElse("");
+      throw invalid("is not valid YAML: " + e.getProblem() + line);
     } catch (YamlEngineException e) {
       throw invalid(
           e.getCause() instanceof CharacterCodingException
               ? "is not UTF-8 text"
-              : "is not YAML: " + e.getMessage());
+              : "is not valid YAML: " + e.getMessage());
     } catch (CryptoConfigurationException tooLarge) {
       throw tooLarge;
     } catch (RuntimeException e) {
       // The library throws a variety of exceptions for a value that does not match its tag.
-      throw invalid("is not YAML: " + e.getMessage());
+      throw invalid("is not valid YAML: " + e.getMessage());
     }
   }
 
@@ -195,7 +195,7 @@ public final class MspConfigYaml {
         values += size;
       }
       if (open.size() > MAX_LEVELS) {
-        throw invalid("has too many levels");
+        throw invalid("is nested too deeply");
       }
       if (values > MAX_VALUES) {
         throw invalid("has more than " + MAX_VALUES + " values, with aliases expanded");
@@ -257,7 +257,7 @@ public final class MspConfigYaml {
     if (value instanceof String text) {
       return text;
     }
-    throw invalid(path + " is not text");
+    throw invalid(path + " is not a string");
   }
 
   private Map<String, Object> map(@Nullable Object value, String path, Set<String> known) {
@@ -271,7 +271,8 @@ public final class MspConfigYaml {
     map.forEach((key, field) -> {
       if (!(key instanceof String name) || !known.contains(name)) {
         String prefix = path.isEmpty() ? "" : path + ".";
-        throw invalid("unknown key " + prefix + key + "; known are " + new TreeSet<>(known));
+        throw invalid(
+            "unknown key " + prefix + key + "; the known keys are " + new TreeSet<>(known));
       }
       if (field != null) {
         fields.put(name, field);
@@ -282,6 +283,6 @@ public final class MspConfigYaml {
 
   private CryptoConfigurationException invalid(String reason) {
     return new CryptoConfigurationException(
-        file.origin(), reason, "see Fabric's documentation of NodeOUs for the format");
+        file.origin(), reason, "see Fabric's NodeOUs documentation for the format");
   }
 }

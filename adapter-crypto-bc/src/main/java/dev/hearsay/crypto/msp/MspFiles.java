@@ -64,8 +64,8 @@ record MspFiles(Path folder) {
     if (!Files.isDirectory(folder)) {
       throw new CryptoConfigurationException(
           folder.toString(),
-          "there is no such folder",
-          "name the folder that contains cacerts, signcerts and keystore");
+          "no such directory",
+          "specify the directory that contains cacerts, signcerts, and keystore");
     }
   }
 
@@ -98,7 +98,7 @@ record MspFiles(Path folder) {
     List<MspPart> lists = new ArrayList<>();
     for (Path file : files(folder.resolve(name))) {
       if (isDeadLink(file) && !isNamedLikeList(file)) {
-        warn(file.toString(), "there is no such file");
+        warn(file.toString(), "no such file");
         continue;
       }
       MspPart part = read(file);
@@ -116,7 +116,7 @@ record MspFiles(Path folder) {
       throw new CryptoConfigurationException(
           part.origin(),
           "contains no valid certificate",
-          "put one PEM block of type CERTIFICATE there");
+          "provide one PEM block of type CERTIFICATE");
     }
     return part;
   }
@@ -191,8 +191,8 @@ record MspFiles(Path folder) {
         case 0 ->
             new CryptoConfigurationException(
                 directory.toString(),
-                "the folder is empty or does not exist",
-                "an MSP folder needs at least one file there");
+                "the directory is empty or does not exist",
+                "an MSP requires at least one file in this directory");
         case 1 -> skipped.getFirst();
         default ->
             new CryptoConfigurationException(
@@ -200,7 +200,7 @@ record MspFiles(Path folder) {
                 skipped.stream()
                     .limit(MAX_REPORTED)
                     .map(error -> name(Path.of(error.where())) + " " + error.reason())
-                    .collect(Collectors.joining(", ", "no file there can be used: ", "")),
+                    .collect(Collectors.joining(", ", "none of its files can be used: ", "")),
                 skipped.getFirst().wayOut());
       };
     }
@@ -256,7 +256,7 @@ record MspFiles(Path folder) {
       return requiredFile(path);
     } catch (CryptoConfigurationException unreadable) {
       LOG.warn(
-          "{}: {}; any authority of the organization may certify the role that names it",
+          "{}: {}; any of the organization's CAs may now issue the role that refers to this file",
           unreadable.where(),
           unreadable.reason());
       return MspPart.NONE;
@@ -280,7 +280,9 @@ record MspFiles(Path folder) {
       byte[] content = in.readNBytes(MAX_BYTES + 1);
       if (content.length > MAX_BYTES) {
         throw new CryptoConfigurationException(
-            file.toString(), "is larger than " + MAX_BYTES + " bytes", "is it the right file?");
+            file.toString(),
+            "is larger than " + MAX_BYTES + " bytes",
+            "check that it is the right file");
       }
       return new MspPart(file.toString(), Bytes.wrap(content));
     } catch (IOException e) {
@@ -291,7 +293,7 @@ record MspFiles(Path folder) {
   private static CryptoConfigurationException unreadable(Path file, IOException e) {
     return e instanceof NoSuchFileException
         ? new CryptoConfigurationException(
-            file.toString(), "there is no such file", "put it there or correct its name")
+            file.toString(), "no such file", "create it or correct its name")
         : new CryptoConfigurationException(
             file.toString(),
             "cannot be read (" + e.getClass().getSimpleName() + ")",

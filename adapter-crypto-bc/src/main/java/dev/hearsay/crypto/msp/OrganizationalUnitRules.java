@@ -109,7 +109,8 @@ final class OrganizationalUnitRules {
         && certificate.organizationalUnits().stream()
             .noneMatch(unit -> required.contains(new RequiredUnit(unit, certifiersIdentifier)))) {
       return Optional.of(
-          MspValidation.Rejected.invalid(certificate + " has no required organizational unit"));
+          MspValidation.Rejected.invalid(
+              certificate + " has none of the required organizational units"));
     }
     if (!enforcesRoles()) {
       return Optional.empty();
@@ -124,7 +125,9 @@ final class OrganizationalUnitRules {
       case 0 ->
           Optional.of(
               MspValidation.Rejected.invalid(
-                  certificate + " has no role: none of the units " + roles.keySet()));
+                  certificate
+                      + " has no role: it has none of the organizational units "
+                      + roles.keySet()));
       case 1 -> Optional.empty();
       default ->
           Optional.of(MspValidation.Rejected.invalid(certificate + " has more than one role"));

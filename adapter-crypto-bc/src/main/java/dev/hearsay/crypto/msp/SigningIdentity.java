@@ -91,12 +91,12 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
                 new CryptoConfigurationException(
                     file.origin(),
                     "contains no valid certificate",
-                    "put the node's own certificate there, in PEM"));
+                    "provide the node's own certificate in PEM format"));
     if (now.isAfter(certificate.notAfter())) {
       throw new CryptoConfigurationException(
           file.origin(),
-          "the certificate " + certificate + " ended at " + certificate.notAfter(),
-          "have " + certificate.commonName() + " enrolled again");
+          "the certificate " + certificate + " expired at " + certificate.notAfter(),
+          "enroll " + certificate.commonName() + " again");
     }
     if (provider.verificationKey(certificate.publicKey(), msp.hashFamily()).isEmpty()) {
       throw provider.unsupported(file.origin(), certificate.publicKey());
@@ -119,9 +119,8 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
       case MspValidation.Rejected rejected ->
           throw new CryptoConfigurationException(
               file.origin(),
-              "it is no member of " + msp.org() + ": " + rejected.detail(),
-              "use a certificate that the authorities in cacerts or intermediatecerts issued to a"
-                  + " node");
+              "it is not a member of " + msp.org() + ": " + rejected.detail(),
+              "use a node certificate issued by a CA in cacerts or intermediatecerts");
     };
   }
 
@@ -149,8 +148,8 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
           .orElseThrow(() ->
               new CryptoConfigurationException(
                   folder.certificate().origin(),
-                  "the private key of this node belongs to another certificate than " + certificate,
-                  "use the key and the certificate of one enrollment"));
+                  "this node's private key does not match the certificate " + certificate,
+                  "use a key and a certificate from the same enrollment"));
     } catch (SigningException unusable) {
       throw new CryptoConfigurationException(
           folder.certificate().origin(),
@@ -167,10 +166,10 @@ public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {
             : folder.keystore().toString();
     return new CryptoConfigurationException(
         where,
-        "no key there matches the certificate "
+        "no key in this directory matches the certificate "
             + certificate
             + " in "
             + folder.certificate().origin(),
-        "put the private key of that certificate there");
+        "add the certificate's private key");
   }
 }

@@ -46,7 +46,7 @@ record CustomAlgorithm(
       if (signature.length() > PeerIdentity.MAX_SIGNATURE_BYTES) {
         throw new CryptoConfigurationException(
             "signature algorithm '" + algorithm + "'",
-            "its signatures have "
+            "its signatures are "
                 + signature.length()
                 + " bytes; the limit is "
                 + PeerIdentity.MAX_SIGNATURE_BYTES,
@@ -55,7 +55,7 @@ record CustomAlgorithm(
       if (!library.verify(algorithm, pair.getPublic(), signature, MESSAGE)
           || library.verify(algorithm, pair.getPublic(), signature, OTHER_MESSAGE)) {
         throw new IllegalArgumentException(
-            provider.getName() + " cannot tell good signatures from bad ones");
+            provider.getName() + " cannot distinguish valid signatures from invalid ones");
       }
       return new CustomAlgorithm(
           new SupportedAlgorithm(algorithm, form(algorithm, pair, signature), library),
@@ -78,7 +78,7 @@ record CustomAlgorithm(
     int length = function.hash().length();
     if (length != PkiId.LENGTH) {
       throw new IllegalArgumentException(
-          "hashes of %s have %s bytes, and PKI-IDs %s"
+          "%s hashes are %s bytes long, but PKI-IDs require %s"
               .formatted(algorithm.hash(), length, PkiId.LENGTH));
     }
     return function;

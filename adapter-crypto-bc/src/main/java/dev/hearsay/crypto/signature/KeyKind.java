@@ -21,7 +21,7 @@ final class KeyKind {
     }
     return algorithm.getParameters() instanceof ASN1ObjectIdentifier curve
         ? "key on the curve " + nameOf(curve)
-        : "key on a curve without name";
+        : "key on an unnamed curve";
   }
 
   private static String nameOf(ASN1ObjectIdentifier curve) {

@@ -29,7 +29,9 @@ public enum ProviderPreference {
         .findFirst()
         .orElseThrow(() ->
             new CryptoConfigurationException(
-                key, "'" + value + "' is no signature provider", "use auto, corretto, bc or jdk"));
+                key,
+                "'" + value + "' is not a signature provider",
+                "use auto, corretto, bc or jdk"));
   }
 
   /** Returns the value that selects this preference in the settings. */

@@ -247,7 +247,7 @@ public final class SignatureAlgorithm {
         throw new CryptoConfigurationException(
             "signature algorithm '" + name + "'",
             "its description is incomplete",
-            "give it a name, a curve or another type of keys, and a signature");
+            "specify a name, a curve or another key type, and a signature algorithm");
       }
       return new SignatureAlgorithm(this);
     }

@@ -105,7 +105,7 @@ public final class SignatureProvider {
       throw new CryptoConfigurationException(
           "signature provider '" + preference.setting() + "'",
           "it cannot be used: " + reason,
-          "choose auto, or another of corretto, bc and jdk");
+          "choose auto, or a different provider: corretto, bc, or jdk");
     });
   }
 
@@ -280,8 +280,10 @@ public final class SignatureProvider {
   public CryptoConfigurationException unsupported(String where, SubjectPublicKeyInfo key) {
     return new CryptoConfigurationException(
         where,
-        "its %s is not supported, only %s".formatted(KeyKind.of(key), supportedKeys()),
-        "choose cryptography for such keys with hearsay.crypto, or have other ones certified");
+        "its %s is not supported; the supported keys are %s"
+            .formatted(KeyKind.of(key), supportedKeys()),
+        "set hearsay.crypto to an adapter that supports this key, or obtain a certificate for a"
+            + " supported key");
   }
 
   /** Returns a list of the supported identity key types, formatted for error messages. */

@@ -56,7 +56,7 @@ public final class VerificationKey {
    */
   public Scheme scheme() {
     return Scheme.of(algorithm())
-        .orElseThrow(() -> new IllegalStateException("Fabric does not have " + algorithm()));
+        .orElseThrow(() -> new IllegalStateException("Fabric does not support " + algorithm()));
   }
 
   CryptoLibrary library() {

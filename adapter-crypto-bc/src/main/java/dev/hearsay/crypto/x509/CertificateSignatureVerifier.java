@@ -97,8 +97,8 @@ public final class CertificateSignatureVerifier {
         && !isSelfSigned(authority)) {
       throw new CryptoConfigurationException(
           where,
-          "its key did not sign it by the algorithm that this node has",
-          "use the parameters with which the keys were made, such as the user ID of SM2");
+          "its signature cannot be verified with the algorithm configured on this node",
+          "use the parameters that the keys were created with, such as the SM2 user ID");
     }
   }
 

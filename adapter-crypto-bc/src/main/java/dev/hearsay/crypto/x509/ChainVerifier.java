@@ -80,7 +80,7 @@ public final class ChainVerifier {
     private final List<List<Certificate>> chains = new ArrayList<>();
     private int verifiedSignatures;
     private boolean issuerKnown;
-    private String reason = "no certificate authority of the organization signed it";
+    private String reason = "it was not signed by any of the organization's CAs";
 
     Search(Instant time) {
       this.time = time;
@@ -102,7 +102,7 @@ public final class ChainVerifier {
             problemWithCommonName(chains.getFirst())
                 .<Result>map(found -> new Invalid(true, found))
                 .orElseGet(() -> new Valid(chains.getFirst()));
-        default -> new Invalid(true, "it has " + chains.size() + " chains, not one");
+        default -> new Invalid(true, "it has " + chains.size() + " chains instead of one");
       };
     }
 
@@ -157,10 +157,10 @@ public final class ChainVerifier {
       return Optional.of(certificate + " has an unknown critical extension");
     }
     if (time.isBefore(certificate.notBefore())) {
-      return Optional.of(certificate + " begins only at " + certificate.notBefore());
+      return Optional.of(certificate + " is not valid until " + certificate.notBefore());
     }
     return time.isAfter(certificate.notAfter())
-        ? Optional.of(certificate + " ended at " + certificate.notAfter())
+        ? Optional.of(certificate + " expired at " + certificate.notAfter())
         : Optional.empty();
   }
 
@@ -172,7 +172,7 @@ public final class ChainVerifier {
       return Optional.of(authority + " must not issue certificates");
     }
     if (extensions.maxPathLength() >= 0 && chain.size() - 1 > extensions.maxPathLength()) {
-      return Optional.of(authority + " has too many authorities below it");
+      return Optional.of(authority + " has too many CAs below it");
     }
     if (!extensions.permitsNamesOf(chain)) {
       return Optional.of(authority + " must not issue certificates with these names");

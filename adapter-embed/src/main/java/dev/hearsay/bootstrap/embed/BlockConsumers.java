@@ -44,7 +44,7 @@ final class BlockConsumers implements CommitListener {
   void requireOtherThread(String action) {
     if (running.contains(Thread.currentThread())) {
       throw new IllegalStateException(
-          "a consumer of blocks cannot " + action + ": do it on another thread");
+          "a block consumer cannot " + action + ": do it on another thread");
     }
   }
 }

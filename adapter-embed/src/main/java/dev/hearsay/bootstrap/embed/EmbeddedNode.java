@@ -125,7 +125,8 @@ public final class EmbeddedNode implements AutoCloseable {
     return new NodeBuilder((keys, algorithm) -> {
       if (keys != null || algorithm != null) {
         throw new IllegalStateException(
-            "the crypto adapter signs: give it the private key or algorithm, not the node");
+            "the crypto adapter does the signing: pass the private key or algorithm to the adapter,"
+                + " not to the node");
       }
       return identity;
     });

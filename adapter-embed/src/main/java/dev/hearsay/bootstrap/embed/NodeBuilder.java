@@ -415,7 +415,8 @@ public final class NodeBuilder {
    */
   public EmbeddedNode start() {
     if (started) {
-      throw new IllegalStateException("this builder has started a node before: use another one");
+      throw new IllegalStateException(
+          "this builder has already started a node: create a new builder");
     }
     if (endpoint == null) {
       throw new IllegalStateException(
@@ -444,7 +445,7 @@ public final class NodeBuilder {
       ChannelFile file = ChannelFile.read(channel.file());
       if (consumers.putIfAbsent(file.channel(), channel.blocks()) != null) {
         throw new SetupException(
-            "%s: channel '%s' is named twice; name one block of it"
+            "%s: channel '%s' is specified twice; specify one block per channel"
                 .formatted(channel.file(), file.channel()));
       }
       ledgers.put(file.channel(), channel.ledger().apply(own));
@@ -522,6 +523,6 @@ public final class NodeBuilder {
       return own.port();
     }
     throw new SetupException(
-        "endpoint %s: name the port at which others reach the node".formatted(address));
+        "endpoint %s: specify the port at which other peers reach the node".formatted(address));
   }
 }

@@ -153,7 +153,7 @@ public final class AdminServer implements AutoCloseable {
           state);
     } catch (IOException e) {
       throw new SetupException(
-          "%s: cannot listen on %s (%s); choose another address, or port 0 for any free one"
+          "%s: cannot listen on %s (%s); choose another address, or port 0 for any free port"
               .formatted(key, listen, e.getMessage()),
           e);
     }
@@ -204,7 +204,9 @@ public final class AdminServer implements AutoCloseable {
     int permits = permitsFor(length);
     if (!tryAcquire(permits)) {
       JsonResponse.sendError(
-          exchange, HttpURLConnection.HTTP_UNAVAILABLE, "too many blocks at once; try again soon");
+          exchange,
+          HttpURLConnection.HTTP_UNAVAILABLE,
+          "too many concurrent blocks; try again shortly");
       return;
     }
     try {
@@ -215,7 +217,7 @@ public final class AdminServer implements AutoCloseable {
             HttpURLConnection.HTTP_ENTITY_TOO_LARGE,
             "the block is larger than "
                 + maxBlockBytes
-                + " bytes, which peer.maxRecvMsgSize or the heap permits");
+                + " bytes, the limit set by peer.maxRecvMsgSize or the heap size");
         return;
       }
       Optional<String> rejection = publish(channel, Bytes.wrap(block));

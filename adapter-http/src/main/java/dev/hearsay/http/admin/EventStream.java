@@ -55,7 +55,7 @@ final class EventStream implements HttpHandler {
     OptionalLong after = firstNumber(exchange);
     if (after.isEmpty()) {
       JsonResponse.sendError(
-          exchange, HttpURLConnection.HTTP_BAD_REQUEST, "write /events or /events?after=NUMBER");
+          exchange, HttpURLConnection.HTTP_BAD_REQUEST, "use /events or /events?after=NUMBER");
       return;
     }
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");

@@ -59,7 +59,7 @@ final class LocalRequests {
     JsonResponse.sendError(
         exchange,
         HttpURLConnection.HTTP_FORBIDDEN,
-        "only for requests to localhost or 127.0.0.1; from another machine, forward the port: ssh -L %1$s:127.0.0.1:%1$s MACHINE"
+        "only requests to localhost or 127.0.0.1 are allowed; from another machine, forward the port: ssh -L %1$s:127.0.0.1:%1$s MACHINE"
             .formatted(exchange.getLocalAddress().getPort()));
   }
 

@@ -50,7 +50,7 @@ public final class MapServer implements AutoCloseable {
           OperationsServer.start(address, null, TIME_LIMIT, LocalRequests.only(handlers)));
     } catch (IOException e) {
       throw new SetupException(
-          "--web %s: cannot listen on this port (%s); name another one, or none for any"
+          "--web %s: cannot listen on this port (%s); specify another port, or omit it to use any free port"
               .formatted(port, e.getMessage()),
           e);
     }

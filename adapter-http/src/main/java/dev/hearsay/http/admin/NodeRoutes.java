@@ -87,9 +87,10 @@ public final class NodeRoutes {
           exchange,
           HttpURLConnection.HTTP_NOT_FOUND,
           found.isEmpty()
-              ? "no other member is called '%s', or has an ID that begins so; 'hearsay members' lists them"
+              ? "no other member has the name or ID prefix '%s'; 'hearsay members' lists the members"
                   .formatted(text)
-              : "'%s' fits %s members; give more digits of the ID".formatted(text, found.size()));
+              : "'%s' matches %s members; give more digits of the ID"
+                  .formatted(text, found.size()));
     }
   }
 }

@@ -18,7 +18,7 @@ final class ReadOnly {
         default -> {
           exchange.getResponseHeaders().set("Allow", "GET, HEAD");
           JsonResponse.sendError(
-              exchange, HttpURLConnection.HTTP_BAD_METHOD, "this can only be read");
+              exchange, HttpURLConnection.HTTP_BAD_METHOD, "this resource is read-only");
         }
       }
     };

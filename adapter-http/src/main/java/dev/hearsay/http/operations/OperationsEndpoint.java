@@ -78,12 +78,12 @@ public final class OperationsEndpoint implements AutoCloseable {
     } catch (IOException e) {
       if (settings.metrics()) {
         throw new SetupException(
-            "%s: cannot serve metrics on %s (%s): choose another address, or port 0 for any"
+            "%s: cannot serve metrics on %s (%s): choose another address, or port 0 for any free port"
                 .formatted(key, listen, e.getMessage()),
             e);
       }
       LOG.warn(
-          "{}: cannot listen on {} ({}), so health and log levels are not served",
+          "{}: cannot listen on {} ({}), so the health and log level endpoints are unavailable",
           key,
           listen,
           e.getMessage());

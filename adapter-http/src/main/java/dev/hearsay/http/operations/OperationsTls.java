@@ -81,7 +81,7 @@ public final class OperationsTls {
       try {
         context = read();
       } catch (CommException unusable) {
-        LOG.warn("operations.tls: {}; the earlier files stay in use", unusable.getMessage());
+        LOG.warn("operations.tls: {}; the previous files remain in use", unusable.getMessage());
       }
     }
     return context;
@@ -114,7 +114,7 @@ public final class OperationsTls {
     @Override
     protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random)
         throws KeyManagementException {
-      throw new KeyManagementException("the context has its keys already");
+      throw new KeyManagementException("the context is already initialized");
     }
 
     @Override

@@ -27,7 +27,7 @@ public record ProgramVersion(String number, String commit) {
         git.load(file);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + COMMIT_FILE + " in the program's jar", e);
+      throw new UncheckedIOException("cannot read " + COMMIT_FILE + " in the Hearsay JAR", e);
     }
     return new ProgramVersion(
         number == null ? "" : number, git.getProperty("git.commit.id.abbrev", ""));

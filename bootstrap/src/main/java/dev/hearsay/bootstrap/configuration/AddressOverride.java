@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  *     empty
  */
 record AddressOverride(String from, String to, String caCertsFile) {
-  private static final String REMEDY = "write a list such as [{from: 'a:7050', to: 'b:7050'}]";
+  private static final String REMEDY = "use a list such as [{from: 'a:7050', to: 'b:7050'}]";
 
   /** Parses a list of overrides. An environment variable holds the list as YAML. */
   static Result<List<AddressOverride>> parse(Object raw) {
@@ -34,10 +34,10 @@ record AddressOverride(String from, String to, String caCertsFile) {
         overrides.add(of(fields));
       }
       return overrides.stream().anyMatch(each -> each.from.isEmpty() || each.to.isEmpty())
-          ? new Invalid<>("an element lacks 'from' or 'to'", REMEDY)
+          ? new Invalid<>("an element is missing 'from' or 'to'", REMEDY)
           : new Valid<>(List.copyOf(overrides));
     } catch (YamlEngineException malformed) {
-      return new Invalid<>("not YAML", REMEDY);
+      return new Invalid<>("not valid YAML", REMEDY);
     }
   }
 

@@ -44,7 +44,7 @@ final class AddressSection {
             values.invalid(
                 PeerKeys.LISTEN_ADDRESS,
                 "not host:port with a port from 0 to 65535",
-                "write one such as 0.0.0.0:7051"));
+                "use an address such as 0.0.0.0:7051"));
   }
 
   /**

@@ -189,7 +189,7 @@ final class BoundedYaml implements Parser {
     nodes += size.nodes();
     characters += size.characters();
     if (open.size() + size.depth() > MAX_DEPTH) {
-      throw new YamlEngineException("has too many levels");
+      throw new YamlEngineException("is nested too deeply");
     }
     if (nodes > MAX_NODES) {
       throw tooLarge(MAX_NODES + " keys and values");

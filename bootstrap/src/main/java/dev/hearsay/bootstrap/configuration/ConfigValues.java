@@ -81,8 +81,7 @@ final class ConfigValues {
   private static List<String> misspelled(String what, List<KeyCatalog.Unknown> unknown) {
     return unknown.stream()
         .filter(KeyCatalog.Unknown::misspelt)
-        .map(name ->
-            "%s %s, the nearest known one is %s".formatted(what, name.name(), name.nearest()))
+        .map(name -> "%s %s, the closest match is %s".formatted(what, name.name(), name.nearest()))
         .toList();
   }
 
@@ -147,11 +146,11 @@ final class ConfigValues {
     if (!Files.isRegularFile(path)) {
       throw invalid(
           key,
-          "there is no file " + path,
-          "name an existing PEM file, relative to the configuration");
+          "no such file: " + path,
+          "specify an existing PEM file, relative to the configuration file");
     }
     if (!Files.isReadable(path)) {
-      throw invalid(key, path + " cannot be read", "give this user the right to read it");
+      throw invalid(key, path + " cannot be read", "give this user permission to read it");
     }
     return path;
   }

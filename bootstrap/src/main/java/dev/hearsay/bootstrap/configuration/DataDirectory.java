@@ -165,8 +165,8 @@ public final class DataDirectory {
       logOtherDirectories(folder);
     } else if (owner.isPresent() && !owner.get().equalsIgnoreCase(node.get())) {
       LOG.info(
-          "the node goes on with the blocks and private data in {}, which {} has stored at this"
-              + " port: if that is another node, give each its own peer.fileSystemPath",
+          "reusing the blocks and private data in {}, which {} stored while using this port: if"
+              + " that is a different node, give each node its own peer.fileSystemPath",
           folder,
           owner.get());
     }
@@ -188,9 +188,9 @@ public final class DataDirectory {
     if (!others.isEmpty()) {
       LOG.info("the node has stored nothing in {} yet", folder);
       LOG.info(
-          "if the node had another name, organization or port before, its data are in one of {}:"
-              + " stop the node, put that folder in the place of the new one, and remove the file"
-              + " '{}' there",
+          "if the node previously had a different name, organization, or port, its data is in one"
+              + " of {}: stop the node, replace the new directory with that one, and delete the"
+              + " file '{}' in it",
           others,
           OWNER);
     }

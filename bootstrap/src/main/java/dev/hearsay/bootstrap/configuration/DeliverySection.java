@@ -77,7 +77,7 @@ final class DeliverySection {
     if (elected) {
       throw values.invalid(
           PeerKeys.ORG_LEADER,
-          PeerKeys.USE_LEADER_ELECTION.path() + " is true, too",
+          PeerKeys.USE_LEADER_ELECTION.path() + " is also true",
           "set one of them to false");
     }
     return Leadership.STATIC;
@@ -92,7 +92,8 @@ final class DeliverySection {
     List<Bytes> caCertificates = caCertificates(written.caCertsFile());
     if (caCertificates.isEmpty() && !written.caCertsFile().isEmpty()) {
       LOG.warn(
-          "orderer {} is asked at that address and not at {}: there is no certificate in {}",
+          "orderer {} is contacted at its original address instead of {}: there is no certificate"
+              + " in {}",
           written.from(),
           to,
           values.resolve(written.caCertsFile()));
@@ -107,7 +108,7 @@ final class DeliverySection {
       throw values.invalid(
           PeerKeys.ORDERER_ADDRESSES,
           "'" + text + "' is not host:port with a port from 1 to 65535",
-          "write one such as orderer0.example:7050");
+          "use an address such as orderer0.example:7050");
     }
     return endpoint;
   }

@@ -36,9 +36,11 @@ final class HsmSection {
             library(
                 required(
                     PeerKeys.TOKEN_LIBRARY,
-                    "name its PKCS #11 library, or put the key in a file in " + keystore)),
-            required(PeerKeys.TOKEN_LABEL, "write the label of its token"),
-            required(PeerKeys.TOKEN_PIN, "set the variable " + PeerKeys.TOKEN_PIN.variable()));
+                    "specify the HSM's PKCS #11 library, or put the key in a file in " + keystore)),
+            required(PeerKeys.TOKEN_LABEL, "specify the token's label"),
+            required(
+                PeerKeys.TOKEN_PIN,
+                "set the environment variable " + PeerKeys.TOKEN_PIN.variable()));
     List<KeyId> ids = values.get(PeerKeys.TOKEN_KEY_IDS);
     String other = values.get(PeerKeys.TOKEN_KEY_ID);
     return Optional.of(new HardwareModule(token, ski -> id(ski, ids, other)));
@@ -56,9 +58,7 @@ final class HsmSection {
     String value = values.get(key);
     if (value.isEmpty()) {
       throw values.invalid(
-          key,
-          "the private key is in a hardware security module, as peer.BCCSP.Default says",
-          remedy);
+          key, "peer.BCCSP.Default specifies that the private key is in an HSM", remedy);
     }
     return value;
   }

@@ -17,7 +17,7 @@ import java.util.Map;
  * @param id the ID, as text
  */
 record KeyId(String ski, String id) {
-  private static final String REMEDY = "write a list such as [{SKI: 2a6dac…, ID: peer0}]";
+  private static final String REMEDY = "use a list such as [{SKI: 2a6dac…, ID: peer0}]";
 
   /**
    * Parses a list of key IDs. An environment variable holds comma-separated {@code SKI ID} pairs.
@@ -27,7 +27,7 @@ record KeyId(String ski, String id) {
     for (Object element : raw instanceof List<?> list ? list : List.of(raw.toString().split(","))) {
       List<String> words = element instanceof Map<?, ?> fields ? words(fields) : words(element);
       if (words.size() != 2) {
-        return new Invalid<>("an element lacks 'SKI' or 'ID'", REMEDY);
+        return new Invalid<>("an element is missing 'SKI' or 'ID'", REMEDY);
       }
       ids.add(new KeyId(Key.fold(words.getFirst()), words.getLast()));
     }

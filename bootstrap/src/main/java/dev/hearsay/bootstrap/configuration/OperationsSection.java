@@ -82,21 +82,21 @@ final class OperationsSection {
       case DISABLED -> false;
       case PROMETHEUS -> true;
       case STATSD -> {
-        LOG.warn("no metrics are sent: this program serves them with metrics.provider: prometheus");
+        LOG.warn("no metrics are sent: Hearsay supports only metrics.provider: prometheus");
         yield false;
       }
       default ->
           throw values.invalid(
-              PeerKeys.METRICS_PROVIDER,
-              "not a provider of this version",
-              "write prometheus or disabled");
+              PeerKeys.METRICS_PROVIDER, "not a supported provider", "use prometheus or disabled");
     };
   }
 
   private HttpAddress withoutMetrics() {
     if (hasMetricsAddress && !overrides(PeerKeys.METRICS_PROVIDER, PeerKeys.METRICS_ADDRESS)) {
       throw values.invalid(
-          PeerKeys.METRICS_ADDRESS, "metrics.provider is disabled", "leave one of the two out");
+          PeerKeys.METRICS_ADDRESS,
+          "metrics.provider is disabled",
+          "remove one of the two settings");
     }
     return Stream.of(PeerKeys.OPERATIONS_ADDRESS, PeerKeys.METRICS_ADDRESS)
         .filter(key -> values.find(key).isPresent())
@@ -113,8 +113,9 @@ final class OperationsSection {
         && !listenAddress(PeerKeys.OPERATIONS_ADDRESS).equals(address)) {
       throw values.invalid(
           PeerKeys.METRICS_ADDRESS,
-          "operations.listenAddress is another one, " + listenAddress(PeerKeys.OPERATIONS_ADDRESS),
-          "leave one of the two out");
+          "it conflicts with operations.listenAddress, which is "
+              + listenAddress(PeerKeys.OPERATIONS_ADDRESS),
+          "remove one of the two settings");
     }
     return new HttpAddress.On(address, key.path());
   }
@@ -144,8 +145,8 @@ final class OperationsSection {
         .orElseThrow(() ->
             values.invalid(
                 key,
-                cause.path() + " is true and needs it",
-                "name a PEM file, or set " + cause.path() + ": false"));
+                cause.path() + " is true and requires it",
+                "specify a PEM file, or set " + cause.path() + ": false"));
   }
 
   /**
@@ -175,6 +176,6 @@ final class OperationsSection {
             values.invalid(
                 key,
                 "not host:port with a port from 0 to 65535",
-                "write one such as 127.0.0.1:9443"));
+                "use an address such as 127.0.0.1:9443"));
   }
 }

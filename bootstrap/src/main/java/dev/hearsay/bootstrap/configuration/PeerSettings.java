@@ -69,7 +69,7 @@ public record PeerSettings(
     }
     if (!endpoints.alternatives().isEmpty()) {
       notices.add(
-          "peers are told to reach this node at %s, but it could also be %s; set peer.gossip.endpoint to the right one"
+          "this node advertises %s, but its address could also be %s; set peer.gossip.endpoint to the correct one"
               .formatted(
                   endpoints.internal(),
                   endpoints.alternatives().stream()

@@ -50,8 +50,7 @@ public final class PeerSettingsReader {
       return settings(values);
     } catch (IllegalArgumentException outOfRange) {
       throw new SetupException(
-          "%s: %s; correct it or leave it out".formatted(file, outOfRange.getMessage()),
-          outOfRange);
+          "%s: %s; correct or remove it".formatted(file, outOfRange.getMessage()), outOfRange);
     }
   }
 
@@ -100,7 +99,7 @@ public final class PeerSettingsReader {
     return switch (values.get(PeerKeys.LEDGER)) {
       case "on" -> true;
       case "off" -> false;
-      default -> throw values.invalid(PeerKeys.LEDGER, "neither on nor off", "write one of them");
+      default -> throw values.invalid(PeerKeys.LEDGER, "neither on nor off", "use on or off");
     };
   }
 
@@ -117,8 +116,8 @@ public final class PeerSettingsReader {
     if (!Files.isDirectory(folder)) {
       throw values.invalid(
           PeerKeys.MSP_FOLDER,
-          "there is no folder " + folder,
-          "name the folder that holds cacerts, signcerts and keystore");
+          "no such directory: " + folder,
+          "specify the directory that contains cacerts, signcerts, and keystore");
     }
     Path own = folder.resolve("keystore");
     Path keystore = values.path(PeerKeys.KEYSTORE).orElse(own);

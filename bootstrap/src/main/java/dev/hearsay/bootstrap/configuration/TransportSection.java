@@ -117,8 +117,7 @@ final class TransportSection {
   private Optional<Path> clientFile(Key<String> key, Key<String> other) {
     Optional<Path> path = optional(key);
     if (path.isPresent() && values.path(other).isEmpty()) {
-      throw values.invalid(
-          key, other.path() + " is missing beside it", "configure both of them or none");
+      throw values.invalid(key, other.path() + " is not set", "set both or neither");
     }
     return path;
   }
@@ -127,7 +126,9 @@ final class TransportSection {
     return optional(key)
         .orElseThrow(() ->
             values.invalid(
-                key, "TLS is on and needs it", "name a PEM file, or set peer.tls.enabled: false"));
+                key,
+                "it is required when TLS is enabled",
+                "specify a PEM file, or set peer.tls.enabled: false"));
   }
 
   private Optional<Path> optional(Key<String> key) {

@@ -80,12 +80,12 @@ interface ValueParser<T> {
 
   private static Result<String> text(Object raw) {
     if (raw instanceof List<?>) {
-      return new Invalid<>("it is a list, but one value is expected", "write one value");
+      return new Invalid<>("it is a list, but one value is expected", "use a single value");
     }
     String text = trimmed(raw);
     // Some tools, such as docker run --env-file, leave the quotes in the value.
     return text.matches("(?s)\".*\"|'.*'")
-        ? new Invalid<>("the quotation marks are part of the value", "leave them out")
+        ? new Invalid<>("the quotation marks are part of the value", "remove them")
         : new Valid<>(text);
   }
 
@@ -93,7 +93,7 @@ interface ValueParser<T> {
     return switch (trimmed(raw).toLowerCase(Locale.ROOT)) {
       case "true", "t", "1" -> new Valid<>(true);
       case "false", "f", "0", "" -> new Valid<>(false);
-      default -> new Invalid<>("neither true nor false", "write true or false");
+      default -> new Invalid<>("neither true nor false", "use true or false");
     };
   }
 
@@ -101,9 +101,9 @@ interface ValueParser<T> {
     String text = trimmed(raw);
     try {
       int number = text.isEmpty() ? 0 : Integer.parseInt(text);
-      return number >= 0 ? new Valid<>(number) : new Invalid<>("it is negative", "write 0 or more");
+      return number >= 0 ? new Valid<>(number) : new Invalid<>("it is negative", "use 0 or more");
     } catch (NumberFormatException e) {
-      return new Invalid<>("not a whole number below 2147483648", "write one such as 10");
+      return new Invalid<>("not a whole number below 2147483648", "use a number such as 10");
     }
   }
 
@@ -111,8 +111,8 @@ interface ValueParser<T> {
     String text = trimmed(raw);
     return GoDuration.parse(text.isEmpty() ? "0" : text)
         .<Result<Duration>>map(Valid::new)
-        .orElseGet(
-            () -> new Invalid<>("not a duration with a unit", "write one such as 4s or 1500ms"));
+        .orElseGet(() ->
+            new Invalid<>("not a duration with a unit", "use a duration such as 4s or 1500ms"));
   }
 
   private static Result<Endpoint> endpoint(Object raw) {
@@ -120,14 +120,14 @@ interface ValueParser<T> {
     Matcher typographic = TYPOGRAPHIC.matcher(text);
     if (typographic.find()) {
       return new Invalid<>(
-          "no address, since it contains a " + nameOf(text.codePointAt(typographic.start())),
-          "type an ordinary character");
+          "not an address, because it contains a " + nameOf(text.codePointAt(typographic.start())),
+          "replace it with an ASCII character");
     }
     Endpoint endpoint = new Endpoint(text);
     return endpoint.isNone() || endpoint.isDialable()
         ? new Valid<>(endpoint)
         : new Invalid<>(
-            "not host:port with a port from 1 to 65535", "write one such as peer0.org1:7051");
+            "not host:port with a port from 1 to 65535", "use an address such as peer0.org1:7051");
   }
 
   private static Result<List<Endpoint>> endpoints(Object raw) {

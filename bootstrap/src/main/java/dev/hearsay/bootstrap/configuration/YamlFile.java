@@ -67,7 +67,7 @@ final class YamlFile {
   static Map<String, ConfigEntry> read(Path file, byte[] content) {
     YamlFile yaml = new YamlFile(file.toString());
     switch (yaml.parse(content)) {
-      case null -> throw yaml.error("the file is empty; begin with a section 'peer:'", null);
+      case null -> throw yaml.error("the file is empty; begin with a 'peer:' section", null);
       case Map<?, ?> top -> yaml.addTop(top);
       case Object other -> throw yaml.error("there are no sections; begin with 'peer:'", null);
     }
@@ -79,12 +79,14 @@ final class YamlFile {
       return WholeFile.read(file, MAX_BYTES)
           .orElseThrow(() ->
               new SetupException(
-                  file + ": larger than 1 MiB; name a file in the style of Fabric's core.yaml"));
+                  file
+                      + ": larger than 1 MiB; specify a file in the format of Fabric's core.yaml"));
     } catch (NoSuchFileException e) {
-      throw new SetupException(file + ": no such file; name one with --config", e);
+      throw new SetupException(file + ": no such file; specify one with --config", e);
     } catch (IOException e) {
       throw new SetupException(
-          file + ": cannot be read (" + e.getMessage() + "); check the file and its rights", e);
+          file + ": cannot be read (" + e.getMessage() + "); check the file and its permissions",
+          e);
     }
   }
 
@@ -109,7 +111,7 @@ final class YamlFile {
       reader.transferTo(text);
       return text.toString();
     } catch (IOException e) {
-      throw error("not UTF-8 text; save it as such", e);
+      throw error("not UTF-8 text; save it as UTF-8", e);
     }
   }
 
@@ -119,7 +121,7 @@ final class YamlFile {
       long line = 1 + text.substring(0, found.start(1)).chars().filter(c -> c == '\n').count();
       String name = ValueParser.nameOf(text.charAt(found.start(1)));
       throw error(
-          "line %s: a %s, which YAML takes for a letter; type an ordinary one"
+          "line %s: a %s, which YAML treats as a letter; replace it with the ASCII equivalent"
               .formatted(line, name),
           null);
     }

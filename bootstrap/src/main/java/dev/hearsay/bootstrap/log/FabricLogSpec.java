@@ -85,7 +85,8 @@ final class FabricLogSpec {
       } else {
         for (String name : part.substring(0, equals).split(",", -1)) {
           if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("'" + part + "' names no logger");
+            throw new IllegalArgumentException(
+                "'" + part + "' does not specify a valid logger name");
           }
           levels.put(name, level);
         }
@@ -100,7 +101,9 @@ final class FabricLogSpec {
       case "info", "notice", "" -> Level.INFO;
       case "warning", "warn" -> Level.WARN;
       case "error", "critical", "dpanic", "panic", "fatal" -> Level.ERROR;
-      default -> throw new IllegalArgumentException("'" + part + "' has no level such as info");
+      default ->
+          throw new IllegalArgumentException(
+              "'" + part + "' does not specify a valid level, such as info");
     };
   }
 

@@ -106,7 +106,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
   private static boolean setLevel(LoggerContext logging, String name) {
     @Nullable Level level = Level.toLevel(name, null);
     if (level == null) {
-      warn(logging, LEVEL, "'" + name + "' is none of ERROR, WARN, INFO, DEBUG, TRACE and OFF");
+      warn(logging, LEVEL, "'" + name + "' is not one of ERROR, WARN, INFO, DEBUG, TRACE, or OFF");
       return false;
     }
     logging.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(level);

@@ -195,7 +195,7 @@ final class AdapterModules {
             .find("hearsay.crypto", name);
     if (!chosen.isBuiltIn() && settings.msp().module() != null) {
       throw new SetupException(
-          "hearsay.crypto: '%s' reads its key from a file, not from the hardware module in peer.BCCSP; use bc, or a key in a file"
+          "hearsay.crypto: '%s' reads its key from a file, not from the HSM in peer.BCCSP; use bc, or put the key in a file"
               .formatted(name));
     }
     return chosen;
@@ -261,8 +261,8 @@ final class AdapterModules {
         settings.maxBytes(),
         failure ->
             LOG.warn(
-                "{}; until then this node refuses private data, and endorsements that need it for"
-                    + " them fail; peer.fileSystemPath names the folder",
+                "{}; until this is fixed, this node rejects private data, and endorsements that"
+                    + " rely on this node to store it fail; peer.fileSystemPath sets the directory",
                 failure));
   }
 

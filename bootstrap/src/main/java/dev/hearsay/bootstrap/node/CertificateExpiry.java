@@ -57,8 +57,8 @@ final class CertificateExpiry {
   private static Instant report(LocalCertificate certificate, Instant now) {
     if (certificate.isEndedAt(now)) {
       LOG.error(
-          "the {} certificate in {} ended at {}: {}; renew it there, and the node uses it without a"
-              + " restart",
+          "the {} certificate in {} expired at {}: {}; replace it with a renewed certificate, which"
+              + " the node picks up without a restart",
           certificate.use().words(),
           certificate.file(),
           certificate.end(),
@@ -67,8 +67,8 @@ final class CertificateExpiry {
     }
     Duration left = Duration.between(now, certificate.end());
     LOG.warn(
-        "the {} certificate in {} ends in {} days and {} hours, at {}: renew it there, and the node"
-            + " uses it without a restart",
+        "the {} certificate in {} expires in {} days and {} hours, at {}: replace it with a renewed"
+            + " certificate, which the node picks up without a restart",
         certificate.use().words(),
         certificate.file(),
         left.toDays(),

@@ -96,7 +96,7 @@ final class CredentialRenewal {
     Bytes current = files.get();
     if (current.equals(used)) {
       settle();
-      LOG.info("the keys and certificates of this node have not changed");
+      LOG.info("this node's keys and certificates have not changed");
     } else {
       adopt(current);
       if (!current.equals(used)) {
@@ -113,8 +113,7 @@ final class CredentialRenewal {
 
   private void warn() {
     LOG.warn(
-        "the new keys and certificates of this node cannot be used, so it keeps the former ones:"
-            + " {}",
+        "this node's new keys and certificates cannot be used, so it keeps the previous ones: {}",
         reason);
   }
 

@@ -155,8 +155,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
           closer.register(adminServer(listen, key));
         } catch (SetupException inUse) {
           LOG.warn(
-              "{} is in use, so this node has no admin interface: set {} to another address, or to"
-                  + " off",
+              "{} is in use, so this node has no admin API: set {} to another address, or to off",
               listen,
               key);
         }

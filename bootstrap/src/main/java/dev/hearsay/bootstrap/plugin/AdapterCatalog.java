@@ -92,8 +92,8 @@ public final class AdapterCatalog<P extends NamedProvider, T> {
     List<String> names = names();
     String known = names.isEmpty() ? "" : "use " + String.join(", ", names) + ", or ";
     return new SetupException(
-        "%s: there is no '%s'; %s%s"
-            .formatted(option, name, known, plugins.advice("the jar of another one")));
+        "%s: '%s' is unknown; %s%s"
+            .formatted(option, name, known, plugins.advice("the JAR that provides it")));
   }
 
   /**

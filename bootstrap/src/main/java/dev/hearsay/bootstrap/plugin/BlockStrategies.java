@@ -40,14 +40,14 @@ public final class BlockStrategies {
    * @throws SetupException if the strategy is not installed
    */
   public static StrategyProvider ofRecording(Path recording, String name) {
-    String what = recording + " needs the strategy by which its node pushed blocks";
+    String what = recording + " requires the dissemination strategy that its node used";
     Plugins plugins = Plugins.installed();
     return new PluginStrategy(
         plugins
             .find(what, StrategyProvider.class, name)
             .orElseThrow(() ->
                 new SetupException(
-                    "%s: there is no '%s'; %s".formatted(what, name, plugins.advice("its jar")))));
+                    "%s: '%s' is unknown; %s".formatted(what, name, plugins.advice("its JAR")))));
   }
 
   /** Wraps a plugin strategy so that its errors are reported like those of other adapters. */

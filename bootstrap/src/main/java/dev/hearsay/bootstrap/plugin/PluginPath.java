@@ -39,7 +39,7 @@ record PluginPath(Path folder, String classPath) {
     try {
       return Path.of(PluginPath.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the program does not know where its jar is", e);
+      throw new IllegalStateException("cannot locate the Hearsay JAR", e);
     }
   }
 
@@ -69,7 +69,7 @@ record PluginPath(Path folder, String classPath) {
       return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     } catch (IOException e) {
       throw new SetupException(
-          "%s cannot be read (%s): give this user the right to read it"
+          "%s cannot be read (%s): give this user permission to read it"
               .formatted(folder, e.getClass().getSimpleName()),
           e);
     }
@@ -81,7 +81,7 @@ record PluginPath(Path folder, String classPath) {
    */
   private static URL url(Path file) {
     if (Files.notExists(file)) {
-      throw new SetupException("%s: there is no %s; correct the path".formatted(VARIABLE, file));
+      throw new SetupException("%s: %s does not exist; correct the path".formatted(VARIABLE, file));
     }
     try {
       if (!Files.isDirectory(file)) {
@@ -92,14 +92,12 @@ record PluginPath(Path folder, String classPath) {
       throw new IllegalArgumentException(file.toString(), impossible);
     } catch (IOException e) {
       throw new SetupException(
-          "%s is no jar that can be read (%s): build it again, or remove it"
-              .formatted(file, e.getMessage()),
-          e);
+          "%s is not a readable JAR (%s): rebuild or remove it".formatted(file, e.getMessage()), e);
     }
   }
 
   /** Returns advice for the operator on where to put a JAR. */
   String advice(String jar) {
-    return "put %s into %s, or name it in %s".formatted(jar, folder, VARIABLE);
+    return "put %s in %s, or list it in %s".formatted(jar, folder, VARIABLE);
   }
 }

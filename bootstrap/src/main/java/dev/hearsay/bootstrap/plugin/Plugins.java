@@ -57,7 +57,7 @@ public final class Plugins {
         all(type).stream().filter(each -> canonical(each.name()).equals(canonical(name))).toList();
     if (found.size() > 1) {
       throw new SetupException(
-          "%s: '%s' is the name of %s; remove one of their jars"
+          "%s: '%s' is provided by %s; remove one of their JARs"
               .formatted(
                   option,
                   name,
@@ -100,7 +100,7 @@ public final class Plugins {
     } catch (ServiceConfigurationError | LinkageError broken) {
       Throwable reason = broken.getCause() == null ? broken : broken.getCause();
       throw new SetupException(
-          "a plugin cannot be loaded: %s (%s); correct or remove its jar"
+          "a plugin cannot be loaded: %s (%s); fix or remove its JAR"
               .formatted(broken.getMessage(), reason),
           broken);
     }
@@ -144,7 +144,7 @@ public final class Plugins {
           "%s cannot be used: %s".formatted(provider.name(), unusable.getMessage()), unusable);
     } catch (LinkageError incomplete) {
       throw new SetupException(
-          "%s cannot be loaded (%s): put the jars that it needs beside its own"
+          "%s cannot be loaded (%s): put the JARs that it depends on next to its own JAR"
               .formatted(provider.name(), incomplete),
           incomplete);
     } finally {

@@ -203,7 +203,7 @@ public final class ChannelManager implements AutoCloseable {
     if (reason instanceof LedgerWriteException && channel.isOptional()) {
       ChannelId name = channel.start().channel();
       LOG.warn(
-          "channel '{}' stands still until its blocks can be stored again: {}",
+          "channel '{}' is stalled until its blocks can be stored again: {}",
           name,
           reason.getMessage());
       var ignored = service.leaveChan(name);
@@ -235,14 +235,14 @@ public final class ChannelManager implements AutoCloseable {
       channel.committer().recover();
       if (channel.admitsNode()) {
         join(channel, node);
-        LOG.info("channel '{}' goes on: its blocks are stored again", name);
+        LOG.info("channel '{}' has resumed: its blocks are being stored again", name);
       }
     } catch (LedgerWriteException notYet) {
       resumeLater(channel, reported);
     } catch (RuntimeException | Error failed) {
       String reason = failed.toString();
       if (!reason.equals(reported)) {
-        LOG.warn("channel '{}' cannot be joined again yet", name, failed);
+        LOG.warn("channel '{}' cannot be rejoined yet", name, failed);
       }
       resumeLater(channel, reason);
     } finally {
@@ -326,10 +326,10 @@ public final class ChannelManager implements AutoCloseable {
         // Already reported through failure().
       } catch (TimeoutException e) {
         throw new IllegalStateException(
-            "the ledger of a channel does not finish its last block", e);
+            "timed out waiting for a ledger to store its last block", e);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new IllegalStateException("interrupted while a ledger stores its last block", e);
+        throw new IllegalStateException("interrupted while a ledger was storing its last block", e);
       }
     }
   }

@@ -252,7 +252,7 @@ public final class Committer implements AutoCloseable {
   /** Creates the exception that stops the ledger before a block with an unusable configuration. */
   public RefusedBlockException refusal(ValidatedBlock block, String reason) {
     return new RefusedBlockException(
-        "block %s of channel '%s' has a configuration that is refused: %s"
+        "block %s of channel '%s' has a configuration that was rejected: %s"
             .formatted(Long.toUnsignedString(block.number), channel, reason));
   }
 
@@ -262,7 +262,7 @@ public final class Committer implements AutoCloseable {
         && !link.previousHash().equals(position.lastHash())
         && !(number == 1 && link.hasZerosAsPrevious())) {
       throw new RefusedBlockException(
-          "block %s of channel '%s' does not continue the ledger: it names another block before it"
+          "block %s of channel '%s' does not extend the ledger: its previous hash does not match"
               .formatted(Long.toUnsignedString(number), channel));
     }
   }
@@ -321,7 +321,8 @@ public final class Committer implements AutoCloseable {
     switch (warning) {
       case CommitWarning.Unproven(long block, String reason) ->
           LOG.warn(
-              "block {} of channel '{}' has a configuration for which only the orderers vouch: {}",
+              "block {} of channel '{}' has a configuration that is accepted on the orderers'"
+                  + " signatures alone: {}",
               Long.toUnsignedString(block),
               channel,
               reason);
@@ -341,8 +342,8 @@ public final class Committer implements AutoCloseable {
       case CommitWarning.MissingConfiguration(long block, long expected) ->
           LOG.warn(
               "block {} of channel '{}' depends on the configuration in block {}, which this node"
-                  + " has not received: start the node with that block; 'peer channel fetch config'"
-                  + " gets it",
+                  + " has not received: download that block with 'peer channel fetch config' and"
+                  + " start the node with it",
               Long.toUnsignedString(block),
               channel,
               Long.toUnsignedString(expected));

@@ -51,7 +51,7 @@ public final class StoredBlocks {
     } catch (InvalidConfigException unusable) {
       BlockSummary summary = summary(block);
       throw new SetupException(
-          "block %s of channel '%s' has a configuration that cannot be used: %s; a newer version of this program may support it"
+          "block %s of channel '%s' has a configuration that cannot be used: %s; a newer version of Hearsay may support it"
               .formatted(
                   Long.toUnsignedString(summary.number()),
                   summary.channel(),

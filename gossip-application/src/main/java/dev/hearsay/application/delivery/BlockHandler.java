@@ -105,12 +105,12 @@ final class BlockHandler implements AutoCloseable {
     // The node never delivers blocks that it published itself, so the ledger must be running to
     // receive this one.
     if (ledger.termination().toCompletableFuture().isDone()) {
-      throw new IllegalStateException("the ledger has ended");
+      throw new IllegalStateException("the ledger has stopped");
     }
     BlockLink link = crypto.linkOf(block);
     if (!continuesLedger(number, link)) {
       return Optional.of(
-          "block %s does not continue the ledger: the hash of the previous block differs"
+          "block %s does not extend the ledger: its previous hash does not match"
               .formatted(Long.toUnsignedString(number)));
     }
     if (crypto.verifyBlock(channel(), number, block) instanceof BlockVerdict.Refused(var detail)) {

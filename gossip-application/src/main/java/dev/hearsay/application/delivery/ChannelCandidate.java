@@ -139,7 +139,7 @@ final class ChannelCandidate implements AutoCloseable {
     } catch (UnknownChannelException left) {
       suspend();
     } catch (RuntimeException failure) {
-      LOG.error("channel '{}': the leader election failed, and begins again", channel, failure);
+      LOG.error("channel '{}': leader election failed and is restarting", channel, failure);
       suspend();
     }
   }

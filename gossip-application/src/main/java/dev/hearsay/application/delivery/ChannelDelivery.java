@@ -144,7 +144,7 @@ final class ChannelDelivery {
     } catch (RefusedBlockException refused) {
       // The ledger has already reported why it stopped.
     } catch (RuntimeException failure) {
-      LOG.error("channel '{}': no more blocks are fetched", channel(), failure);
+      LOG.error("channel '{}': stopped fetching blocks", channel(), failure);
     } finally {
       stream.stop();
       log.report(stream.view());
@@ -176,7 +176,7 @@ final class ChannelDelivery {
   /** Queues the notification that a delivery has ended. Never blocks. */
   void ended(long delivery, DeliveryEnd cause, String detail) {
     events.add((stream, now) -> {
-      LOG.debug("channel '{}': a connection to an orderer has ended: {}", channel(), detail);
+      LOG.debug("channel '{}': a connection to an orderer closed: {}", channel(), detail);
       stream.ended(delivery, cause, detail, now);
     });
   }
@@ -192,7 +192,8 @@ final class ChannelDelivery {
     }
     try {
       if (!running.join(LAST_BLOCK_TIMEOUT)) {
-        LOG.error("channel '{}': the ledger does not finish its last block", channel());
+        LOG.error(
+            "channel '{}': timed out waiting for the ledger to store its last block", channel());
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
@@ -235,7 +236,9 @@ final class ChannelDelivery {
 
     @Override
     public void gaveUp() {
-      LOG.warn("channel '{}': no orderer can be reached, another peer may lead", channel());
+      LOG.warn(
+          "channel '{}': no orderer is reachable, so another peer may take over as leader",
+          channel());
       isDone = true;
     }
   }

@@ -35,7 +35,7 @@ final class DeliveryLog {
     Endpoint connected = view.isConnected() ? view.orderer() : Endpoint.NONE;
     metrics.fetching(channel, connected, view.lastBlock());
     if (view.blocks() != blocks && !view.orderer().equals(sender)) {
-      LOG.info("channel '{}': orderer {} sends blocks", channel, view.orderer());
+      LOG.info("channel '{}': orderer {} is sending blocks", channel, view.orderer());
       sender = view.orderer();
     }
     blocks = view.blocks();
@@ -45,8 +45,7 @@ final class DeliveryLog {
   void read(OrderingService orderers) {
     boolean hasSome = !orderers.orderers().isEmpty();
     if (hasOrderers && !hasSome) {
-      LOG.warn(
-          "channel '{}' names no orderer in its configuration: no blocks are fetched", channel);
+      LOG.warn("channel '{}' has no orderer in its configuration: no blocks are fetched", channel);
     }
     hasOrderers = hasSome;
   }
@@ -56,9 +55,14 @@ final class DeliveryLog {
     metrics.ordererFailed(channel, orderer.endpoint(), cause);
     sender = sender.equals(orderer.endpoint()) ? Endpoint.NONE : sender;
     if (isNew) {
-      LOG.warn("channel '{}': orderer {} sends no blocks: {}", channel, orderer.endpoint(), detail);
+      LOG.warn(
+          "channel '{}': orderer {} is not sending blocks: {}",
+          channel,
+          orderer.endpoint(),
+          detail);
     } else {
-      LOG.debug("channel '{}': orderer {} still fails: {}", channel, orderer.endpoint(), detail);
+      LOG.debug(
+          "channel '{}': orderer {} is still failing: {}", channel, orderer.endpoint(), detail);
     }
   }
 }

@@ -97,7 +97,7 @@ public final class OrdererDelivery implements AutoCloseable {
         new ChannelDelivery(starts.incrementAndGet(), handler, orderers, gaveUp);
     if (channels.putIfAbsent(ledger.channel(), started) != null) {
       throw new IllegalStateException(
-          "the blocks of channel '" + ledger.channel() + "' are fetched already");
+          "the blocks of channel '" + ledger.channel() + "' are already being fetched");
     }
     Runnable remove = () -> channels.remove(ledger.channel(), started);
     started.start(settings, client, scheduler, remove);

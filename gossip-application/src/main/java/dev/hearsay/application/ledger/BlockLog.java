@@ -175,7 +175,7 @@ public final class BlockLog implements BlockSink, Ledger {
     long size = disk.length();
     if (end < size) {
       LOG.warn(
-          "block log {} has an incomplete last block: removing the {} bytes from byte {} on,"
+          "block log {} has an incomplete last block: removing {} bytes starting at byte {},"
               + " continuing with block {}",
           file,
           size - end,
@@ -218,7 +218,11 @@ public final class BlockLog implements BlockSink, Ledger {
       damaged.addSuppressed(noCopy);
       throw damaged;
     }
-    LOG.warn("block log {} is damaged at byte {}: what follows is in {} now", file, end, rest);
+    LOG.warn(
+        "block log {} is damaged at byte {}: the rest of the file was moved to {}",
+        file,
+        end,
+        rest);
   }
 
   /**
@@ -373,7 +377,7 @@ public final class BlockLog implements BlockSink, Ledger {
     long number = record.number();
     if (BlockNumbers.isBelow(number, height())) {
       throw new IllegalArgumentException(
-          "block %s is stored already: the next is %s"
+          "block %s is already stored: the next block is %s"
               .formatted(Long.toUnsignedString(number), Long.toUnsignedString(height())));
     }
     try {
@@ -417,7 +421,10 @@ public final class BlockLog implements BlockSink, Ledger {
         checkpoint = end;
       }
     } catch (IOException failure) {
-      LOG.warn("the next start reads more of block log {}: {}", file, failure.getMessage());
+      LOG.warn(
+          "the next startup will have to scan more of block log {}: {}",
+          file,
+          failure.getMessage());
     }
   }
 

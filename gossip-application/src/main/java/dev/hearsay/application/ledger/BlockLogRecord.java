@@ -150,7 +150,7 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
   static void requireMemory(long number, int length, long heapBytes) throws IOException {
     if (length > MAX_UNVERIFIED_BYTES && length > heapBytes / HEAP_DIVISOR) {
       throw new IOException(
-          "block %s has %s MB, too much for a heap of %s MB: enlarge it with -Xmx"
+          "block %s is %s MB, too large for a heap of %s MB: increase the heap with -Xmx"
               .formatted(Long.toUnsignedString(number), length >> 20, heapBytes >> 20));
     }
   }

@@ -108,7 +108,7 @@ final class BlockLogScan {
     if (!isZeros && !Arrays.equals(found, Arrays.copyOf(HEADER, found.length))) {
       throw new UnusableBlockLogException(
           new String(found, StandardCharsets.ISO_8859_1).startsWith(FORMAT)
-              ? "it was written by a newer version of this program"
+              ? "it was written by a newer version of Hearsay"
               : "it is not a block log");
     }
     if (isZeros || found.length < START) {
@@ -134,8 +134,7 @@ final class BlockLogScan {
     long percent = all < LARGE_BYTES ? 0 : 100 * (position - start) / all;
     if (percent >= reportedPercent + STEP_PERCENT) {
       reportedPercent = percent - percent % STEP_PERCENT;
-      LOG.info(
-          "reading block log {}, since its index does not cover it: {} %", file, reportedPercent);
+      LOG.info("scanning block log {} because its index is incomplete: {}%", file, reportedPercent);
     }
   }
 
@@ -180,7 +179,7 @@ final class BlockLogScan {
     throw new UnusableBlockLogException(
         "it is damaged at byte "
             + position
-            + ": move it away, or truncate it there to keep the blocks before",
+            + ": move it aside, or truncate it at that byte to keep the earlier blocks",
         position == START ? 0 : position);
   }
 
@@ -233,7 +232,7 @@ final class BlockLogScan {
   private void readAt(long where, ByteBuffer part) throws IOException {
     while (part.hasRemaining()) {
       if (channel.read(part, where + part.position()) < 0) {
-        throw new EOFException("it became shorter while it was read");
+        throw new EOFException("it was truncated while it was being read");
       }
     }
   }

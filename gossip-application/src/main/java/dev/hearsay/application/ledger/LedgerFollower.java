@@ -203,7 +203,7 @@ public final class LedgerFollower implements AutoCloseable {
   }
 
   private void reportRefusal(String reason) {
-    LOG.error("the ledger of channel '{}' ends before a block: {}", channel, reason);
+    LOG.error("the ledger of channel '{}' stopped at a rejected block: {}", channel, reason);
     service
         .metrics()
         .on(new GossipEvent.Rejected(Rejection.BAD_BLOCK, "channel " + channel, reason));
@@ -310,7 +310,7 @@ public final class LedgerFollower implements AutoCloseable {
     lock.lock();
     try {
       if (failed) {
-        throw new IllegalStateException("the ledger of channel '" + channel + "' has ended");
+        throw new IllegalStateException("the ledger of channel '" + channel + "' has stopped");
       }
       failed = true;
       try {

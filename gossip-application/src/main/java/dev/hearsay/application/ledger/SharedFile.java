@@ -137,8 +137,8 @@ final class SharedFile implements AutoCloseable {
       throw inUseHere();
     } catch (IOException unsupported) {
       LOG.warn(
-          "block log {} is not locked, since its file system does not support that ({}): make sure"
-              + " that no other node writes to it",
+          "block log {} is not locked because its file system does not support locking ({}): make"
+              + " sure that no other node writes to it",
           path,
           unsupported.getMessage());
       return;

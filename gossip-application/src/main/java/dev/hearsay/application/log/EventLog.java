@@ -121,8 +121,8 @@ public final class EventLog implements GossipMetrics {
       case GossipEvent.Rejected e -> rejected(e);
       case GossipEvent.SigningFailed e ->
           logRateLimited(
-              ERROR, "signing", "", "cannot sign with the own key: " + printable(e.detail()));
-      case GossipEvent.DialStarted e -> log(DEBUG, "dialling " + printable(e.endpoint()));
+              ERROR, "signing", "", "cannot sign with this node's key: " + printable(e.detail()));
+      case GossipEvent.DialStarted e -> log(DEBUG, "dialing " + printable(e.endpoint()));
       case GossipEvent.DialFailed e ->
           log(DEBUG, "cannot reach " + printable(e.endpoint()) + ": " + printable(e.detail()));
       case GossipEvent.LinkOpened e ->
@@ -155,7 +155,7 @@ public final class EventLog implements GossipMetrics {
               "removed identity of %s: %s".formatted(named(e.peer()), EnumText.of(e.cause())));
       case GossipEvent.ChannelConfigured e -> {
         channels.add(e.channel());
-        log(INFO, "channel %s: configuration %s is in force".formatted(e.channel(), e.sequence()));
+        log(INFO, "channel %s: configuration %s is in effect".formatted(e.channel(), e.sequence()));
       }
       case GossipEvent.ChannelConfigRefused e ->
           log(
@@ -241,7 +241,7 @@ public final class EventLog implements GossipMetrics {
           WARN,
           "waiting",
           event.channel(),
-          "channel %s: %s blocks wait for a missing lower one"
+          "channel %s: %s blocks are waiting for a missing earlier block"
               .formatted(event.channel(), event.count()));
     }
   }
@@ -323,10 +323,10 @@ public final class EventLog implements GossipMetrics {
   private static String repetitions(RepeatFilter.Suppressed before) {
     StringBuilder text = new StringBuilder();
     if (before.same() > 0) {
-      text.append(" [and ").append(before.same()).append(" more times before]");
+      text.append(" [repeated ").append(before.same()).append(" more times]");
     }
     if (before.others() > 0) {
-      text.append(" [").append(before.others()).append(" lines about others omitted]");
+      text.append(" [").append(before.others()).append(" similar lines omitted]");
     }
     return text.toString();
   }

@@ -27,7 +27,7 @@ public record CheckSettings(int checksPerSecond, int burst, int maxPeers) {
         checksPerSecond >= 1 && checksPerSecond <= MAX_PER_SECOND,
         "checksPerSecond",
         checksPerSecond,
-        "be 1 to " + MAX_PER_SECOND);
+        "be between 1 and " + MAX_PER_SECOND);
     Require.positive("burst", burst);
     Require.positive("maxPeers", maxPeers);
   }

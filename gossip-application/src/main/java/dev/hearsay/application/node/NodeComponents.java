@@ -221,6 +221,6 @@ final class NodeComponents {
         .orgOf(ports.crypto().self().identity())
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "the organization of the own identity is not trusted: check the MSP folder"));
+                "this node's own organization is not trusted: check the MSP directory"));
   }
 }

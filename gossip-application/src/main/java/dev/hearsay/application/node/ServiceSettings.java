@@ -47,7 +47,7 @@ public record ServiceSettings(
 
   private static void requirePositive(String name, Load bound) {
     Require.that(
-        bound.items() > 0 && bound.bytes() > 0, name, bound, "permit 1 message and 1 byte or more");
+        bound.items() > 0 && bound.bytes() > 0, name, bound, "allow at least 1 message and 1 byte");
   }
 
   /** Returns a copy with the given limit on blocks waiting to be pushed. */

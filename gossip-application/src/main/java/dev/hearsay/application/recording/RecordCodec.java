@@ -262,7 +262,7 @@ final class RecordCodec<T> {
         (out, value) -> {
           Integer position = positions.get(value);
           if (position == null) {
-            throw new IllegalArgumentException(value + " is none of " + choices);
+            throw new IllegalArgumentException(value + " is not one of " + choices);
           }
           out.number(position);
         },

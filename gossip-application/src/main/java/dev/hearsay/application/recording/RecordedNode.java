@@ -146,7 +146,7 @@ final class RecordedNode implements DrivenNode {
       frame = RecordingFile.frame(codec, entry);
     } catch (RuntimeException unwritable) {
       LOG.error(
-          "recording {} ends after {} inputs: the next one cannot be encoded",
+          "recording {} stopped after {} inputs: the next input cannot be encoded",
           name,
           inputs,
           unwritable);
@@ -155,7 +155,7 @@ final class RecordedNode implements DrivenNode {
     }
     if (!writer.offer(frame)) {
       LOG.error(
-          "recording {} ends after {} inputs: the disk is slower than the node", name, inputs);
+          "recording {} stopped after {} inputs: the disk is slower than the node", name, inputs);
       end(EndReason.TOO_SLOW, Bytes.EMPTY, "the disk is slower than the node");
       return false;
     }
@@ -167,7 +167,7 @@ final class RecordedNode implements DrivenNode {
       writer.end(RecordingFile.frame(codec, new Entry.Ended(reason, inputs, stateHash, detail)));
       stop();
     } else if (unrecorded > 0) {
-      LOG.error("recording {} lacks at least the last {} inputs of its node", name, unrecorded);
+      LOG.error("recording {} is missing at least the last {} inputs", name, unrecorded);
     }
   }
 

@@ -77,7 +77,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
   }
 
   private void failed(IOException failure) {
-    LOG.error("recording {} ends: the disk failed; the node continues", name, failure);
+    LOG.error("recording {} stopped: the disk failed; the node continues", name, failure);
   }
 
   /**
@@ -93,7 +93,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
       NodeEnvironment environment,
       Now created) {
     if (!made.compareAndSet(false, true)) {
-      throw new IllegalStateException(name + " records another node already");
+      throw new IllegalStateException(name + " is already recording another node");
     }
     StrategyProvider used = strategies == null ? settings.push().strategyProvider() : strategies;
     StepObserver observer = new StepObserver(ports.codec());
@@ -120,7 +120,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
   public void close() {
     writer.end(new byte[0]);
     if (!writer.join(CLOSE_MILLIS)) {
-      LOG.error("recording {} is incomplete: the disk takes too long to write its end", name);
+      LOG.error("recording {} is incomplete: timed out while writing its last entries", name);
     }
   }
 }

@@ -80,7 +80,7 @@ final class RecordingFile implements AutoCloseable {
               ownerOnly(file)));
     } catch (FileAlreadyExistsException exists) {
       throw new UncheckedIOException(
-          file + " exists already; move it away or name another file", exists);
+          file + " already exists; move it aside or specify another file", exists);
     } catch (IOException failure) {
       throw new UncheckedIOException("cannot write " + file + ": " + failure, failure);
     }
@@ -135,7 +135,7 @@ final class RecordingFile implements AutoCloseable {
   static RecordingFile open(Path file, MessageCodec messages) {
     if (!Files.isRegularFile(file)) {
       throw new NoRecordingException(
-          file + (Files.exists(file) ? " is no file" : " does not exist"));
+          file + (Files.exists(file) ? " is not a file" : " does not exist"));
     }
     try {
       InputStream stream = Files.newInputStream(file);
@@ -154,11 +154,11 @@ final class RecordingFile implements AutoCloseable {
 
   private static void readHeader(Path file, DataInputStream in) throws IOException {
     if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-      throw new NoRecordingException(file + " is no recording");
+      throw new NoRecordingException(file + " is not a recording");
     }
     int version = in.read();
     if (version < 0) {
-      throw new NoRecordingException(file + " is a recording that holds nothing");
+      throw new NoRecordingException(file + " is an empty recording");
     }
     if (version != VERSION) {
       throw new NoRecordingException(
@@ -220,9 +220,7 @@ final class RecordingFile implements AutoCloseable {
     Bytes schema = Bytes.wrap(checksumOf(codec.schema()));
     if (content.length() < schema.length() || !content.slice(0, schema.length()).equals(schema)) {
       throw new NoRecordingException(
-          file
-              + " was recorded by another version of this program; only that version can replay"
-              + " it");
+          file + " was recorded by another version of Hearsay; only that version can replay it");
     }
     return codec.decode(content.slice(schema.length(), content.length() - schema.length()));
   }

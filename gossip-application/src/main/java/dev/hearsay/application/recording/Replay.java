@@ -55,7 +55,7 @@ public final class Replay {
         inputs,
         name -> {
           throw new NoRecordingException(
-              "%s: its node pushed blocks by '%s', which is not built in; pass its provider"
+              "%s: the recorded node used the strategy '%s', which is not built in; pass its provider"
                   .formatted(file, name));
         });
   }
@@ -75,7 +75,7 @@ public final class Replay {
               .filter(Entry.Made.class::isInstance)
               .map(Entry.Made.class::cast)
               .orElseThrow(
-                  () -> new NoRecordingException(file + " is a recording that holds no node"));
+                  () -> new NoRecordingException(file + " is a recording that contains no node"));
       Replay replay = make(file, first, codec, strategies);
       try {
         return replay.report(replay.follow(recording, inputs));
@@ -98,8 +98,7 @@ public final class Replay {
       return new Replay(first, strategy, codec);
     } catch (ReplayMismatchException mismatch) {
       throw new NoRecordingException(
-          file + " was recorded by another version of this program: " + mismatch.getMessage(),
-          mismatch);
+          file + " was recorded by another version of Hearsay: " + mismatch.getMessage(), mismatch);
     } catch (RuntimeException unusableSettings) {
       throw impossibleNode(file, unusableSettings);
     }
@@ -200,7 +199,7 @@ public final class Replay {
   private void compare(StepResult recorded, String thrown) {
     if (!thrown.equals(recorded.thrown())) {
       throw new ReplayMismatchException(
-          "it throws %s; when it was recorded, %s"
+          "it threw %s, but the recorded node threw %s"
               .formatted(orNothing(thrown), orNothing(recorded.thrown())));
     }
     environment.endStep();
@@ -219,7 +218,7 @@ public final class Replay {
       throw new ReplayMismatchException(count + " inputs were recorded");
     }
     if (!observer.stateHash(node.view()).equals(stateHash)) {
-      throw new ReplayMismatchException("its state is another");
+      throw new ReplayMismatchException("its state differs");
     }
     checkpoints++;
   }

@@ -45,14 +45,14 @@ final class ReplayEnvironment {
   void endStep() {
     if (next < answers.size()) {
       throw new ReplayMismatchException(
-          "it took random numbers or wrote %s times instead of %s".formatted(next, answers.size()));
+          "it drew random numbers or wrote %s times instead of %s".formatted(next, answers.size()));
     }
   }
 
   private long answer() {
     if (next == answers.size()) {
       throw new ReplayMismatchException(
-          "it takes random numbers or writes more often than the " + next + " times recorded");
+          "it drew random numbers or wrote more often than the " + next + " times recorded");
     }
     return answers.get(next++);
   }
@@ -87,7 +87,8 @@ final class ReplayEnvironment {
       long recorded = answer();
       if (recorded < 0 || recorded >= bound) {
         throw new ReplayMismatchException(
-            "it takes a random number below %s; the recorded one is %s".formatted(bound, recorded));
+            "it drew a random number below %s, but the recorded number is %s"
+                .formatted(bound, recorded));
       }
       return (int) recorded;
     }
@@ -162,7 +163,8 @@ final class ReplayEnvironment {
     }
 
     private static IllegalStateException noCrypto() {
-      return new IllegalStateException("a replay has no crypto, since jobs do not run");
+      return new IllegalStateException(
+          "crypto is unavailable during replay, because jobs do not run");
     }
   }
 

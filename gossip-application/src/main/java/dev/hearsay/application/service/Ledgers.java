@@ -35,7 +35,7 @@ final class Ledgers {
       return ledger.read(number);
     } catch (RuntimeException unreadable) {
       LOG.warn(
-          "a peer does not get block {} of channel '{}', which cannot be read",
+          "cannot serve block {} of channel '{}' to a peer because the block cannot be read",
           Long.toUnsignedString(number),
           channel,
           unreadable);

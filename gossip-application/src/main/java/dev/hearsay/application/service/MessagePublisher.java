@@ -52,7 +52,8 @@ final class MessagePublisher {
       inFlightBytes.addAndGet(-bytes);
       return CompletableFuture.failedStage(
           new RejectedExecutionException(
-              before + " bytes are not pushed yet: await the stages of gossip"));
+              before
+                  + " bytes have not been pushed yet: wait for the stages returned by gossip()"));
     }
     return commands
         .execute(new Command.Gossip(encoded, linkOf(message.content())))
@@ -69,7 +70,9 @@ final class MessagePublisher {
     String name = message.content().getClass().getSimpleName();
     if (!isGossiped(message.content())) {
       throw new IllegalArgumentException(
-          name + " is not pushed: the node creates it itself, or send() delivers it");
+          name
+              + " cannot be gossiped: either the node creates it itself, or it must be sent with"
+              + " send()");
     }
     TagRules.requireLegal(message);
   }

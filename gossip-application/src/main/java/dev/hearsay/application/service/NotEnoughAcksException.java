@@ -13,7 +13,7 @@ public final class NotEnoughAcksException extends RuntimeException {
   /** Creates an exception for a send that completed with {@code report}. */
   public NotEnoughAcksException(SendCriteria criteria, AckReport report) {
     super(
-        "%s acknowledgements are needed%s: %s"
+        "%s acknowledgments are needed%s: %s"
             .formatted(criteria.minAck(), criteria.whereText(), report.toJson()));
     this.report = report;
   }

@@ -14,7 +14,7 @@ public final class NotEnoughPeersException extends RuntimeException {
   /** Creates an exception for a send for which only {@code found} peers qualify. */
   public NotEnoughPeersException(SendCriteria criteria, int found) {
     super(
-        "%s acknowledgements are needed%s, but %s peers satisfy the criteria"
+        "%s acknowledgments are needed%s, but only %s peers satisfy the criteria"
             .formatted(criteria.minAck(), criteria.whereText(), found));
     this.found = found;
   }

@@ -60,7 +60,8 @@ final class PendingCommands {
           throw new ForkedBlockException(channel, number, detail);
       case Reply.TooManyWaiting(int waiting) ->
           throw new RejectedExecutionException(
-              waiting + " publishers wait already: await the stages of gossip");
+              waiting
+                  + " publishers are already waiting: wait for the stages returned by gossip()");
     };
   }
 

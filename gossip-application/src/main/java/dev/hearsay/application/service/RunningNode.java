@@ -382,7 +382,9 @@ public final class RunningNode implements GossipService {
   public CompletionStage<Void> joinChan(ChannelConfig config) {
     if (!config.channel().isWellFormed()) {
       throw new IllegalArgumentException(
-          "'" + config.channel() + "' is not a channel name: use a to z, 0 to 9, dot and hyphen");
+          "'"
+              + config.channel()
+              + "' is not a valid channel name: use a to z, 0 to 9, dots, and hyphens");
     }
     return commands.execute(new Command.JoinChannel(config));
   }
@@ -435,7 +437,7 @@ public final class RunningNode implements GossipService {
     int bytes = ports.codec().encode(GossipMessage.of(stateInfo)).length();
     if (bytes > maxChaincodeBytes) {
       throw new IllegalArgumentException(
-          "chaincodes of %s bytes; at most %s fit into a state info"
+          "chaincodes of %s bytes; at most %s fit into a StateInfo"
               .formatted(bytes, maxChaincodeBytes));
     }
   }

@@ -107,9 +107,9 @@ final class SubscriptionQueues {
     for (Class<? extends Content> content : interest.contents()) {
       if (!DELIVERED.contains(content)) {
         throw new IllegalArgumentException(
-            "channels deliver no "
+            "channels do not deliver "
                 + content.getSimpleName()
-                + "; ask for it with acceptPassThrough");
+                + "; subscribe to it with acceptPassThrough");
       }
     }
   }

@@ -12,7 +12,7 @@ public final class UnknownChannelException extends RuntimeException {
 
   /** Creates an exception for {@code channel}. */
   public UnknownChannelException(ChannelId channel) {
-    super("channel '" + channel + "' is not joined: call joinChan first");
+    super("channel '" + channel + "' has not been joined: call joinChan first");
     this.channel = channel;
   }
 

@@ -295,7 +295,7 @@ final class BlockFetcher {
   void timer(BlockTimer timer, Now now) {
     switch (timer) {
       case BlockTimer.Pull(var pullTimer) -> pull.timer(pullTimer, now);
-      case BlockTimer.Parts parts -> throw new IllegalArgumentException("not a timer of fetching");
+      case BlockTimer.Parts parts -> throw new IllegalArgumentException("not a fetch timer");
       case BlockTimer.GapDue over -> fetchWhatIsOverdue(now);
       case BlockTimer.DigestDue over -> lazyPush.digestDue(now);
       case BlockTimer.QuestionDue over -> lazyPush.questionDue(now);

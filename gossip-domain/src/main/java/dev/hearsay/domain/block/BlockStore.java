@@ -132,9 +132,9 @@ final class BlockStore {
   /** Returns the store's resource usage. The age limit is twice the time to live. */
   List<ResourceUsage> fills(Now now) {
     return List.of(
-        new ResourceUsage("bytes of blocks at hand", window.bytes(), bounds.maxBytes()),
+        new ResourceUsage("bytes of cached blocks", window.bytes(), bounds.maxBytes()),
         new ResourceUsage(
-            "age of a block at hand in ms",
+            "age of a cached block in ms",
             window.age(now).toMillis(),
             bounds.ttl().multipliedBy(2).toMillis()));
   }

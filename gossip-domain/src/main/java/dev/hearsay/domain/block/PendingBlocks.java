@@ -135,7 +135,7 @@ final class PendingBlocks {
   Duration complete(Copy copy, Now now) {
     Copies known = byNumber.get(copy.number());
     if (known == null || !known.copies().remove(copy)) {
-      throw new IllegalStateException("not in verification: " + copy);
+      throw new IllegalStateException("not being verified: " + copy);
     }
     shares.remove(copy.owner(), copy.weight());
     if (known.copies().isEmpty()) {

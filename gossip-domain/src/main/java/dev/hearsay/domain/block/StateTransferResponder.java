@@ -157,7 +157,7 @@ public final class StateTransferResponder {
   public void complete(Completed completed, Now now) {
     ConnectionInfo from = reading.remove(completed.requester());
     if (from == null) {
-      throw new IllegalStateException("no request is read for " + completed.requester());
+      throw new IllegalStateException("no read is in progress for " + completed.requester());
     }
     switch (completed) {
       case Completed.Answered(var ignored, SignedMessage response) ->
@@ -171,7 +171,6 @@ public final class StateTransferResponder {
 
   /** Returns the number of queued requests and the queue's limit. */
   public ResourceUsage fill() {
-    return new ResourceUsage(
-        "requests for ranges of blocks that wait", waiting.size(), MAX_WAITING);
+    return new ResourceUsage("queued block range requests", waiting.size(), MAX_WAITING);
   }
 }

@@ -57,11 +57,11 @@ final class ConfigReplay {
         current
             .find(read.name())
             .orElseThrow(
-                () -> rejection(read, "does not exist, and the update depends on its version"));
+                () -> rejection(read, "does not exist, but the update depends on its version"));
     if (read.version() != existing.version()) {
       throw rejection(
           read,
-          "has version %s, and the update was made for version %s"
+          "has version %s, but the update expects version %s"
               .formatted(
                   Long.toUnsignedString(existing.version()),
                   Long.toUnsignedString(read.version())));
@@ -70,13 +70,13 @@ final class ConfigReplay {
 
   private void requireAllowed(ConfigElement changed) {
     if (!isPolicyPath(changed.modPolicy())) {
-      throw rejection(changed, "gets no valid policy for changes");
+      throw rejection(changed, "has no valid modification policy in the update");
     }
     long next = current.find(changed.name()).map(existing -> existing.version() + 1).orElse(0L);
     if (changed.version() != next) {
       throw rejection(
           changed,
-          "gets version %s, and %s is next"
+          "has version %s in the update, but the next version is %s"
               .formatted(Long.toUnsignedString(changed.version()), Long.toUnsignedString(next)));
     }
     current.find(changed.name()).ifPresent(this::requirePermission);
@@ -94,10 +94,10 @@ final class ConfigReplay {
     String modPolicy = existing.modPolicy();
     String path = modPolicy.startsWith("/") ? modPolicy : existing.group() + "/" + modPolicy;
     if (!isPolicyPath(modPolicy) || !path.startsWith(ConfigElements.ROOT + "/")) {
-      throw rejection(existing, "cannot be changed, since it names no valid policy for that");
+      throw rejection(existing, "cannot be changed because it has no valid modification policy");
     }
     if (!decisions.computeIfAbsent(path, this::isFulfilled)) {
-      throw rejection(existing, "may only be changed with signatures that fulfil policy " + path);
+      throw rejection(existing, "may only be changed with signatures that satisfy policy " + path);
     }
   }
 

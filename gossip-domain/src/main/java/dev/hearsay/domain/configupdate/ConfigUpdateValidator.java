@@ -60,7 +60,7 @@ public final class ConfigUpdateValidator {
     Optional<Signers> orderer = crypto.signers(before.channel(), to.signature().stream().toList());
     if (orderer.isEmpty()) {
       return validateWithoutSignatures(
-          before, next, "the crypto adapter does not know who administrates");
+          before, next, "the crypto adapter cannot identify administrators");
     }
     if (!to.channel().equals(before.channel()) || orderer.get().count() == 0) {
       return new Ignored("no valid member of the channel has signed its transaction");
@@ -94,7 +94,7 @@ public final class ConfigUpdateValidator {
           ChannelConfig before = read(current);
           return isNext(transaction, before)
               ? validate(current, later, transaction)
-              : validateWithoutSignatures(before, later, "configurations before it are missing");
+              : validateWithoutSignatures(before, later, "earlier configurations are missing");
         });
   }
 
@@ -139,7 +139,7 @@ public final class ConfigUpdateValidator {
   }
 
   private static String wrongSequence(long current, long next) {
-    return "its sequence number is %s, and that of the current configuration is %s"
+    return "its sequence number is %s, but the current sequence number is %s"
         .formatted(Long.toUnsignedString(next), Long.toUnsignedString(current));
   }
 
@@ -147,8 +147,8 @@ public final class ConfigUpdateValidator {
       ConfigTransaction from, ChannelConfig before, ConfigTransaction to) {
     SignedUpdate update =
         to.lastUpdate()
-            .orElseThrow(() ->
-                new InvalidConfigException("last_update is missing: nobody has signed the change"));
+            .orElseThrow(
+                () -> new InvalidConfigException("last_update is missing: the change is unsigned"));
     if (!update.channel().equals(before.channel())) {
       throw new InvalidConfigException("last_update belongs to another channel");
     }
@@ -160,7 +160,8 @@ public final class ConfigUpdateValidator {
     expected
         .firstDifference(stated)
         .ifPresent(element -> {
-          throw new InvalidConfigException(element + " is not what last_update leads to");
+          throw new InvalidConfigException(
+              element + " does not match the result of applying last_update");
         });
   }
 
@@ -196,7 +197,7 @@ public final class ConfigUpdateValidator {
     boolean stays = to.elements().find(ConfigElement.groupName(org)).isPresent();
     if (stays && !from.mspId(org).equals(to.mspId(org))) {
       throw new InvalidConfigException(
-          ConfigElement.valueName(org, "MSP") + " gets another MSP ID; that needs another group");
+          ConfigElement.valueName(org, "MSP") + " changes its MSP ID, which requires a new group");
     }
   }
 }

@@ -31,7 +31,7 @@ final class PendingAcks {
   }
 
   ResourceUsage usage() {
-    return new ResourceUsage("pending acknowledgements", tokens.size(), limit);
+    return new ResourceUsage("pending acknowledgments", tokens.size(), limit);
   }
 
   boolean contains(long nonce, PkiId peer) {

@@ -80,7 +80,8 @@ public final class Discovery implements MembershipView {
    */
   public void start(Now now) {
     if (phase != Phase.NEW) {
-      throw new IllegalStateException("discovery is started once; create another for a new start");
+      throw new IllegalStateException(
+          "discovery can be started only once; create a new instance to restart it");
     }
     phase = Phase.RUNNING;
     if (node.self().externalEndpoint().isNone()) {

@@ -183,7 +183,7 @@ public final class IdentityMapper implements IdentityStore {
   private void replace(ValidatedIdentity old, ValidatedIdentity fresh, Now now) {
     if (!fresh.pkiId().equals(old.pkiId())) {
       throw new IllegalStateException(
-          "identity of " + old.pkiId() + " was validated as that of " + fresh.pkiId());
+          "identity of " + old.pkiId() + " was validated as the identity of " + fresh.pkiId());
     }
     table.replace(fresh.compact());
     dropExpired(now);

@@ -33,14 +33,14 @@ public final class TagRules {
       throw new IllegalArgumentException(what + " is illegal: " + describeFix(content));
     }
     if (message.tag().isChannelRestricted() && !hasMac(content) && message.channel().isNone()) {
-      throw new IllegalArgumentException(what + " must name its channel");
+      throw new IllegalArgumentException(what + " must specify its channel");
     }
   }
 
   private static String describeFix(Content content) {
     return requiredTag(content)
         .map(tag -> "the tag must be " + tag)
-        .orElse("it must say what is pulled");
+        .orElse("it must specify what is pulled");
   }
 
   /** Returns whether a message identifies its channel by a MAC instead of by name. */

@@ -39,7 +39,7 @@ public sealed interface Rule {
       case SignedBy(int principal) -> {
         if (principal < 0 || principal >= principals) {
           throw new IllegalArgumentException(
-              "a rule names principal " + principal + " of " + principals);
+              "a rule refers to principal " + principal + " of " + principals);
         }
       }
       case AtLeast(int count, List<Rule> rules) ->

@@ -26,7 +26,7 @@ public enum SecurityCheck {
 
   /** Each block contains the hash of the previous block. */
   HASH_CHAIN(
-      "hash chain", "linkOf", "a signed block is accepted even if it does not continue the ledger"),
+      "hash chain", "linkOf", "a signed block is accepted even if it does not extend the ledger"),
 
   /** Older blocks are verified with the configuration that was in effect for them. */
   HISTORICAL_CONFIGURATION(

@@ -51,7 +51,7 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
       RateLimiter<PkiId> pushLimiter,
       long maxSharedBytes) {
     super(
-        "checks of blocks that run",
+        "running block checks",
         MAX_CHECKS,
         new FairShares<>(MAX_SHARED_CHECKS, maxSharedBytes),
         pushLimiter,

@@ -51,7 +51,7 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
       GossipMetrics metrics,
       RateLimiter<PkiId> rateLimiter) {
     super(
-        "checks that run",
+        "running checks",
         MAX_CHECKS,
         new FairShares<>(MAX_SHARED_CHECKS, MAX_CHECKS_FOR_ONE_PEER, Long.MAX_VALUE),
         rateLimiter,

@@ -232,7 +232,7 @@ public final class ConfigBlocks {
     ChannelLevel level = level(root.capabilities());
     checkApplication(application);
     if (orderer.value("Capabilities", Capabilities.getDefaultInstance()).isEmpty()) {
-      throw new UnusableConfigException("the channel has capabilities, its orderers have none");
+      throw new UnusableConfigException("the channel has capabilities, but its orderers have none");
     }
     checkOrdererAddresses(root, orderer, level);
     List<Organization> members = organizations(application, APPLICATION_ORG_VALUES);

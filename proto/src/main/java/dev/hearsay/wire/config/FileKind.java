@@ -24,13 +24,13 @@ import java.util.Optional;
 @InternalApi
 public enum FileKind {
   /** A transaction envelope, as written by {@code configtxgen}. */
-  TRANSACTION("a transaction, such as orderers need to create or change a channel"),
+  TRANSACTION("a transaction, such as one that creates or updates a channel"),
   /** A configuration extracted from its block, or the difference between two configurations. */
-  CONFIGURATION("a bare configuration, or an update of one"),
+  CONFIGURATION("a bare configuration or configuration update"),
   /** JSON, as written by {@code configtxlator}. */
   JSON("JSON"),
   /** A key or certificate. */
-  PEM("a key or certificate in PEM"),
+  PEM("a PEM key or certificate"),
   /** Any other text. */
   TEXT("text");
 

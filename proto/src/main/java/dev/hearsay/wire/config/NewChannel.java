@@ -34,7 +34,7 @@ public record NewChannel(
     orderers = List.copyOf(orderers);
     if (name.name().length() > ChannelId.MAX_LENGTH) {
       throw new IllegalArgumentException(
-          "the channel name is too long: it has %s characters, and %s are allowed"
+          "the channel name is too long: it has %s characters, and the limit is %s"
               .formatted(name.toString().length(), ChannelId.MAX_LENGTH));
     }
     if (!name.isWellFormed()) {
@@ -46,7 +46,7 @@ public record NewChannel(
     }
     if (members.isEmpty() || orderers.isEmpty()) {
       throw new IllegalArgumentException(
-          "channel '%s' has no %s; name one"
+          "channel '%s' has no %s; specify one"
               .formatted(name, members.isEmpty() ? "member" : "orderer organization"));
     }
     requireDifferent(members.stream());
@@ -57,7 +57,8 @@ public record NewChannel(
     Set<OrgId> names = new TreeSet<>();
     organizations.forEach(organization -> {
       if (!names.add(organization.org())) {
-        throw new IllegalArgumentException(organization.org() + " stands twice; name it once");
+        throw new IllegalArgumentException(
+            organization.org() + " is listed twice; specify it once");
       }
     });
   }
@@ -78,7 +79,7 @@ public record NewChannel(
     public Ordering {
       nodes = List.copyOf(nodes);
       if (nodes.isEmpty()) {
-        throw new IllegalArgumentException(organization.org() + " has no orderer; name one");
+        throw new IllegalArgumentException(organization.org() + " has no orderer; specify one");
       }
     }
   }

@@ -45,7 +45,7 @@ final class SignedUpdates {
             .orElseThrow(() -> new UnusableConfigException(MALFORMED));
     if (transaction.type() != Transaction.CONFIG_UPDATE) {
       throw new UnusableConfigException(
-          "last_update has type " + transaction.type() + ", which is not that of an update");
+          "last_update has type " + transaction.type() + ", which is not a configuration update");
     }
     BoundedParser parser = BoundedParser.of(transaction.data());
     try {

@@ -57,8 +57,8 @@ final class ContainerEngine {
       return DockerClientFactory.instance().getTransportConfig();
     } catch (IllegalStateException none) {
       throw new IllegalStateException(
-          "no container engine is running: start Docker, or set DOCKER_HOST to the address of an"
-              + " engine",
+          "no container runtime is available: start Docker, or set DOCKER_HOST to the address of a"
+              + " running one",
           none);
     }
   }
@@ -72,13 +72,13 @@ final class ContainerEngine {
     missing(client(), image)
         .ifPresent(reason -> {
           throw new IllegalStateException(
-              "the container engine has no image %s%s: %s"
+              "the container runtime has no image %s%s: %s"
                   .formatted(
                       ImageNameSubstitutor.instance().apply(image).asCanonicalNameString(),
                       reason,
                       image.getRepository().contains("hearsay")
                           ? "build one with HearsayImage.local(), or with the project's Dockerfile"
-                          : "pull or load it, or name another one"));
+                          : "pull or load it, or specify another image"));
         });
   }
 

@@ -47,8 +47,8 @@ final class ContainerRemoval {
         useShutdownHook();
       } catch (ReflectiveOperationException changed) {
         LOG.warn(
-            "this version of Testcontainers cannot do without Ryuk; if its image cannot be pulled,"
-                + " set the variable TESTCONTAINERS_RYUK_DISABLED=true",
+            "this version of Testcontainers requires Ryuk; if its image cannot be pulled, set the"
+                + " environment variable TESTCONTAINERS_RYUK_DISABLED=true",
             changed);
         return;
       }

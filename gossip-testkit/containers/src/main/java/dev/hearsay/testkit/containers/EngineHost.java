@@ -76,7 +76,11 @@ final class EngineHost {
         host.set(inUse, address);
       }
     } catch (ReflectiveOperationException changed) {
-      LOG.warn("if no registry can be reached, set the variable {}={}", VARIABLE, address, changed);
+      LOG.warn(
+          "if no registry can be reached, set the environment variable {}={}",
+          VARIABLE,
+          address,
+          changed);
     }
   }
 }

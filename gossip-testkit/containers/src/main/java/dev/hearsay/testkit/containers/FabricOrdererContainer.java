@@ -117,17 +117,17 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
     int port = currentPort(RelayedNode.ORDERER.ownPort());
     try (OrdererConnection connection = new OrdererConnection(getHost(), port, authority)) {
       BroadcastResponse response =
-          Awaitility.await("the orderer leads")
+          Awaitility.await("the orderer becomes the leader")
               .atMost(NodeWait.TIMEOUT)
               .pollDelay(Duration.ZERO)
               .until(() -> connection.send(transaction), each -> each.getStatus() != UNAVAILABLE);
       if (response.getStatus() != SUCCESS) {
         throw new IOException(
-            "%s rejects a transaction: %s %s"
+            "%s rejected a transaction: %s %s"
                 .formatted(getNodeName(), response.getStatus(), response.getInfo()));
       }
     }
-    return Awaitility.await("the orderer makes a block")
+    return Awaitility.await("the orderer creates a block")
         .atMost(NodeWait.TIMEOUT)
         .pollDelay(Duration.ZERO)
         .until(() -> height(channel), height -> height > before);

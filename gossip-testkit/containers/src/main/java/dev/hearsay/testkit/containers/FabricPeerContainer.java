@@ -80,6 +80,6 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
     int members = (int) metrics("gossip_membership_total_peers_known").max().orElse(0);
     return members >= reachable.size()
         ? Optional.empty()
-        : Optional.of("has %s living members instead of %s".formatted(members, reachable));
+        : Optional.of("has %s live members instead of %s".formatted(members, reachable));
   }
 }

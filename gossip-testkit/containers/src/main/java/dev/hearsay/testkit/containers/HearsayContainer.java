@@ -176,7 +176,7 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
     alive.retainAll(network);
     return alive.equals(reachable)
         ? Optional.empty()
-        : Optional.of("has the living members %s instead of %s".formatted(alive, reachable));
+        : Optional.of("has the live members %s instead of %s".formatted(alive, reachable));
   }
 
   private static Collection<?> list(Map<String, Object> response) {
@@ -201,7 +201,8 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   public List<Long> blocks(String channel) {
     if (!channels.contains(channel)) {
       throw new IllegalArgumentException(
-          "%s has no channel '%s', but %s".formatted(getNodeName(), channel, channels));
+          "%s has no channel '%s'; its channels are %s"
+              .formatted(getNodeName(), channel, channels));
     }
     String file =
         channels.size() == 1 ? BLOCK_LOG : LEDGERS + FileNames.withSuffix(channel, ".blocks");

@@ -82,7 +82,7 @@ public final class HearsayImage {
       }
       return name;
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot build the image of the node", e);
+      throw new UncheckedIOException("cannot build the node image", e);
     }
   }
 
@@ -138,7 +138,7 @@ public final class HearsayImage {
   private static String resource(String name) throws IOException {
     try (InputStream in = HearsayImage.class.getResourceAsStream(RESOURCES + name)) {
       if (in == null) {
-        throw new IllegalStateException("this module was not packaged: it lacks " + name);
+        throw new IllegalStateException("this module was not packaged: it is missing " + name);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -168,7 +168,7 @@ public final class HearsayImage {
       }
       var ignored = image.get();
     } catch (DockerClientException e) {
-      throw new IllegalStateException("cannot build the image of the node: " + e.getMessage(), e);
+      throw new IllegalStateException("cannot build the node image: " + e.getMessage(), e);
     } finally {
       PathUtils.recursiveDeleteDir(folder);
     }
@@ -222,11 +222,11 @@ public final class HearsayImage {
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
       if (process.waitFor() != 0) {
-        throw new IllegalStateException("cannot lay out the files of the image: " + output.strip());
+        throw new IllegalStateException("cannot lay out the image files: " + output.strip());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the image was built", e);
+      throw new IllegalStateException("interrupted while building the image", e);
     }
   }
 

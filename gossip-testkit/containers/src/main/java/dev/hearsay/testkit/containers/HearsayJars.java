@@ -37,11 +37,12 @@ record HearsayJars(Path main, Map<String, Path> libraries) {
     URL program = loader.getResource(MAIN_CLASS);
     if (program == null) {
       throw new IllegalStateException(
-          "the image of the node is built from the program, which is not on the class path: add its"
-              + " artifact to the dependencies of your tests");
+          "the node image is built from the Hearsay JAR, which is not on the class path: add its"
+              + " artifact to your test dependencies");
     }
     if (!program.getProtocol().equals("jar")) {
-      throw new IllegalStateException("the program must be packaged as a jar, but is " + program);
+      throw new IllegalStateException(
+          "Hearsay must be packaged as a JAR, but was loaded from " + program);
     }
     try {
       Path main = jar(program);

@@ -73,8 +73,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   private NetworkSettings planned() {
     if (running != null) {
       throw new IllegalStateException(
-          "the network is running: describe it before, or let a node join with newMember or"
-              + " newNode");
+          "the network is already running: configure it before starting it, or add a node with"
+              + " newMember or newNode");
     }
     return settings;
   }
@@ -143,7 +143,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   public HearsayNetwork withChannelName(String name) {
     if (!ChannelId.of(name).isWellFormed()) {
       throw new IllegalArgumentException(
-          "'%s' cannot name a channel: use small letters, and then also digits, dots and hyphens"
+          "'%s' is not a valid channel name: use a lowercase letter followed by lowercase letters, digits, dots, and hyphens"
               .formatted(name));
     }
     planned().channel = name;
@@ -225,8 +225,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   private RunningNetwork running() {
     if (running == null) {
       throw new IllegalStateException(
-          "the network is not running: call start(), or mark it with @Container in a class with"
-              + " @Testcontainers");
+          "the network is not running: call start(), or annotate it with @Container in a"
+              + " @Testcontainers class");
     }
     return running;
   }
@@ -245,7 +245,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
         .orElseThrow(() ->
             names(running().nodes()).contains(name)
                 ? new IllegalArgumentException(
-                    name + " is a peer of Fabric: use the container that you gave to the network")
+                    name + " is a Fabric peer: use the container that you passed to the network")
                 : NodeNames.unknown(name, names(nodes())));
   }
 
@@ -415,7 +415,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
           long height = node.height(settings.channel);
           return height >= published
               ? Optional.empty()
-              : Optional.of("has the height %s instead of %s".formatted(height, published));
+              : Optional.of("has height %s instead of %s".formatted(height, published));
         });
   }
 

@@ -35,7 +35,7 @@ final class LogLineWaitStrategy extends AbstractWaitStrategy {
           late);
     }
     if (!isLogged()) {
-      throw new ContainerLaunchException("the process has ended");
+      throw new ContainerLaunchException("the process has exited");
     }
   }
 

@@ -42,7 +42,7 @@ interface NetworkResources extends AutoCloseable {
             .addShutdownHook(new Thread(() -> PathUtils.recursiveDeleteDir(folder)));
         return new Temporary(folder, Network.newNetwork());
       } catch (IOException e) {
-        throw new UncheckedIOException("cannot create a folder for keys and certificates", e);
+        throw new UncheckedIOException("cannot create a directory for keys and certificates", e);
       }
     }
 

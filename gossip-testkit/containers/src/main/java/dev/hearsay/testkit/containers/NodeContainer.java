@@ -88,7 +88,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   final void requireNetwork(String method) {
     if (mspId.isEmpty()) {
       throw new IllegalStateException(
-          "this container has no keys: give it to HearsayNetwork.%s, and start the network"
+          "this container has no keys: pass it to HearsayNetwork.%s, and start the network"
               .formatted(method));
     }
   }
@@ -118,7 +118,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
       super.start();
     } catch (ContainerLaunchException e) {
       throw new ContainerLaunchException(
-          "%s does not start (%s); its last log lines:%n%s"
+          "%s failed to start (%s); its last log lines:%n%s"
               .formatted(name, rootCause(e).getMessage(), startupFailureLog),
           e);
     }
@@ -185,7 +185,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     InspectContainerResponse.ContainerState state = getCurrentContainerInfo().getState();
     return Boolean.TRUE.equals(state.getRunning())
         ? Optional.empty()
-        : Optional.of("has ended with exit code " + state.getExitCodeLong());
+        : Optional.of("has exited with code " + state.getExitCodeLong());
   }
 
   // ---- stopping and starting -------------------------------------------------------------------
@@ -219,7 +219,9 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     NodeWait.until(
         List.of(this),
         ignored ->
-            loggedStarts() > startsBefore ? Optional.empty() : Optional.of("does not serve again"));
+            loggedStarts() > startsBefore
+                ? Optional.empty()
+                : Optional.of("has not resumed serving"));
     afterRestart = getCurrentContainerInfo();
     running = true;
   }

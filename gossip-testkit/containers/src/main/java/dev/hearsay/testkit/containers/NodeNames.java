@@ -107,7 +107,7 @@ final class NodeNames {
             .findFirst()
             .orElseThrow(() ->
                 new IllegalStateException(
-                    "%s nodes that have joined %s later are running: close or stop one of them"
+                    "%s nodes that joined %s after startup are already running: close or stop one of them"
                         .formatted(SPARE, mspId)));
     names.remove(free);
     names.addLast(free);

@@ -55,8 +55,8 @@ final class Publisher {
   private List<HearsayContainer> leaders() {
     if (nodes.get().stream().noneMatch(HearsayContainer.class::isInstance)) {
       throw new IllegalStateException(
-          "nobody takes blocks from the test: add an orderer with withOrderer, or a node of"
-              + " Hearsay");
+          "no node accepts blocks from the test: add an orderer with withOrderer, or a Hearsay"
+              + " node");
     }
     Set<String> organizations = new HashSet<>();
     return nodes.get().stream()
@@ -102,7 +102,7 @@ final class Publisher {
   void publish(Iterable<Bytes> payloads, List<HearsayContainer> through) {
     if (orderer != null) {
       throw new IllegalStateException(
-          "the nodes get their blocks from the orderer: publish without naming nodes");
+          "the nodes receive their blocks from the orderer: publish without specifying nodes");
     }
     try {
       for (Bytes payload : payloads) {

@@ -46,7 +46,7 @@ final class RelayContainer extends GenericContainer<RelayContainer> {
     try {
       return Path.of(Relay.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the classes of the relay are not in a file or folder", e);
+      throw new IllegalStateException("the relay's classes are not in a file or directory", e);
     }
   }
 

@@ -83,7 +83,7 @@ final class ReusedResources implements NetworkResources, Network {
     try {
       return Files.createDirectories(folder);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot create a folder for keys and certificates", e);
+      throw new UncheckedIOException("cannot create a directory for keys and certificates", e);
     }
   }
 

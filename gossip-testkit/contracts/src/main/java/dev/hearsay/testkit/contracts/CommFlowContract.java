@@ -178,7 +178,8 @@ public abstract class CommFlowContract extends CommTestBed {
         }
       }
     }
-    throw new AssertionError("the link takes 10000 envelopes of 32 KiB that nobody reads");
+    throw new AssertionError(
+        "the link accepted 10000 envelopes of 32 KiB although none of them was read");
   }
 
   private long writableReports(LinkId link) {

@@ -107,7 +107,7 @@ public final class CommRecorder implements CommListener {
   private void record(LinkId link, CommReport report, Runnable check) {
     withLock(() -> {
       if (!inCall.add(link)) {
-        violations.add(link + ": two calls at the same time");
+        violations.add(link + ": two concurrent calls");
       }
       if (down.contains(link)) {
         violations.add(link + ": " + report + " after linkDown");
@@ -162,7 +162,8 @@ public final class CommRecorder implements CommListener {
    * Waits until {@code link} is up or the dial has failed, and returns whether the link came up.
    */
   public boolean awaitDialled(LinkId link) {
-    awaitThat("the end of dialling " + link, () -> isReported(up, link) || isReported(down, link));
+    awaitThat(
+        "the result of dialing " + link, () -> isReported(up, link) || isReported(down, link));
     return isReported(up, link);
   }
 
@@ -217,7 +218,7 @@ public final class CommRecorder implements CommListener {
 
   /** Fails if the transport called the listener in the wrong order. */
   public void assertOrderly() {
-    withLock(() -> assertThat(violations).as("calls in a wrong order").isEmpty());
+    withLock(() -> assertThat(violations).as("calls in the wrong order").isEmpty());
   }
 
   private void withLock(Runnable action) {

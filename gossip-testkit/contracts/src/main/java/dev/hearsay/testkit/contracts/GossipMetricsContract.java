@@ -125,7 +125,7 @@ public abstract class GossipMetricsContract {
     } catch (ExecutionException e) {
       throw new AssertionError("the listener threw an exception", e.getCause());
     } catch (TimeoutException e) {
-      throw new AssertionError("the listener made its caller wait", e);
+      throw new AssertionError("the listener blocked its caller", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AssertionError("interrupted", e);

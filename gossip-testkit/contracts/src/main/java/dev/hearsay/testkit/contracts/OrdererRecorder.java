@@ -62,7 +62,7 @@ public final class OrdererRecorder implements OrdererListener {
         .map(report ->
             switch (report) {
               case Received(Bytes block) -> block;
-              case Ended ended -> throw new AssertionError("no block, but " + ended);
+              case Ended ended -> throw new AssertionError("expected a block, but got " + ended);
             })
         .toList();
   }
@@ -70,7 +70,8 @@ public final class OrdererRecorder implements OrdererListener {
   /** Waits for a delivery to end. Fails if a block arrives instead. */
   public Ended awaitEnd(long delivery) {
     return switch (reports(delivery).next()) {
-      case Received received -> throw new AssertionError("no end, but " + received);
+      case Received received ->
+          throw new AssertionError("expected the end of the delivery, but got " + received);
       case Ended ended -> ended;
     };
   }

@@ -263,7 +263,7 @@ public final class KeylessCrypto
     }
     return config.hasOrderer(hasSigned)
         ? new BlockVerdict.Valid()
-        : new BlockVerdict.Refused("the signature is not that of the orderers");
+        : new BlockVerdict.Refused("it is not signed by the orderers");
   }
 
   @Override

@@ -29,7 +29,7 @@ public record Fault(
       throw new IllegalArgumentException(kind + " cannot last from " + begin + " to " + end);
     }
     if (nodes.isEmpty()) {
-      throw new IllegalArgumentException(kind + " names no node; name at least one");
+      throw new IllegalArgumentException(kind + " has no nodes; specify at least one");
     }
     if (strength < 1 || strength > FULL_STRENGTH) {
       throw new IllegalArgumentException(

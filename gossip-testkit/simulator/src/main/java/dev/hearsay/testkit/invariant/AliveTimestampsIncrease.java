@@ -24,7 +24,7 @@ final class AliveTimestampsIncrease implements Invariant {
 
   @Override
   public String name() {
-    return "alive timestamps grow";
+    return "heartbeat timestamps increase";
   }
 
   @Override

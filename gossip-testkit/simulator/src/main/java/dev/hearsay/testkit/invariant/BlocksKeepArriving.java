@@ -101,7 +101,7 @@ public final class BlocksKeepArriving implements Invariant {
       stalledSince.remove(member);
       reporter.report(
           this,
-          "%s lacks %s of %s and got no block for %s s"
+          "%s is missing %s of %s and has received no block for %s s"
               .formatted(node.name(), missing, channel, stall.toSeconds()),
           node.name());
     }

@@ -168,7 +168,7 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
       report(
           RIGHT_CONFIGURATION,
           at.node(),
-          "has configuration %s at height %s, not that of block %s"
+          "has configuration %s at height %s instead of the configuration in block %s"
               .formatted(committer.config().sequence(), height, history.configuration));
     }
   }
@@ -179,9 +179,12 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
     for (long number = history.checked; number < at.disk().height(); number++) {
       Optional<Bytes> stored = at.disk().read(number);
       if (stored.isEmpty() && !history.skipped.get((int) number)) {
-        report(GAPLESS_PREFIX, at.node(), "lacks block " + number + ", and reported no skip");
+        report(
+            GAPLESS_PREFIX,
+            at.node(),
+            "is missing block " + number + " and did not report skipping it");
       } else if (stored.isPresent() && !stored.equals(chain.block(number))) {
-        report(GAPLESS_PREFIX, at.node(), "stored a wrong block " + number);
+        report(GAPLESS_PREFIX, at.node(), "stored the wrong block " + number);
       }
     }
     history.checked = at.disk().durableHeight();

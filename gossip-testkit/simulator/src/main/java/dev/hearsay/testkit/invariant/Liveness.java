@@ -83,7 +83,7 @@ public final class Liveness {
       if (node.isRunning()) {
         running.put(node.pkiId(), node);
       } else {
-        stopped.add(new Gap("every node runs again", node.name(), "does not run"));
+        stopped.add(new Gap("every node runs again", node.name(), "is not running"));
       }
     }
     return Stream.concat(
@@ -141,7 +141,7 @@ public final class Liveness {
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Gap("every expected block is delivered", node.name(), "lacks " + missing));
+            new Gap("every expected block is delivered", node.name(), "is missing " + missing));
   }
 
   private Stream<Gap> wrongHeights(

@@ -72,7 +72,7 @@ final class NoEndpointLeak implements Invariant {
   private Optional<String> leakIn(Content.Member member) {
     Endpoint external = member.externalEndpoint();
     if (external.isNone() && !simulation.isAdversary(member.pkiId())) {
-      return Optional.of("a member without external endpoint");
+      return Optional.of("a member without an external endpoint");
     }
     return SimulatedNode.isInternal(external)
         ? Optional.of("the internal endpoint " + external)

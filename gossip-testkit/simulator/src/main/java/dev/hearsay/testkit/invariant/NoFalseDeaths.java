@@ -27,7 +27,7 @@ final class NoFalseDeaths implements Invariant {
 
   @Override
   public String name() {
-    return "nobody is declared dead while nothing is wrong";
+    return "no node is declared dead in a healthy network";
   }
 
   /** Returns the number of times that a node was wrongly declared dead. */

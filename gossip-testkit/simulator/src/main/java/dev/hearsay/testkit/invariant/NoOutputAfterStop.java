@@ -25,7 +25,7 @@ final class NoOutputAfterStop implements Invariant {
 
   @Override
   public String name() {
-    return "after a stop nothing runs";
+    return "nothing runs after a node stops";
   }
 
   @Override
@@ -60,12 +60,12 @@ final class NoOutputAfterStop implements Invariant {
 
   @Override
   public void told(SimulatedNode node, Output output) {
-    check(node, () -> "told its embedder " + output.getClass().getSimpleName());
+    check(node, () -> "sent its application " + output.getClass().getSimpleName());
   }
 
   private void check(SimulatedNode node, Supplier<String> output) {
     if (stopped.contains(node.name())) {
-      reporter.report(this, node.name() + " " + output.get() + " after its stop", node.name());
+      reporter.report(this, node.name() + " " + output.get() + " after it stopped", node.name());
     }
   }
 }

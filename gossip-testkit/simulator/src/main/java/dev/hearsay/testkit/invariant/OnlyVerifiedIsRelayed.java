@@ -57,7 +57,7 @@ final class OnlyVerifiedIsRelayed implements Invariant {
 
   @Override
   public String name() {
-    return "only verified statements are passed on";
+    return "only verified messages are forwarded";
   }
 
   @Override

@@ -53,7 +53,7 @@ public final class MemoryComm implements Comm {
     network.exclusively(() -> {
       if (listener != null || closed) {
         throw new IllegalStateException(
-            "node '" + name + "' was started before; join the network anew");
+            "node '" + name + "' has already been started; join the network again");
       }
       network.serve(this);
       listener = reports;

@@ -421,7 +421,7 @@ public final class MemoryNetwork {
       return TIMED_OUT;
     }
     if (!serving.containsKey(endpoint)) {
-      return "connection refused: nobody serves at " + endpoint;
+      return "connection refused: nothing is listening on " + endpoint;
     }
     boolean reachable = access == Access.OPEN && !unreachable.contains(endpoint);
     return reachable ? "" : "network unreachable: " + endpoint;

@@ -200,7 +200,7 @@ public final class InteractiveNetwork {
   private void perform(String action, String value) {
     if (done.size() == Script.MOST_STEPS) {
       throw new IllegalArgumentException(
-          "more than " + done.size() + " actions cannot be repeated: begin anew");
+          "more than " + done.size() + " actions cannot be replayed: start over");
     }
     switch (action) {
       case "publish" -> publish(node(value, true));
@@ -219,7 +219,8 @@ public final class InteractiveNetwork {
   private SimulatedNode node(String name, boolean isRunning) {
     SimulatedNode node = simulation.node(name);
     if (node.isRunning() != isRunning) {
-      throw new IllegalArgumentException(name + (isRunning ? " does not run" : " runs already"));
+      throw new IllegalArgumentException(
+          name + (isRunning ? " is not running" : " is already running"));
     }
     return node;
   }
@@ -248,7 +249,7 @@ public final class InteractiveNetwork {
   private void resume(SimulatedNode node) {
     Runnable pause = pauses.remove(node.name());
     if (pause == null) {
-      throw new IllegalArgumentException(node.name() + " does not hang");
+      throw new IllegalArgumentException(node.name() + " is not paused");
     }
     pause.run();
   }
@@ -262,7 +263,7 @@ public final class InteractiveNetwork {
         simulation.nodes().stream()
             .filter(node -> node.isRunning() && !node.equals(author))
             .findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("no other node runs"));
+            .orElseThrow(() -> new IllegalArgumentException("no other node is running"));
     long now = Simulation.EPOCH.plus(simulation.elapsed()).getEpochSecond() * 1_000_000_000L;
     GossipMessage heartbeat = ForgedSignatures.heartbeat(author.pkiId(), new PeerTime(now, 1));
     KeylessCrypto crypto = new KeylessCrypto(simulation.authority(), liar.identity(), List.of());

@@ -77,7 +77,7 @@ record NetworkRules(
       case "delay" -> with(lossPercent, time(name, value, Duration.ZERO, LONGEST_DELAY));
       default ->
           throw new IllegalArgumentException(
-              "'%s' is none of publish, stop, start, pause, resume, cut, heal, forge, %s"
+              "'%s' is not one of publish, stop, start, pause, resume, cut, heal, forge, %s"
                   .formatted(name, String.join(", ", values().keySet())));
     };
   }
@@ -116,7 +116,7 @@ record NetworkRules(
     Duration time = Script.time(value);
     if (time.compareTo(shortest) < 0 || time.compareTo(longest) > 0) {
       throw new IllegalArgumentException(
-          "%s: %s is not from %s to %s"
+          "%s: %s must be between %s and %s"
               .formatted(name, value, Script.text(shortest), Script.text(longest)));
     }
     return time;

@@ -58,11 +58,11 @@ public record Script(long seed, List<Step> steps) {
       }
     }
     if (steps.size() > MOST_STEPS) {
-      throw new IllegalArgumentException(steps.size() + " steps are more than " + MOST_STEPS);
+      throw new IllegalArgumentException(steps.size() + " steps exceed the limit of " + MOST_STEPS);
     }
     for (int i = 1; i < steps.size(); i++) {
       if (steps.get(i).at().compareTo(steps.get(i - 1).at()) < 0) {
-        throw new IllegalArgumentException("'" + steps.get(i) + "' stands after a later step");
+        throw new IllegalArgumentException("'" + steps.get(i) + "' appears after a later step");
       }
     }
     return new Script(seed, steps);

@@ -60,7 +60,7 @@ public final class SimulatedLedger implements Ledger {
   public void append(long number, Bytes block, boolean configures) {
     if (BlockNumbers.isBelow(number, height())) {
       throw new IllegalArgumentException(
-          "block " + Long.toUnsignedString(number) + " is here already");
+          "block " + Long.toUnsignedString(number) + " is already stored");
     }
     add(number, block);
     if (configures) {

@@ -135,7 +135,7 @@ public final class SimulatedNode {
   public void renew(ValidatedIdentity other) {
     requireStopped("identity");
     if (!other.org().equals(org())) {
-      throw new IllegalArgumentException(name + " is of " + org() + ", not " + other.org());
+      throw new IllegalArgumentException(name + " belongs to " + org() + ", not " + other.org());
     }
     self =
         new SelfDescription(self.externalEndpoint(), self.internalEndpoint(), Bytes.EMPTY, other);
@@ -153,7 +153,7 @@ public final class SimulatedNode {
 
   private void requireStopped(String changed) {
     if (node != null) {
-      throw new IllegalStateException(name + " runs: kill it before it gets another " + changed);
+      throw new IllegalStateException(name + " is running: kill it before changing its " + changed);
     }
   }
 
@@ -171,7 +171,7 @@ public final class SimulatedNode {
   /** Starts the node, with a new incarnation number if it has run before. */
   public void start() {
     if (node != null) {
-      throw new IllegalStateException(name + " runs already");
+      throw new IllegalStateException(name + " is already running");
     }
     int run = ++starts;
     MemoryComm transport = simulation.network().join(name, endpoints());
@@ -272,7 +272,7 @@ public final class SimulatedNode {
 
   private <T> T required(@Nullable T part) {
     if (part == null) {
-      throw new IllegalStateException(name + " does not run");
+      throw new IllegalStateException(name + " is not running");
     }
     return part;
   }

@@ -97,7 +97,7 @@ public final class Simulation {
 
   private SimulatedNode add(String name, OrgId org, Endpoint external) {
     if (nodes.containsKey(name)) {
-      throw new IllegalArgumentException("there is a node called '" + name + "' already");
+      throw new IllegalArgumentException("a node named '" + name + "' already exists");
     }
     ValidatedIdentity identity = authority.newIdentity(org, name, EPOCH.plus(CERTIFICATE_VALIDITY));
     SimulatedNode node = new SimulatedNode(this, name, identity, external, orgs);

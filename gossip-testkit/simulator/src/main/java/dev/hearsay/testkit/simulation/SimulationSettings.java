@@ -27,7 +27,7 @@ public record SimulationSettings(
   public SimulationSettings {
     if (shortestLatency.isNegative() || longestLatency.compareTo(shortestLatency) < 0) {
       throw new IllegalArgumentException(
-          "latency from " + shortestLatency + " to " + longestLatency + " is no range");
+          "latency from " + shortestLatency + " to " + longestLatency + " is not a valid range");
     }
   }
 

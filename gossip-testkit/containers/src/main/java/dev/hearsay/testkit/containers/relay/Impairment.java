@@ -30,7 +30,7 @@ public sealed interface Impairment {
         throw new IllegalArgumentException("latency is " + latency + ": it must not be negative");
       }
       if (!(loss >= 0 && loss <= 1)) {
-        throw new IllegalArgumentException("loss is " + loss + ": it must be from 0 to 1");
+        throw new IllegalArgumentException("loss is " + loss + ": it must be between 0 and 1");
       }
     }
   }

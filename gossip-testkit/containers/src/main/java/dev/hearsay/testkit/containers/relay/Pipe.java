@@ -106,7 +106,7 @@ final class Pipe {
       if (chunk.bytes.length == 0) {
         to.shutdownOutput();
         if (from.isOutputShutdown()) {
-          throw new EOFException("both directions have ended");
+          throw new EOFException("both directions are closed");
         }
         return;
       }

@@ -79,7 +79,7 @@ public final class Ed25519Crypto
       case IdentityVerdict.Valid(ValidatedIdentity self) -> new Ed25519Crypto(signer, self, msps);
       case IdentityVerdict.Refused(Rejection ignored, String detail) ->
           throw new UnusableMaterialException(
-              "%s holds no identity of %s (%s): put a certificate there that a root in cacerts issued"
+              "%s contains no identity of %s (%s): provide a certificate issued by a root CA in cacerts"
                   .formatted(settings.mspFolder(), settings.org(), detail));
     };
   }
@@ -201,7 +201,7 @@ public final class Ed25519Crypto
           "it is not block " + Long.toUnsignedString(claimedNumber) + " of channel " + channel);
     }
     if (!parsed.get().hasValidData()) {
-      return new BlockVerdict.Refused("its data hash is not that of its transactions");
+      return new BlockVerdict.Refused("its data hash does not match its transactions");
     }
     return verifySignatures(channel, parsed.get());
   }
@@ -227,7 +227,7 @@ public final class Ed25519Crypto
     }
     return known.get().rules().mayOrder(known.get().signers(block.signatures()))
         ? new BlockVerdict.Valid()
-        : new BlockVerdict.Refused("it is not signed as the channel demands");
+        : new BlockVerdict.Refused("its signatures do not satisfy the channel's policy");
   }
 
   @Override

@@ -77,7 +77,7 @@ final class Ed25519Msp {
   private void addRoot(X509Certificate root) {
     if (!Ed25519Signatures.isEd25519(root.getPublicKey()) || root.getBasicConstraints() < 0) {
       throw new UnusableMaterialException(
-          "a root is not a CA certificate with an Ed25519 key; make one with 'hearsay crypto"
+          "a root is not a CA certificate with an Ed25519 key; create one with 'hearsay crypto"
               + " generate --algorithm ed25519'");
     }
     roots.add(new TrustAnchor(root, null));

@@ -70,7 +70,7 @@ final class Fields {
         }
         position += (int) value;
       } else if ((tag & 7) != VARINT) {
-        throw new MalformedMessageException("a field of another kind");
+        throw new MalformedMessageException("a field has an unsupported wire type");
       }
     }
 
@@ -88,7 +88,7 @@ final class Fields {
         }
         return false;
       } catch (MalformedMessageException e) {
-        throw new IllegalStateException("the message was checked before", e);
+        throw new IllegalStateException("the message has already been validated", e);
       }
     }
 
@@ -105,7 +105,7 @@ final class Fields {
           return number;
         }
       }
-      throw new MalformedMessageException("a number does not end");
+      throw new MalformedMessageException("unterminated varint");
     }
   }
 

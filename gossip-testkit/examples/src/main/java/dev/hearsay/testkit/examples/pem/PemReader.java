@@ -123,7 +123,7 @@ public final class PemReader {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
       if (content.length > MAX_FILE_BYTES) {
-        throw new UnusableMaterialException(file + " is larger than 1 MiB: put a PEM file there");
+        throw new UnusableMaterialException(file + " is larger than 1 MiB: provide a PEM file");
       }
       return Bytes.wrap(content);
     } catch (IOException e) {
@@ -139,7 +139,7 @@ public final class PemReader {
       return certificates(pem);
     } catch (UnusableMaterialException e) {
       throw new UnusableMaterialException(
-          file + " holds no certificate: put PEM certificates there", e);
+          file + " contains no certificate: provide PEM certificates", e);
     }
   }
 
@@ -150,8 +150,7 @@ public final class PemReader {
     PrivateKey key = privateKey(keyFile, publicKey.getAlgorithm());
     if (!isPair(key, publicKey)) {
       throw new UnusableMaterialException(
-          "%s is not the key of %s: put the matching key there"
-              .formatted(keyFile, certificateFile));
+          "%s does not match %s: provide the matching key".formatted(keyFile, certificateFile));
     }
     return new CertifiedKey(chain, key);
   }
@@ -167,7 +166,7 @@ public final class PemReader {
           .generatePrivate(new PKCS8EncodedKeySpec(keys.getFirst()));
     } catch (GeneralSecurityException | UnusableMaterialException e) {
       throw new UnusableMaterialException(
-          "%s holds no %s key: put a PKCS #8 PEM key there".formatted(file, algorithm), e);
+          "%s contains no %s key: provide a PKCS #8 PEM key".formatted(file, algorithm), e);
     }
   }
 
@@ -209,7 +208,7 @@ public final class PemReader {
     List<Path> files = filesIn(folder);
     if (files.size() != 1) {
       throw new UnusableMaterialException(
-          folder + " holds " + files.size() + " files: leave exactly one there");
+          folder + " contains " + files.size() + " files: keep exactly one");
     }
     return files.getFirst();
   }

@@ -144,7 +144,7 @@ final class FrameStream {
     }
     byte[] body = in.readNBytes(length);
     if (body.length < length) {
-      throw new EOFException("the connection ended within a frame");
+      throw new EOFException("the connection closed in the middle of a frame");
     }
     return body;
   }

@@ -70,7 +70,7 @@ public final class TlsComm implements Comm, TlsTrust {
   public int port() {
     TlsServer started = server;
     if (started == null) {
-      throw new IllegalStateException("the transport has no port before its start");
+      throw new IllegalStateException("the transport has no port until it is started");
     }
     return started.port();
   }

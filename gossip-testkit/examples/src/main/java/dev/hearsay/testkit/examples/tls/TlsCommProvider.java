@@ -17,7 +17,7 @@ public final class TlsCommProvider implements TransportProvider {
   @Override
   public TransportAdapter create(ConfiguredNode node) {
     TlsCredentials tls =
-        node.tls().orElseThrow(() -> new IllegalArgumentException("it needs TLS: switch it on"));
+        node.tls().orElseThrow(() -> new IllegalArgumentException("it requires TLS: enable it"));
     TlsFiles files = new TlsFiles(tls.certificate(), tls.key(), tls.roots());
     TlsLimits defaults = TlsLimits.DEFAULTS;
     TlsLimits limits =

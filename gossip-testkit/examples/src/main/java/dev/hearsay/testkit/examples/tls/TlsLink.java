@@ -281,7 +281,7 @@ final class TlsLink {
     try {
       while (true) {
         if (state == State.DOWN) {
-          throw new IOException("the connection has ended");
+          throw new IOException("the connection is closed");
         }
         if (state == State.ABORTING) {
           return new TlsFrame.Abort(abortReason);

@@ -35,7 +35,7 @@ final class TlsListener implements CommListener {
     lock.writeLock().lock();
     try {
       if (node != null || closed) {
-        throw new IllegalStateException("a transport can be started once: create another one");
+        throw new IllegalStateException("a transport can be started only once: create a new one");
       }
       node = listener;
     } finally {

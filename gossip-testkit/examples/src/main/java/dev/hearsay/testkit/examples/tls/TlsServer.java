@@ -62,7 +62,7 @@ final class TlsServer implements AutoCloseable {
       }
     } catch (IOException e) {
       throw new CommException(
-          "cannot serve at %s:%s (%s): choose another address"
+          "cannot listen on %s:%s (%s): choose another address"
               .formatted(settings.host(), settings.port(), TlsSocket.message(e)),
           e);
     }

@@ -33,7 +33,7 @@ public record TlsSettings(
   public TlsSettings {
     versions = List.copyOf(versions);
     if (port < 0 || port > MAX_PORT) {
-      throw new IllegalArgumentException("port " + port + " is not from 0 to " + MAX_PORT);
+      throw new IllegalArgumentException("port " + port + " must be between 0 and " + MAX_PORT);
     }
   }
 

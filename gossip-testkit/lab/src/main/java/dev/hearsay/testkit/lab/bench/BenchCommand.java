@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** The {@code hearsay bench} command group. */
 @Command(
     name = "bench",
-    description = "Measures speed and cost of gossip.",
+    description = "Measures the speed and cost of gossip.",
     mixinStandardHelpOptions = true,
     subcommands = {DisseminationCommand.class, CompareCommand.class, CatchUpCommand.class})
 public final class BenchCommand extends CommandGroup {}

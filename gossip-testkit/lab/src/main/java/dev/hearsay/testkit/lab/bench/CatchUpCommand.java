@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "catch-up",
     description =
-        "Starts nodes that have blocks in their ledgers only, and then a new one, and measures the"
-            + " time until its ledger is complete. Exits with 0 if it is in each run.",
+        "Measures how long a new node takes to catch up with nodes that have the blocks only in"
+            + " their ledgers. Exits with 0 if the new node's ledger is complete in every run.",
     mixinStandardHelpOptions = true)
 public final class CatchUpCommand implements Callable<Integer> {
 
@@ -48,7 +48,7 @@ public final class CatchUpCommand implements Callable<Integer> {
 
   private int run() {
     PrintWriter out = OutputTarget.report(spec.commandLine(), options.json());
-    print(out, "making " + Quantity.of(options.blocks, "block"));
+    print(out, "creating " + Quantity.of(options.blocks, "block"));
     try (CatchUpRun run = new CatchUpRun(host, options, line -> print(out, line))) {
       CatchUpRun.Result result = run.run();
       print(out, result.summary());

@@ -16,13 +16,13 @@ final class CatchUpOptions {
   @Option(
       names = "--peers",
       paramLabel = "N",
-      description = "nodes that have the blocks (default: ${DEFAULT-VALUE})")
+      description = "number of nodes that have the blocks (default: ${DEFAULT-VALUE})")
   int peers = 3;
 
   @Option(
       names = "--blocks",
       paramLabel = "N",
-      description = "blocks in their ledgers (default: ${DEFAULT-VALUE})")
+      description = "number of blocks in their ledgers (default: ${DEFAULT-VALUE})")
   int blocks = 10_000;
 
   @Mixin final BlockSizeOption blockSize = new BlockSizeOption();
@@ -31,8 +31,8 @@ final class CatchUpOptions {
       names = "--runs",
       paramLabel = "N",
       description =
-          "how often the new node starts, each time without blocks; the JIT compiler slows down the"
-              + " first runs (default: ${DEFAULT-VALUE})")
+          "how many times the new node starts with an empty ledger; the first runs are slower"
+              + " because of JIT compilation (default: ${DEFAULT-VALUE})")
   int runs = 5;
 
   @Mixin private JsonOption json = new JsonOption();

@@ -48,7 +48,7 @@ final class CatchUpRun implements AutoCloseable {
     public String toString() {
       return String.format(
           Locale.ROOT,
-          "first blocks after %.2f s, all after %.2f s with %.2f s of processor time",
+          "first blocks after %.2f s, all after %.2f s with %.2f s of CPU time",
           firstMillis / 1_000,
           millis / 1_000,
           cpuSeconds);
@@ -62,7 +62,7 @@ final class CatchUpRun implements AutoCloseable {
       List<Run> sorted = runs.stream().sorted(Comparator.comparingDouble(Run::millis)).toList();
       return String.format(
           Locale.ROOT,
-          "%.0f blocks a second (median), %.0f (best)",
+          "%.0f blocks per second (median), %.0f (best)",
           rate(sorted.get(sorted.size() / 2)),
           rate(sorted.getFirst()));
     }
@@ -109,7 +109,7 @@ final class CatchUpRun implements AutoCloseable {
     List<String> peers = names.subList(0, options.peers);
     fillLogs(peers);
     peers.forEach(network::start);
-    await(() -> network.channelProgress().isComplete(), "the nodes do not know each other");
+    await(() -> network.channelProgress().isComplete(), "the nodes have not discovered each other");
     LocalNode late = network.node(names.getLast()).orElseThrow();
     List<Run> runs = new ArrayList<>();
     while (runs.size() < options.runs) {
@@ -124,9 +124,11 @@ final class CatchUpRun implements AutoCloseable {
   private Run catchUp(LocalNode late) throws InterruptedException, NotFormedException {
     ResourceMeter meter = ResourceMeter.start(network);
     network.start(late.slot().name());
-    await(() -> late.height() > FIRST_BLOCK, "the new node gets no blocks");
+    await(() -> late.height() > FIRST_BLOCK, "the new node has received no blocks");
     double firstMillis = meter.used(0).wallSeconds() * 1_000;
-    await(() -> late.height() == FIRST_BLOCK + options.blocks, "the new node lacks blocks");
+    await(
+        () -> late.height() == FIRST_BLOCK + options.blocks,
+        "the new node is still missing blocks");
     ResourceMeter.Usage usage = meter.used(0);
     return new Run(firstMillis, usage.wallSeconds() * 1_000, usage.cpuSeconds());
   }

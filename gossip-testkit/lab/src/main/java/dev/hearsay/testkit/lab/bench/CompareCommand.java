@@ -37,9 +37,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "compare",
     description = {
-      "Compares block dissemination with several strategies, such as --strategy"
-          + " fabric-push,flood, or with another program, by the medians of several runs.",
-      "The other options are those of bench dissemination. Exits with 0 if every run had a result."
+      "Compares block dissemination across strategies, such as --strategy fabric-push,flood, or"
+          + " against another program, using the median of several runs.",
+      "Also accepts the options of bench dissemination. Exits with 0 if every run produced a"
+          + " result."
     },
     mixinStandardHelpOptions = true)
 public final class CompareCommand implements Callable<Integer> {
@@ -54,15 +55,16 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--runs",
       paramLabel = "N",
-      description = "runs of each benchmark, in turn (default: ${DEFAULT-VALUE})")
+      description =
+          "number of runs of each benchmark; the benchmarks take turns (default: ${DEFAULT-VALUE})")
   private int runs = 3;
 
   @Option(
       names = "--with",
       paramLabel = "COMMAND",
       description =
-          "a command for the shell that runs another benchmark; it prints one JSON object, of which"
-              + " the numbers with the same names are compared")
+          "a shell command that runs another benchmark and prints one JSON object; numeric fields"
+              + " with matching names are compared")
   private @Nullable String other;
 
   @Option(
@@ -70,7 +72,7 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "TIME",
       converter = DurationConverter.class,
       defaultValue = "10m",
-      description = "how long a run may take (default: ${DEFAULT-VALUE})")
+      description = "the time limit for each run (default: ${DEFAULT-VALUE})")
   private Duration timeout = Duration.ofMinutes(10);
 
   @Mixin private DisseminationOptions options;
@@ -148,8 +150,8 @@ public final class CompareCommand implements Callable<Integer> {
     }
     if (programs.size() < 2) {
       throw wrong(
-          "nothing to compare with: name two strategies, such as --strategy fabric-push,flood, or"
-              + " another program by --with");
+          "nothing to compare with: specify two strategies, such as --strategy fabric-push,flood,"
+              + " or another program using --with");
     }
     return programs;
   }

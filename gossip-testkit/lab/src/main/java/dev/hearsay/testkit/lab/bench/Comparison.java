@@ -96,7 +96,7 @@ record Comparison(List<Benchmark> benchmarks) {
   List<String> table() {
     List<Field> fields = fields();
     if (fields.isEmpty()) {
-      return List.of("no number has the same name in all results");
+      return List.of("the results have no numeric field in common");
     }
     TextTable table = TextTable.ofNumbers(header());
     fields.stream().filter(field -> !field.isConstant()).map(this::row).forEach(table::addRow);

@@ -25,7 +25,7 @@ final class DisseminationOptions {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "nodes in all organizations together (default: ${DEFAULT-VALUE})")
+      description = "total number of nodes in all organizations (default: ${DEFAULT-VALUE})")
   int nodes = 8;
 
   @Mixin final LocalNetworkOptions network;
@@ -33,7 +33,7 @@ final class DisseminationOptions {
   @Option(
       names = "--blocks",
       paramLabel = "N",
-      description = "blocks to measure (default: ${DEFAULT-VALUE})")
+      description = "number of blocks to measure (default: ${DEFAULT-VALUE})")
   private int blocks = 500;
 
   @Mixin private WorkloadOptions workload = new WorkloadOptions(50);
@@ -42,16 +42,16 @@ final class DisseminationOptions {
       names = "--kept-blocks",
       paramLabel = "N",
       description =
-          "blocks that each node stores for others, like Fabric's maxBlockCountToStore; 0: limited"
-              + " by bytes and age only (default: ${DEFAULT-VALUE})")
+          "number of blocks that each node keeps for its peers, like Fabric's maxBlockCountToStore;"
+              + " 0 limits them only by size and age (default: ${DEFAULT-VALUE})")
   private int keptBlocks = 0;
 
   @Option(
       names = "--stopped-member",
       description =
-          "one further member runs in a process of its own, and is stopped with SIGSTOP when the"
-              + " measurement begins: it stays connected, but does not answer. Only the other nodes"
-              + " are measured")
+          "runs an additional member in a separate process and suspends it with SIGSTOP when the"
+              + " measurement begins, so that it stays connected but does not respond; only the"
+              + " other nodes are measured")
   boolean stoppedMember;
 
   @Option(
@@ -60,8 +60,8 @@ final class DisseminationOptions {
       converter = DurationConverter.class,
       defaultValue = "20s",
       description =
-          "how long the same workload runs before the measurement; with less than 20s the JIT"
-              + " compiler distorts the result (default: ${DEFAULT-VALUE})")
+          "how long to run the workload before measuring; below 20s, JIT compilation distorts the"
+              + " result (default: ${DEFAULT-VALUE})")
   Duration warmup = Duration.ofSeconds(20);
 
   @Option(
@@ -69,8 +69,7 @@ final class DisseminationOptions {
       paramLabel = "TIME",
       converter = DurationConverter.class,
       defaultValue = "0",
-      description =
-          "measures the processor time of the idle network for this time before the first block")
+      description = "measures the idle network's CPU time for this long before the first block")
   Duration idle = Duration.ZERO;
 
   @Mixin private JsonOption json = new JsonOption();
@@ -107,13 +106,13 @@ final class DisseminationOptions {
     }
     if (stoppedMember && !ofFabric) {
       throw new IllegalArgumentException(
-          "--stopped-member runs in another process, which has --crypto bc only; use that");
+          "--stopped-member runs in another process, which supports only --crypto bc; use bc");
     }
     if (keptBlocks < 0) {
       throw new IllegalArgumentException(
           "--kept-blocks "
               + keptBlocks
-              + " is negative; 0 means that only bytes and age are limited");
+              + " is negative; use 0 to limit blocks only by size and age");
     }
   }
 

@@ -123,7 +123,7 @@ final class DisseminationRun {
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastStart);
     if (!known || !await(FORMATION_TIMEOUT, () -> network.channelProgress().isComplete())) {
       throw new NotFormedException(
-          "the nodes do not know each other after %s minutes; use fewer nodes"
+          "the nodes have not discovered each other after %s minutes; use fewer nodes"
               .formatted(FORMATION_TIMEOUT.toMinutes()));
     }
     return millis;
@@ -137,7 +137,7 @@ final class DisseminationRun {
     if (!options.stoppedMember) {
       return Optional.empty();
     }
-    progress.accept("starting one more member in a process of its own");
+    progress.accept("starting an additional member in a separate process");
     MemberProcess member = network.startMemberProcess(host);
     await(FORMATION_TIMEOUT, () -> network.isSeen(member) || !member.isAlive());
     if (!network.isSeen(member)) {
@@ -148,10 +148,10 @@ final class DisseminationRun {
 
   private static NotFormedException ended(MemberProcess member) {
     return new NotFormedException(
-        "%s, which runs in a process of its own, %s: %s"
+        "%s, which runs in a separate process, %s: %s"
             .formatted(
                 member.slot().name(),
-                member.isAlive() ? "has not joined" : "has ended",
+                member.isAlive() ? "has not joined" : "has exited",
                 member.lastWords()));
   }
 

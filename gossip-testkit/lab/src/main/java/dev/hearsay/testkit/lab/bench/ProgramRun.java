@@ -94,23 +94,24 @@ final class ProgramRun implements AutoCloseable {
     String output =
         await(inBackground(() -> text(process.getInputStream().readNBytes(MAX_OUTPUT))));
     if (output.length() == MAX_OUTPUT) {
-      throw new NoResultException("prints more than a result");
+      throw new NoResultException("printed too much output");
     }
     int exitCode = await(process.onExit()).exitValue();
     if (NO_PROGRAM.contains(exitCode)) {
       throw new NoResultException(ExitCodes.WRONG_USAGE, await(errors));
     }
     if (exitCode != ExitCodes.GOAL_MET && exitCode != ExitCodes.GOAL_MISSED) {
-      throw new NoResultException("fails with exit code %s: %s".formatted(exitCode, await(errors)));
+      throw new NoResultException(
+          "failed with exit code %s: %s".formatted(exitCode, await(errors)));
     }
     int object = ("\n" + output).indexOf("\n{");
     if (object < 0) {
-      throw new NoResultException("prints no JSON object. " + await(errors));
+      throw new NoResultException("printed no JSON object. " + await(errors));
     }
     try {
       return JSON.std.mapFrom(output.substring(object));
     } catch (IOException e) {
-      throw new NoResultException("prints no valid JSON: " + e.getMessage());
+      throw new NoResultException("printed invalid JSON: " + e.getMessage());
     }
   }
 
@@ -138,7 +139,7 @@ final class ProgramRun implements AutoCloseable {
     try {
       return future.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      throw new NoResultException("has not ended after " + timeout.toSeconds() + " s");
+      throw new NoResultException("did not finish within " + timeout.toSeconds() + " s");
     } catch (ExecutionException e) {
       throw new NoResultException("cannot be read: " + e.getCause());
     }

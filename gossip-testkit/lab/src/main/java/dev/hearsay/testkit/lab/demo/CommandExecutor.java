@@ -79,7 +79,7 @@ final class CommandExecutor {
       return paused(node);
     }
     network.pause(node);
-    return "%s paused; the others notice it after %s s; 'resume %s' ends it"
+    return "%s paused; the others will notice after %s s; 'resume %s' resumes it"
         .formatted(node, Math.ceilDiv(network.deadAfter().toMillis(), 1_000), node);
   }
 
@@ -99,7 +99,7 @@ final class CommandExecutor {
   }
 
   private static String paused(String node) {
-    return "%s is paused; 'resume %s' lets it go on".formatted(node, node);
+    return "%s is paused; 'resume %s' resumes it".formatted(node, node);
   }
 
   private boolean isRunning(String node) {

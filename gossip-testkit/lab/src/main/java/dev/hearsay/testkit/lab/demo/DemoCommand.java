@@ -40,10 +40,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "demo",
     description =
-        "Starts a network of production nodes in one process and shows how they find each other and"
-            + " disseminate blocks. On a terminal it accepts commands and runs until 'q', or until"
-            + " the end of the duration if --blocks or --duration is given; without a terminal it"
-            + " ends when every node has every block.",
+        "Starts a network of production nodes in one process and shows how they discover each other"
+            + " and disseminate blocks. On a terminal, it accepts commands and runs until you type"
+            + " 'q', or until the duration has elapsed if --blocks or --duration is given. Without"
+            + " a terminal, it exits when every node has every block.",
     mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {
   private static final int FAST = 10;

@@ -38,14 +38,14 @@ final class DemoOptions {
   @Option(
       names = "--peers",
       paramLabel = "N",
-      description = "nodes in each organization (default: ${DEFAULT-VALUE})")
+      description = "number of nodes in each organization (default: ${DEFAULT-VALUE})")
   int peers = 3;
 
   @Option(
       names = "--blocks",
       paramLabel = "N",
       description =
-          "blocks to publish (default: ${DEFAULT-VALUE}; on a terminal there is no limit, unless"
+          "number of blocks to publish (default: ${DEFAULT-VALUE}; unlimited on a terminal unless"
               + " --duration is given)")
   private int blocks = 20;
 
@@ -57,13 +57,15 @@ final class DemoOptions {
       converter = DurationConverter.class,
       defaultValue = "60s",
       description =
-          "the longest duration, such as 90s or 5m (default: ${DEFAULT-VALUE}; on a terminal there"
-              + " is no limit, unless --blocks is given)")
+          "the maximum duration, such as 90s or 5m (default: ${DEFAULT-VALUE}; unlimited on a"
+              + " terminal unless --blocks is given)")
   private Duration duration = Duration.ofMinutes(1);
 
   @Option(
       names = "--fast",
-      description = "divides all intervals by ten: an alive message every 500 ms, dead after 2.5 s")
+      description =
+          "divides all intervals by ten: a heartbeat every 500 ms, and a silent node is declared"
+              + " dead after 2.5 s")
   boolean fast;
 
   @Option(
@@ -71,7 +73,7 @@ final class DemoOptions {
       paramLabel = "METRICS",
       split = ",",
       completionCandidates = Metrics.class,
-      description = "metrics of plugins that get the events of each node, separated by commas")
+      description = "comma-separated metrics plugins that receive each node's events")
   private List<String> metrics = List.of();
 
   @Option(
@@ -80,13 +82,13 @@ final class DemoOptions {
       converter = DurationConverter.class,
       defaultValue = "0",
       description =
-          "when all nodes know each other, measures the processor time of the idle network for"
-              + " this time")
+          "measures the idle network's CPU time for this long once all nodes have discovered each"
+              + " other")
   Duration measureIdle = Duration.ZERO;
 
   @Option(
       names = "--no-ui",
-      description = "no table and no prompt; ends when all blocks are delivered")
+      description = "disables the table and the prompt; exits when all blocks are delivered")
   boolean noUi;
 
   @Option(
@@ -95,9 +97,9 @@ final class DemoOptions {
       arity = "0..1",
       fallbackValue = "0",
       description =
-          "shows the network in the browser, at an address that is printed; the port is any free"
-              + " one unless it is given. Then there is a block each second, without a terminal for"
-              + " ten minutes, unless other options say otherwise")
+          "shows the network in the browser and prints the URL; uses any free port unless one is"
+              + " given. Unless other options override it, the demo then publishes one block per"
+              + " second and, without a terminal, runs for ten minutes")
   @Nullable Integer web;
 
   @Mixin private JsonOption json = new JsonOption();

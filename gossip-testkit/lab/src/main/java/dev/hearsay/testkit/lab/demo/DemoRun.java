@@ -174,7 +174,7 @@ final class DemoRun {
 
   private String publishNow(int blocks) {
     if (publisher == null) {
-      return "the nodes do not know each other yet; try again in some seconds";
+      return "the nodes have not discovered each other yet; try again in a few seconds";
     }
     publisher.publishNow(blocks);
     return "publishing " + Quantity.of(blocks, "block");

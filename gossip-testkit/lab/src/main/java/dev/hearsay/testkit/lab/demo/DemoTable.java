@@ -46,7 +46,7 @@ final class DemoTable {
   /** Returns the help text for the columns. */
   static List<String> explanation(Symbols symbols) {
     return List.of(
-        "1 2 3: what a row's node thinks of these nodes: " + symbols.legend(),
+        "1 2 3: how each row's node sees these nodes: " + symbols.legend(),
         Column.ALL.stream()
             .map(column -> column.title + ": " + column.meaning)
             .collect(Collectors.joining("; ")));
@@ -141,7 +141,7 @@ final class DemoTable {
 
   private String legend(Layout layout) {
     return layout.matrixFits
-        ? symbols.legend() + ": what the node of a row thinks of node 1, 2, ..."
+        ? symbols.legend() + ": how each row's node sees node 1, 2, ..."
         : "too many nodes for the matrix";
   }
 
@@ -230,18 +230,21 @@ final class DemoTable {
         new Column(
             "alive",
             5,
-            "how many it considers alive",
+            "members it considers alive",
             state -> String.valueOf(state.summary().alive().size()));
     private static final Column DEAD =
         new Column(
-            "dead", 5, "how many dead", state -> String.valueOf(state.summary().dead().size()));
+            "dead",
+            5,
+            "members it considers dead",
+            state -> String.valueOf(state.summary().dead().size()));
     private static final Column LINKS =
         new Column("links", 6, "its connections", state -> String.valueOf(state.summary().links()));
     private static final Column MESSAGES =
         new Column(
             "msg/s",
             8,
-            "messages that it sends and gets per second",
+            "messages sent and received per second",
             state -> rounded(state.messagesPerSecond()));
     private static final Column HEIGHT =
         new Column(
@@ -253,10 +256,10 @@ final class DemoTable {
         new Column(
             "ms",
             7,
-            "how long the latest block took to reach it, - if it publishes them",
+            "how long the latest block took to reach it, or - if it is the publisher",
             state -> rounded(state.latestMillis()));
     private static final Column UP =
-        new Column("up", 8, "time since its start", state -> clock(state.uptime()));
+        new Column("up", 8, "time since it started", state -> clock(state.uptime()));
 
     private static final List<Column> ALL =
         List.of(ALIVE, DEAD, LINKS, MESSAGES, HEIGHT, LATENCY, UP);

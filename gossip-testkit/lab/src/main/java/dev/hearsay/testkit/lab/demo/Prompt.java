@@ -24,11 +24,11 @@ public final class Prompt {
   public static final List<String> HELP =
       List.of(
           "kill NAME    stops a node without notifying the others; 'start NAME' starts it",
-          "pause NAME   makes a node hang: connected, but silent; 'resume NAME' ends that",
-          "publish N    publishes N blocks at once; one without N",
+          "pause NAME   makes a node hang, connected but silent; 'resume NAME' resumes it",
+          "publish N    publishes N blocks immediately (default: 1)",
           "peers NAME   shows which members a node knows",
-          "q            ends the demo",
-          "NAME is the name of a node or the number of its row. Enter hides this text.");
+          "q            quits the demo",
+          "NAME is a node's name or row number. Press Enter to hide this text.");
 
   private static final List<String> WORDS =
       List.of("kill", "start", "pause", "resume", "publish", "peers", "help", "q");
@@ -71,7 +71,8 @@ public final class Prompt {
     String nearest = Nearest.to(word, WORDS);
     // Suggest a command only if the first letter matches. Anything else is probably not a typo.
     return nearest.regionMatches(true, 0, word, 0, 1)
-        ? "unknown command '%s', did you mean '%s'? 'help' lists all".formatted(word, nearest)
+        ? "unknown command '%s', did you mean '%s'? 'help' lists all commands"
+            .formatted(word, nearest)
         : "unknown command '%s'; type one of %s".formatted(word, String.join(", ", WORDS));
   }
 

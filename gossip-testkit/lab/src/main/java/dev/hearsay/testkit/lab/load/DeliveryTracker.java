@@ -91,7 +91,7 @@ public final class DeliveryTracker {
   private NodeBlocks find(String node) {
     NodeBlocks found = nodes.get(node);
     if (found == null) {
-      throw new IllegalArgumentException(node + " is none of " + nodes.keySet());
+      throw new IllegalArgumentException(node + " is not one of " + nodes.keySet());
     }
     return found;
   }

@@ -62,7 +62,7 @@ public final class FreePorts implements AutoCloseable {
     }
     if (found.size() < count) {
       throw new CommException(
-          "%s has no %s free ports from %s to %s: start fewer nodes"
+          "%s does not have %s free ports from %s to %s: start fewer nodes"
               .formatted(host, count, lowest, highest),
           new IOException("ports in use"));
     }

@@ -22,7 +22,7 @@ public final class LocalNetworkOptions {
   @Option(
       names = "--orgs",
       paramLabel = "N",
-      description = "organizations (default: ${DEFAULT-VALUE})")
+      description = "number of organizations (default: ${DEFAULT-VALUE})")
   private int orgs;
 
   @Option(
@@ -30,7 +30,7 @@ public final class LocalNetworkOptions {
       paramLabel = "TRANSPORT",
       completionCandidates = Transports.class,
       description =
-          "one of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}); plugins may have others")
+          "one of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}); plugins can add more")
   private String transport = LabHost.GRPC;
 
   @Option(
@@ -38,7 +38,7 @@ public final class LocalNetworkOptions {
       paramLabel = "CRYPTO",
       completionCandidates = Cryptos.class,
       description =
-          "one of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}); plugins may have others")
+          "one of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}); plugins can add more")
   private String crypto = LabHost.BC;
 
   @Mixin private StrategyOption strategy;

@@ -86,7 +86,9 @@ public final class MemberProcess implements AutoCloseable {
       return new MemberProcess(slot, log, builder.start());
     } catch (IOException e) {
       throw new SetupException(
-          "a member in a process of its own needs a system like Linux or macOS: " + e.getMessage(),
+          "running a member in a separate process requires a Unix-like system such as Linux or"
+              + " macOS: "
+              + e.getMessage(),
           e);
     }
   }

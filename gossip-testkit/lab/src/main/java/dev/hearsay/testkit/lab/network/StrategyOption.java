@@ -14,8 +14,8 @@ public final class StrategyOption {
       paramLabel = "NAME",
       completionCandidates = Strategies.class,
       description =
-          "how blocks are pushed: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}); plugins may"
-              + " have others")
+          "how blocks are pushed: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}); plugins can"
+              + " add more")
   private String name = PushSettings.defaults().strategy();
 
   /** Creates the option. */

@@ -28,8 +28,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "replay",
     description =
-        "Replays what hearsay node --record wrote: the same node handles the same inputs, on one"
-            + " thread, without keys or network. Exits with 0 if it does the same as recorded.",
+        "Replays a recording made with hearsay node --record: the same node handles the same inputs"
+            + " on one thread, without keys or a network. Exits with 0 if the node behaves as"
+            + " recorded.",
     mixinStandardHelpOptions = true)
 public final class ReplayCommand implements Callable<Integer> {
 
@@ -39,16 +40,13 @@ public final class ReplayCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "the recording")
   private Path file = Path.of("");
 
-  @Option(
-      names = "--until",
-      paramLabel = "N",
-      description = "replays at most N inputs instead of all")
+  @Option(names = "--until", paramLabel = "N", description = "stops after N inputs")
   private long until = Replay.ALL;
 
   @Option(
       names = "--json",
       paramLabel = "FILE",
-      description = "writes the result as JSON to this file, or to standard output for -")
+      description = "writes the result as JSON to this file; - for standard output")
   private @Nullable String json;
 
   /** Creates the command. */
@@ -64,7 +62,8 @@ public final class ReplayCommand implements Callable<Integer> {
     OutputTarget target = OutputTarget.fileOrStandardOutput("--json", json);
     if (target.isSameAs(new OutputTarget.File("FILE", file))) {
       throw new ParameterException(
-          spec.commandLine(), "--json " + json + " would replace the recording; name another file");
+          spec.commandLine(),
+          "--json " + json + " would overwrite the recording; specify another file");
     }
     target.check();
     ReplayReport report = replay();

@@ -28,7 +28,7 @@ final class ReplayText {
     lines.add(
         String.format(
             Locale.ROOT,
-            "time       %.3f s from %s on",
+            "time       %.3f s starting at %s",
             report.lasted().toNanos() / 1e9,
             report.began()));
     if (!report.kinds().isEmpty()) {
@@ -39,7 +39,7 @@ final class ReplayText {
             .formatted(view.alive().size(), view.dead().size(), Quantity.of(view.links(), "link")));
     view.channels().forEach(channel -> lines.add(channel(channel)));
     lines.add(
-        "state hash %s (%s compared on the way)"
+        "state hash %s (%s compared along the way)"
             .formatted(report.stateHash().toHex(), report.checkpoints()));
     lines.add(ending(report.ending()));
     return lines;
@@ -68,8 +68,8 @@ final class ReplayText {
           "the same as recorded, to the end: " + reason(reason, detail);
       case Ending.Asked ignored -> "the same as recorded so far; more inputs follow";
       case Ending.Torn(long bytes) ->
-          "the same as recorded; the recording breaks off without an end mark"
-              + (bytes == 0 ? "" : "; torn at its end: " + Quantity.of(bytes, "byte"));
+          "the same as recorded; the recording ends abruptly, without an end marker"
+              + (bytes == 0 ? "" : "; incomplete last entry: " + Quantity.of(bytes, "byte"));
       case Ending.Different(String where, String detail) ->
           "DIFFERENT from what was recorded, at " + where + ": " + detail;
       case Ending.Damaged(long position, String detail) ->
@@ -80,8 +80,8 @@ final class ReplayText {
   private static String reason(EndReason reason, String detail) {
     return switch (reason) {
       case STOPPED -> "the node was stopped";
-      case BUG -> "the node ended because of a bug, " + detail;
-      case TOO_SLOW, UNWRITABLE -> "the node went on without being recorded: " + detail;
+      case BUG -> "the node stopped because of a bug, " + detail;
+      case TOO_SLOW, UNWRITABLE -> "the node continued without being recorded: " + detail;
     };
   }
 }

@@ -25,7 +25,9 @@ final class BlockOptions {
   @Option(
       names = "--blocks",
       paramLabel = "N",
-      description = "blocks of each channel, at regular intervals (default: ${DEFAULT-VALUE})")
+      description =
+          "number of blocks per channel, published at regular intervals (default:"
+              + " ${DEFAULT-VALUE})")
   private int blocks = 50;
 
   @Mixin private BlockSizeOption blockSize = new BlockSizeOption();
@@ -34,7 +36,7 @@ final class BlockOptions {
       names = "--small-blocks",
       paramLabel = "PERCENT",
       description =
-          "share of blocks, chosen at random, that have 1 KiB instead of --block-size (default:"
+          "percentage of blocks, chosen at random, that are 1 KiB instead of --block-size (default:"
               + " none)")
   private String smallBlocks = "0%";
 
@@ -42,23 +44,24 @@ final class BlockOptions {
       names = "--load",
       paramLabel = "PERCENT",
       description =
-          "publishes the blocks as a stream at this share of --uplink, such as 80%% or 150%%"
-              + " (default: single blocks with pauses between them)")
+          "publishes the blocks as a stream at this percentage of --uplink, such as 80%% or 150%%"
+              + " (default: individual blocks with pauses between them)")
   private @Nullable String load;
 
   @Option(
       names = "--publishers",
       paramLabel = "N",
       description =
-          "members of each organization that publish each block, as if they all got it from the"
-              + " orderers (default: ${DEFAULT-VALUE})")
+          "number of members in each organization that publish each block, as if they had all"
+              + " received it from the orderers (default: ${DEFAULT-VALUE})")
   private int publishers = 1;
 
   @Option(
       names = "--warmup-blocks",
       paramLabel = "N",
       description =
-          "first blocks whose latencies and copies do not count (default: ${DEFAULT-VALUE})")
+          "number of initial blocks to exclude from the latency and copy statistics (default:"
+              + " ${DEFAULT-VALUE})")
   private int warmupBlocks;
 
   /**
@@ -72,7 +75,7 @@ final class BlockOptions {
     }
     if ((long) blocks * blockSize.bytes() > MAX_BLOCK_BYTES) {
       throw new IllegalArgumentException(
-          "--blocks %s --block-size %s: more than %s MiB in all"
+          "--blocks %s --block-size %s: more than %s MiB in total"
               .formatted(blocks, blockSize.bytes(), MAX_BLOCK_BYTES >> 20));
     }
   }
@@ -93,7 +96,7 @@ final class BlockOptions {
     UsageCheck.requireRange("--warmup-blocks", warmupBlocks, 0, blocks);
     UsageCheck.require(
         load == null || links.areLimited(),
-        "--load is a share of the uplink; add one, such as --uplink 20");
+        "--load is a percentage of the uplink; specify one, such as --uplink 20");
     return new Blocks(
         blocks,
         blockSize.bytes(),

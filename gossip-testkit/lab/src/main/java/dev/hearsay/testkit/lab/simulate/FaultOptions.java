@@ -19,8 +19,8 @@ final class FaultOptions {
       names = "--faults",
       paramLabel = "NAME,...",
       description =
-          "kinds of random faults, all or none; an unknown name lists them (default:"
-              + " ${DEFAULT-VALUE})")
+          "the kinds of random faults to inject, or all or none; an unknown name prints the list"
+              + " (default: ${DEFAULT-VALUE})")
   private String names = "none";
 
   @Option(
@@ -32,9 +32,8 @@ final class FaultOptions {
   @Option(
       names = "--steady-faults",
       description =
-          "lets all faults last from the first block after the warm-up to the last one, at full"
-              + " strength and at different nodes that publish nothing; otherwise they are"
-              + " random")
+          "makes every fault last from the first block after the warm-up to the last block, at full"
+              + " strength, each on different non-publishing nodes; by default, faults are random")
   private boolean steady;
 
   /**

@@ -20,7 +20,7 @@ final class HeartbeatOptions {
       names = "--alive-time-interval",
       paramLabel = "TIME",
       converter = DurationConverter.class,
-      description = "time between two heartbeats of a node (default: 5s, divided by --faster)")
+      description = "the heartbeat interval (default: 5s, divided by --faster)")
   private @Nullable Duration interval;
 
   @Option(
@@ -28,8 +28,8 @@ final class HeartbeatOptions {
       paramLabel = "TIME",
       converter = DurationConverter.class,
       description =
-          "a node without a new heartbeat for this long is considered dead (default: five times"
-              + " the time between heartbeats)")
+          "a node is declared dead after this long without a new heartbeat (default: five heartbeat"
+              + " intervals)")
   private @Nullable Duration timeout;
 
   /**
@@ -49,7 +49,7 @@ final class HeartbeatOptions {
     checked("--alive-expiration-timeout", timeout);
     if (timeout.compareTo(usual.aliveTimeInterval()) <= 0) {
       throw new IllegalArgumentException(
-          "--alive-expiration-timeout %s is not longer than the time between heartbeats, %s"
+          "--alive-expiration-timeout %s must be longer than the heartbeat interval, %s"
               .formatted(ReportFormat.time(timeout), ReportFormat.time(usual.aliveTimeInterval())));
     }
     return new Heartbeats(usual.aliveTimeInterval(), timeout);
@@ -58,7 +58,8 @@ final class HeartbeatOptions {
   private static Duration checked(String option, Duration time) {
     if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
       throw new IllegalArgumentException(
-          "%s is not from %sms to %sm".formatted(option, SHORTEST.toMillis(), LONGEST.toMinutes()));
+          "%s must be between %sms and %sm"
+              .formatted(option, SHORTEST.toMillis(), LONGEST.toMinutes()));
     }
     return time;
   }

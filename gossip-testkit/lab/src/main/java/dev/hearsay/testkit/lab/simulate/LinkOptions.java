@@ -23,20 +23,21 @@ final class LinkOptions {
   @Option(
       names = "--loss",
       paramLabel = "PERCENT",
-      description = "share of messages lost on all links, such as 5%% or 0.5%% (default: none)")
+      description =
+          "percentage of messages lost on all links, such as 5%% or 0.5%% (default: none)")
   private String loss = "0%";
 
   @Option(
       names = "--latency",
       paramLabel = "TIME..TIME",
-      description = "latency of links (default: ${DEFAULT-VALUE})")
+      description = "the range of link latencies (default: ${DEFAULT-VALUE})")
   private String latency = "20ms..80ms";
 
   @Option(
       names = "--uplink",
       paramLabel = "MBIT",
       description =
-          "bandwidth in Mbit/s that all links of a node share for sending, such as 20 or 0.5"
+          "each node's outbound bandwidth in Mbit/s, shared by all of its links, such as 20 or 0.5"
               + " (default: unlimited)")
   private @Nullable String uplink;
 

@@ -109,7 +109,7 @@ final class MembershipMatrix {
   private List<String> sums() {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "final membership, in pairs of an observer and a member (more than "
+        "final membership, counted in observer-member pairs (more than "
             + MAX_COLUMNS
             + " nodes are not shown individually)");
     organizations.forEach((observers, rows) ->

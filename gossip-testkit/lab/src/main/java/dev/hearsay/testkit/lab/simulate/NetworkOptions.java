@@ -17,28 +17,28 @@ final class NetworkOptions {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "nodes in all organizations together (default: ${DEFAULT-VALUE})")
+      description = "total number of nodes in all organizations (default: ${DEFAULT-VALUE})")
   private int nodes = 100;
 
   @Option(
       names = "--orgs",
       paramLabel = "N",
-      description = "organizations (default: ${DEFAULT-VALUE})")
+      description = "number of organizations (default: ${DEFAULT-VALUE})")
   private int orgs = 2;
 
   @Option(
       names = "--invisible",
       paramLabel = "N",
       description =
-          "nodes of each organization without external endpoint, which are hidden from other"
-              + " organizations (default: ${DEFAULT-VALUE})")
+          "number of nodes in each organization that have no external endpoint and are hidden from"
+              + " other organizations (default: ${DEFAULT-VALUE})")
   private int invisible;
 
   @Option(
       names = "--insiders",
       paramLabel = "N",
       description =
-          "nodes of the first organization that also join a second channel (default:"
+          "number of nodes in the first organization that also join a second channel (default:"
               + " ${DEFAULT-VALUE})")
   private int insiders;
 
@@ -46,8 +46,8 @@ final class NetworkOptions {
       names = "--late",
       paramLabel = "N",
       description =
-          "nodes of each organization that start after the last block and must catch up (default:"
-              + " ${DEFAULT-VALUE})")
+          "number of nodes in each organization that start after the last block and must catch up"
+              + " (default: ${DEFAULT-VALUE})")
   private int late;
 
   @Mixin private StrategyOption strategy;
@@ -56,11 +56,13 @@ final class NetworkOptions {
       names = "--faster",
       paramLabel = "N",
       description =
-          "divides all intervals of the protocol that are not given by this, 1 to 10 (default:"
-              + " ${DEFAULT-VALUE})")
+          "divides all protocol intervals that are not set explicitly by this factor, 1 to 10"
+              + " (default: ${DEFAULT-VALUE})")
   private int faster = 1;
 
-  @Option(names = "--tight", description = "uses limits so small that a small network reaches them")
+  @Option(
+      names = "--tight",
+      description = "uses limits low enough for a small network to reach them")
   private boolean tight;
 
   @Mixin private HeartbeatOptions heartbeats = new HeartbeatOptions();
@@ -83,7 +85,8 @@ final class NetworkOptions {
   Size size() {
     if (orgs < 1 || nodes < 2L * orgs) {
       throw new IllegalArgumentException(
-          "--nodes %s --orgs %s: each organization needs two nodes or more".formatted(nodes, orgs));
+          "--nodes %s --orgs %s: each organization needs at least two nodes"
+              .formatted(nodes, orgs));
     }
     UsageCheck.requireRange("--invisible", invisible, 0, nodes / orgs - 1);
     UsageCheck.requireRange("--insiders", insiders, 0, nodes / orgs);

@@ -90,7 +90,7 @@ final class RunTimeline {
       if (isFull) {
         text.printf(Locale.ROOT, "the map shows the first %,d events%n", MAX_EVENTS);
       }
-      text.println("live map at " + map.url() + " until this command is stopped");
+      text.println("live map at " + map.url() + " until you stop this command");
       text.flush();
       new CountDownLatch(1).await();
     }

@@ -58,7 +58,7 @@ final class SeedSweep {
         varied
             ? List.of(
                 seeds
-                    + ", each a small network of its own with faults of any kind"
+                    + ", each with its own small network and faults of any kind"
                     + (options.largeBlocks ? " and large blocks" : "")
                     + (options.commit ? " and commits" : ""))
             : SettingsText.lines(settings, seeds));

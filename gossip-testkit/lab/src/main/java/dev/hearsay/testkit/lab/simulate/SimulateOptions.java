@@ -64,38 +64,37 @@ final class SimulateOptions {
       names = "--seeds",
       paramLabel = "A..B",
       description =
-          "simulates many seeds on all processors and lists those that failed; without other"
-              + " options, each seed determines a small network of its own with faults of any kind")
+          "simulates a range of seeds on all CPUs and lists the ones that fail; without other"
+              + " options, each seed generates its own small network with faults of any kind")
   private @Nullable String seeds;
 
   @Option(
       names = "--large-blocks",
       description =
-          "with --seeds alone: gives every seed large blocks and limited uplinks, instead of a"
-              + " third of the seeds")
+          "with --seeds alone: uses large blocks and limited uplinks for every seed instead of a"
+              + " third of them")
   boolean largeBlocks;
 
   @Option(
       names = "--commit",
       description =
-          "nodes commit blocks to a ledger with the production code; adds configuration updates to"
-              + " the chain, and faults of the commit path")
+          "makes nodes commit blocks to a ledger with the production code; adds configuration"
+              + " updates to the chain and faults to the commit path")
   boolean commit;
 
   @Option(
       names = "--script",
       paramLabel = "SCRIPT",
       description =
-          "repeats what was done in the page hearsay.html: what stands behind # in its address."
-              + " Only --duration, --map, --web and --json go with it")
+          "replays a browser run from hearsay.html; pass the URL fragment (the part after #). Can"
+              + " be combined only with --duration, --map, --web, and --json")
   private @Nullable String script;
 
   @Option(
       names = "--plot",
       paramLabel = "FILE.svg",
       description =
-          "plots the dissemination of blocks and the membership over time, as SVG; - for standard"
-              + " output")
+          "plots block dissemination and membership over time as SVG; - for standard output")
   private @Nullable String plot;
 
   @Option(names = "--map", description = "shows which nodes know each other at the end")
@@ -107,8 +106,8 @@ final class SimulateOptions {
       arity = "0..1",
       fallbackValue = "0",
       description =
-          "after the run, shows in the browser how it went, at an address that is printed; the port"
-              + " is any free one unless it is given")
+          "shows the finished run in the browser and prints the URL; uses any free port unless one"
+              + " is given")
   @Nullable Integer web;
 
   @Mixin private JsonOption json = new JsonOption();
@@ -148,8 +147,8 @@ final class SimulateOptions {
     blocks.checkLimits();
     UsageCheck.require(
         !largeBlocks || areVaried(),
-        "--large-blocks goes with --seeds and --json only; for a network of your own, use --uplink"
-            + " and --block-size");
+        "--large-blocks can be combined only with --seeds and --json; for a custom network, use"
+            + " --uplink and --block-size");
     UsageCheck.require(single || plot == null, "--plot shows a single run; use --seed");
     UsageCheck.require(single || !map, "--map shows a single run; use --seed");
     UsageCheck.require(single || web == null, "--web shows a single run; use --seed");
@@ -157,10 +156,11 @@ final class SimulateOptions {
     if (plot() instanceof OutputTarget.File(var ignored, Path file)) {
       UsageCheck.require(
           !OTHER_FORMAT.matcher(file.toString()).matches(),
-          "--plot %s: plots are written as SVG only; end the name with .svg".formatted(file));
+          "--plot %s: plots are written as SVG only; use a name that ends in .svg".formatted(file));
     }
     UsageCheck.require(
-        !plot().isSameAs(json()), "--plot and --json name the same place; each replaces the other");
+        !plot().isSameAs(json()),
+        "--plot and --json specify the same destination; one would overwrite the other");
   }
 
   /** Returns the network and its faults. The seed in the result is used only for a single run. */
@@ -194,7 +194,8 @@ final class SimulateOptions {
   Duration duration() {
     if (duration.compareTo(SHORTEST) < 0 || duration.compareTo(LONGEST) > 0) {
       throw new IllegalArgumentException(
-          "--duration is not from %ss to %sh".formatted(SHORTEST.toSeconds(), LONGEST.toHours()));
+          "--duration must be between %ss and %sh"
+              .formatted(SHORTEST.toSeconds(), LONGEST.toHours()));
     }
     return duration;
   }
@@ -202,7 +203,7 @@ final class SimulateOptions {
   /** Returns the seeds to run. */
   SeedSelection seeds() {
     if (seed != null && seeds != null) {
-      throw new IllegalArgumentException("--seed and --seeds exclude each other");
+      throw new IllegalArgumentException("--seed and --seeds are mutually exclusive");
     }
     return seeds == null ? new SeedSelection.One(seedOrOne()) : SeedSelection.Range.parse(seeds);
   }

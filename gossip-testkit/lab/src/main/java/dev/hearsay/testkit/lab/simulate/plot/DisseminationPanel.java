@@ -37,7 +37,7 @@ final class DisseminationPanel {
         "heading",
         new Point(Panel.LEFT, top + 10),
         Anchor.START,
-        "Dissemination: nodes of an organization that have a block");
+        "Dissemination: nodes in an organization that have a block");
     if (coverage.count() == 0) {
       panel.drawNothing("no block was published");
       return;

@@ -42,7 +42,7 @@ final class MembershipPanel {
         "heading",
         new Point(Panel.LEFT, top + 10),
         Anchor.START,
-        "Membership: pairs of running nodes of which the first sees the second alive");
+        "Membership: pairs of running nodes in which the first sees the second as alive");
     Legend legend = new Legend(svg, top + 34).line("line", "share of all expected pairs");
     if (!lanes.all().isEmpty()) {
       legend.area("bar", "fault");
