@@ -204,7 +204,7 @@ class ConfigValidatorTest {
   @Test
   void nobodyElseSetsItsAnchorPeers() {
     String rule =
-        "group /Channel/Application/Org1MSP may only be changed with signatures that fulfil policy"
+        "group /Channel/Application/Org1MSP may only be changed with signatures that satisfy policy"
             + " /Channel/Application/Org1MSP/Admins";
 
     assertThat(refused(after(GENESIS, anchor(7051), ADMIN2))).isEqualTo(rule);
@@ -237,7 +237,7 @@ class ConfigValidatorTest {
         inApplication(application -> application.setModPolicy("/Channel/Application/Readers"));
 
     assertThat(refused(after(GENESIS, loosened, ADMIN1)))
-        .endsWith("fulfil policy /Channel/Application/Admins");
+        .endsWith("satisfy policy /Channel/Application/Admins");
     Bytes current = block(after(GENESIS, loosened, ADMIN1, ADMIN2));
     assertThat(accepted(current, after(current, members(ORG1), ADMIN1)).applicationOrgs())
         .hasSize(1);
@@ -261,7 +261,7 @@ class ConfigValidatorTest {
             .getValuesOrThrow("MSP");
 
     assertThat(refused(after(GENESIS, inOrg1(org -> org.putValues("MSP", other)), ADMIN1)))
-        .startsWith("value /Channel/Application/Org1MSP/MSP gets another MSP ID");
+        .startsWith("value /Channel/Application/Org1MSP/MSP changes its MSP ID");
   }
 
   // ---- versions
@@ -286,8 +286,7 @@ class ConfigValidatorTest {
 
     assertThat(refused(judge(current, block(ConfigUpdates.apply(current, stale)))))
         .isEqualTo(
-            "group /Channel/Application/Org1MSP has version 1, and the update was made for"
-                + " version 0");
+            "group /Channel/Application/Org1MSP has version 1, but the update expects version 0");
   }
 
   /** The good update that sets the anchor peers, after a change of what it writes. */
@@ -301,7 +300,9 @@ class ConfigValidatorTest {
   @Test
   void versionsRiseByOneAndBeginAtZero() {
     assertThat(refused(written(inOrg1(org -> org.setVersion(2)))))
-        .isEqualTo("group /Channel/Application/Org1MSP gets version 2, and 1 is next");
+        .isEqualTo(
+            "group /Channel/Application/Org1MSP has version 2 in the update, but the next version"
+                + " is 1");
     assertThat(
             refused(
                 written(
@@ -311,14 +312,17 @@ class ConfigValidatorTest {
                             org.getValuesOrThrow("AnchorPeers").toBuilder()
                                 .setVersion(1)
                                 .build())))))
-        .isEqualTo("value /Channel/Application/Org1MSP/AnchorPeers gets version 1, and 0 is next");
+        .isEqualTo(
+            "value /Channel/Application/Org1MSP/AnchorPeers has version 1 in the update, but the"
+                + " next version is 0");
   }
 
   @Test
   void changedElementNeedsAPolicyForChanges() {
     for (String wrong : List.of("", "/", "Admins/", "no_underscore", "..")) {
       assertThat(refused(written(inOrg1(org -> org.setModPolicy(wrong)))))
-          .isEqualTo("group /Channel/Application/Org1MSP gets no valid policy for changes");
+          .isEqualTo(
+              "group /Channel/Application/Org1MSP has no valid modification policy in the update");
     }
   }
 
@@ -337,11 +341,12 @@ class ConfigValidatorTest {
   void configurationIsExactlyWhatTheUpdateLeadsTo() throws InvalidProtocolBufferException {
     assertThat(refused(withResult(anchor(7052))))
         .isEqualTo(
-            "value /Channel/Application/Org1MSP/AnchorPeers is not what last_update leads to");
+            "value /Channel/Application/Org1MSP/AnchorPeers does not match the result of applying"
+                + " last_update");
     ConfigPolicy extra =
         root(GENESIS).getGroupsOrThrow("Application").getPoliciesOrThrow("Readers");
     assertThat(refused(withResult(root -> root.putPolicies("Extra", extra))))
-        .isEqualTo("group /Channel is not what last_update leads to");
+        .isEqualTo("group /Channel does not match the result of applying last_update");
   }
 
   @Test

@@ -89,7 +89,7 @@ final class OutboundLink extends GrpcLink {
   void closeAfterSending() {
     ClientCall<StreamMessage, StreamMessage> open = call;
     if (open == null) {
-      reportAndClose("cancelled while it was dialled");
+      reportAndClose("canceled while dialing");
     } else if (!closed) {
       closed = true;
       open.halfClose();

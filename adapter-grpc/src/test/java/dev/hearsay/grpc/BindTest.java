@@ -85,6 +85,6 @@ class BindTest {
 
     assertThatThrownBy(comm::bind)
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("embedder");
+        .hasMessageContaining("application's server");
   }
 }

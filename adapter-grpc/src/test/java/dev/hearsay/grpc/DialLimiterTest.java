@@ -42,7 +42,7 @@ class DialLimiterTest {
 
     limiter.onEnd();
 
-    assertThat(log).containsExactly("a1", "a2", "a3 rejected: cancelled before it started", "a4");
+    assertThat(log).containsExactly("a1", "a2", "a3 rejected: canceled before it started", "a4");
   }
 
   @Test
@@ -50,7 +50,7 @@ class DialLimiterTest {
     submit(ALICE, "a1", "a2", "a3", "a4", "a5", "a6", "a7", "a8");
 
     assertThat(log.getLast())
-        .isEqualTo("a8 rejected: more than 5 dials of this process are waiting");
+        .isEqualTo("a8 rejected: more than 5 dials are queued in this process");
     endDials(7);
     assertThat(log).endsWith("a3", "a4", "a5", "a6", "a7");
   }

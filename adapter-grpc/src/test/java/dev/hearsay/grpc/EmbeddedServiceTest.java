@@ -92,7 +92,7 @@ class EmbeddedServiceTest {
 
     assertThatThrownBy(() -> TestNodes.grpc(node).port())
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("embedder");
+        .hasMessageContaining("application's server");
   }
 
   private boolean ping(long token) {

@@ -95,7 +95,7 @@ class EndpointResolverTest {
     client.comm().dial(LINK, at("peer0_org1", server));
 
     assertThat(client.recorder().awaitDown(LINK).detail())
-        .contains("no authority that this node trusts");
+        .contains("not issued by a CA that this node trusts");
   }
 
   @Test

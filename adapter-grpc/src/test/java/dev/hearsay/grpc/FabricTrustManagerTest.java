@@ -145,7 +145,7 @@ class FabricTrustManagerTest {
               new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
         };
 
-    assertThatThrownBy(() -> verify(forServers)).hasMessageContaining("not for TLS clients");
+    assertThatThrownBy(() -> verify(forServers)).hasMessageContaining("not valid for TLS clients");
   }
 
   private static void verify(TestAuthority.Extensions extensions) throws CertificateException {

@@ -60,7 +60,7 @@ class GrpcOrdererClientTest {
     Ended end = endOf(orderers.client(), new Orderer(orderer.endpoint(), List.of(other)));
 
     assertThat(end.cause()).isEqualTo(DeliveryEnd.UNREACHABLE);
-    assertThat(end.detail()).contains("certificate is of no authority that this node trusts");
+    assertThat(end.detail()).contains("certificate was not issued by a CA that this node trusts");
   }
 
   @Test
@@ -130,7 +130,10 @@ class GrpcOrdererClientTest {
             orderers.start().orderer());
 
     assertThat(end.cause()).isEqualTo(DeliveryEnd.BAD_REQUEST);
-    assertThat(end.detail()).contains("clocks").contains("15 minutes").contains("TLS certificate");
+    assertThat(end.detail())
+        .contains("clock differs")
+        .contains("15 minutes")
+        .contains("TLS certificate");
   }
 
   @Test

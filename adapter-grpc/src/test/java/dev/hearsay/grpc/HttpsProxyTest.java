@@ -77,7 +77,7 @@ class HttpsProxyTest {
   void malformedAddressIsRefusedAtOnceAndNotRepeated() {
     assertThatThrownBy(() -> HttpsProxy.at("http://me:secret@"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("the address of the proxy is malformed")
+        .hasMessageStartingWith("the proxy URL is malformed")
         .hasMessageNotContaining("secret");
   }
 

@@ -105,7 +105,7 @@ class MutualTlsTest {
     CommReport.Refused refused = node.recorder().await(CommReport.Refused.class, report -> true);
     assertThat(refused.reason()).isEqualTo(Rejection.TLS_HANDSHAKE_FAILED);
     assertThat(refused.remoteHost()).isEqualTo(TestNodes.HOST);
-    assertThat(refused.detail()).contains("no authority that this node trusts");
+    assertThat(refused.detail()).contains("not issued by a CA that this node trusts");
     assertThat(node.recorder().reports(CommReport.Up.class)).isEmpty();
   }
 
@@ -149,7 +149,9 @@ class MutualTlsTest {
 
     CommReport.Down down = client.recorder().awaitDown(LINK);
     assertThat(down.cause()).isEqualTo(LinkEnd.DIAL_FAILED);
-    assertThat(down.detail()).contains("no authority that this node trusts").doesNotContain("\n");
+    assertThat(down.detail())
+        .contains("not issued by a CA that this node trusts")
+        .doesNotContain("\n");
   }
 
   @Test

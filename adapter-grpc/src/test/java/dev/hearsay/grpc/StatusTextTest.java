@@ -51,7 +51,7 @@ class StatusTextTest {
   void failureOfTheOtherSideIsToldAsSuch(String alert) {
     assertThat(StatusText.of(new IOException(alert)))
         .isEqualTo(
-            "the other side ended the handshake because of an error of its own; see its log");
+            "the other side aborted the handshake because of an internal error; see its log");
   }
 
   @Test

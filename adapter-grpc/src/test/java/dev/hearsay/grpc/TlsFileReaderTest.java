@@ -54,7 +54,7 @@ class TlsFileReaderTest {
     assertRejected(new TransportSecurity.KeyFiles(one.certificate(), other.key()))
         .hasMessageContaining(one.certificate().toString())
         .hasMessageContaining(other.key().toString())
-        .hasMessageContaining("is not the key of");
+        .hasMessageContaining("does not match the certificate");
   }
 
   @Test
@@ -63,7 +63,7 @@ class TlsFileReaderTest {
 
     assertRejected(new TransportSecurity.KeyFiles(text, authority.issue("a").key()))
         .hasMessageContaining(text.toString())
-        .hasMessageContaining("put PEM certificates there");
+        .hasMessageContaining("provide PEM certificates");
   }
 
   @Test
@@ -111,10 +111,10 @@ class TlsFileReaderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "hello, contains no private key in PEM: put the key there",
-    "0\u0082\u0001\u0000, contains no private key in PEM: put the key there",
-    "'-----BEGIN ANY-----\nAAAA\n-----END ANY-----\n', contains no private key in PEM",
-    "'-----BEGIN PRIVATE KEY-----\nAAAA\n', contains no private key in PEM",
+    "hello, contains no PEM private key: provide an unencrypted private key",
+    "0\u0082\u0001\u0000, contains no PEM private key: provide an unencrypted private key",
+    "'-----BEGIN ANY-----\nAAAA\n-----END ANY-----\n', contains no PEM private key",
+    "'-----BEGIN PRIVATE KEY-----\nAAAA\n', contains no PEM private key",
     "'-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n', contains no valid EC"
   })
   void fileWithoutKeyIsReported(String content, String reason) throws IOException {
@@ -126,11 +126,11 @@ class TlsFileReaderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "hello, contains no certificate: put PEM certificates there",
-    "'-----BEGIN CERTIFICATE-----\nAAAA\n', contains no certificate: put PEM certificates there",
+    "hello, contains no certificate: provide PEM certificates",
+    "'-----BEGIN CERTIFICATE-----\nAAAA\n', contains no certificate: provide PEM certificates",
     "'-----BEGIN X509 CRL-----\nAAAA\n-----END X509 CRL-----\n', contains no certificate",
     "'-----BEGIN CERTIFICATE-----\nA*AA\n-----END CERTIFICATE-----\n', is not a PEM certificate",
-    "0\u0082\u0001\u0000, is not a PEM certificate: put PEM certificates there"
+    "0\u0082\u0001\u0000, is not a PEM certificate: provide PEM certificates"
   })
   void fileWithoutCertificateIsReported(String content, String reason) throws IOException {
     Path root = Files.writeString(folder.resolve("root.pem"), content, ISO_8859_1);

@@ -92,7 +92,7 @@ class BlockLogDirectoryTest {
 
     assertThatThrownBy(this::open)
         .isInstanceOf(SetupException.class)
-        .hasMessageContaining("has another content now");
+        .hasMessageContaining("the file has changed");
     assertThat(log).hasBinaryContent(bytes);
     assertThat(aside()).doesNotExist();
   }

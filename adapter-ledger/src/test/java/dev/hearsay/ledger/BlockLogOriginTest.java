@@ -62,9 +62,9 @@ class BlockLogOriginTest {
   private void assertOfAnotherNetwork(MadeBlock block) {
     assertThatThrownBy(() -> origin.check(block.serialized()))
         .isInstanceOf(SetupException.class)
-        .hasMessageContaining("--block-log: " + LOG + " holds blocks of another network")
+        .hasMessageContaining("--block-log: " + LOG + " holds blocks from another network")
         .hasMessageContaining("block 1 does not follow " + genesis.file())
-        .hasMessageContaining("move the log away");
+        .hasMessageContaining("move the log aside");
   }
 
   @Test
@@ -160,7 +160,7 @@ class BlockLogOriginTest {
 
   @Test
   void logWhoseLastRecordIsNotABlockIsRejected() {
-    assertLogIsRejected(2, Bytes.utf8("text"), false, "holds other data than blocks");
+    assertLogIsRejected(2, Bytes.utf8("text"), false, "contains data other than Fabric blocks");
   }
 
   @Test

@@ -114,7 +114,7 @@ class ChannelFileTest {
   void missingFileIsRejected() {
     assertRejected(
         "mychannel", folder.resolve("nowhere"), "no such file", "hearsay channel create");
-    assertRejected("mychannel", folder, "is a folder", "name the file");
+    assertRejected("mychannel", folder, "is a directory", "specify the file");
   }
 
   // ---- other files
@@ -151,10 +151,7 @@ class ChannelFileTest {
 
     for (String name : List.of("mychannel", "system-channel")) {
       assertRejected(
-          name,
-          file,
-          "belongs to 'system-channel', the system channel of the orderers",
-          "name the");
+          name, file, "belongs to 'system-channel', the orderer system channel", "specify the");
     }
   }
 
@@ -181,7 +178,7 @@ class ChannelFileTest {
             Bytes.wrap("\ufeff{ }".getBytes(StandardCharsets.UTF_16LE)),
             "contains JSON",
             Bytes.utf8("-----BEGIN CERTIFICATE-----\n"),
-            "contains a key or certificate in PEM",
+            "contains a PEM key or certificate",
             Bytes.utf8("peer:\n  id: Jürgen\n"),
             "contains text",
             Bytes.wrap(transaction().toByteArray()),
@@ -189,7 +186,7 @@ class ChannelFileTest {
             Bytes.wrap(configuration().toByteArray()),
             "contains a bare configuration",
             Bytes.wrap(update.toByteArray()),
-            "or an update of one",
+            "or configuration update",
             Bytes.EMPTY,
             "empty");
     for (Map.Entry<Bytes, String> kind : kinds.entrySet()) {
@@ -212,7 +209,7 @@ class ChannelFileTest {
   void optionNeedsChannelAndFile() {
     for (String text : List.of("mychannel", "mychannel=", "=genesis.block")) {
       assertThatThrownBy(() -> ChannelFile.named("--channel", text))
-          .hasMessageContaining("write both, such as --channel mychannel=genesis.block");
+          .hasMessageContaining("specify both, as in --channel mychannel=genesis.block");
     }
   }
 }

@@ -114,7 +114,7 @@ class GaplessLedgerTest {
 
       assertHas(ledger, 10, 15, 3);
       assertThat(ledger.read(4)).isEmpty();
-      assertThat(log.contains("begins again with block 10, since no peer has", 1)).isTrue();
+      assertThat(log.contains("restarts at block 10 because no peer has", 1)).isTrue();
     }
     try (GaplessLedger ledger = open()) {
       assertHas(ledger, 10, 15, 3);
@@ -196,7 +196,7 @@ class GaplessLedgerTest {
     try (LogCapture log = new LogCapture("hearsay.node");
         GaplessLedger ledger =
             new GaplessLedger(file(), blocks.getFirst(), new FabricBlockFormat(), configures)) {
-      assertThat(log.contains("it goes on behind the block before that", 1)).isTrue();
+      assertThat(log.contains("it resumes after the last intact block", 1)).isTrue();
       assertHas(ledger, 0, 6, 3);
       append(ledger, 6, 9, -1);
     }
@@ -284,8 +284,8 @@ class GaplessLedgerTest {
     try (LogCapture lines = new LogCapture("dev.hearsay.application.ledger");
         BlockLog log = BlockLog.openLedger(file(), 0, (before, block) -> false)) {
       assertThat(log.size()).isEqualTo(10);
-      assertThat(lines.contains("since its index does not cover it", 10)).isTrue();
-      assertThat(lines.contains(": 50 %", 1)).isTrue();
+      assertThat(lines.contains("because its index is incomplete", 10)).isTrue();
+      assertThat(lines.contains(": 50%", 1)).isTrue();
     }
   }
 }

@@ -185,11 +185,11 @@ final class MvTransientStoreTest extends TransientStoreContract {
     Files.createDirectories(folder());
     Files.write(file(), content);
 
-    assertCannotOpen("it is damaged; move it away");
+    assertCannotOpen("it is damaged; move it aside");
     assertThat(Files.readAllBytes(file())).isEqualTo(content);
 
     Files.writeString(file(), "short");
-    assertCannotOpen("it is damaged; move it away");
+    assertCannotOpen("it is damaged; move it aside");
   }
 
   /** Each text and byte string in the file has its length before it. */
@@ -212,7 +212,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
                   find(store, "tx1", "secrets");
                 }
               })
-          .hasMessageContaining("it is damaged; move it away")
+          .hasMessageContaining("it is damaged; move it aside")
           .hasStackTraceContaining("bytes follow, not " + Integer.MAX_VALUE);
     }
   }
@@ -231,7 +231,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
     Files.write(file(), content);
 
     assertThatThrownBy(() -> open(SPACE))
-        .hasMessageContaining("it is damaged; move it away")
+        .hasMessageContaining("it is damaged; move it aside")
         .hasStackTraceContaining("a page has 16777215 keys");
   }
 
@@ -243,7 +243,7 @@ final class MvTransientStoreTest extends TransientStoreContract {
       openMap(damaged, "index", StringDataType.INSTANCE).put("total\0bytes", counter);
     }
 
-    assertCannotOpen("it is damaged; move it away");
+    assertCannotOpen("it is damaged; move it aside");
   }
 
   @Test

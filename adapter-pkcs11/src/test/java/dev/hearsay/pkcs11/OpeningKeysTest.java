@@ -104,7 +104,7 @@ final class OpeningKeysTest {
 
     assertThatExceptionOfType(TokenException.class)
         .isThrownBy(() -> library.open(KEY, /* exclusive= */ false, Duration.ofMillis(20)))
-        .withMessageContaining("did not respond to a call of fake within 20 ms")
+        .withMessageContaining("did not respond to a call to fake within 20 ms")
         .matches(TokenException::isTemporary);
   }
 
@@ -134,8 +134,8 @@ final class OpeningKeysTest {
     FakeToken token = library.addToken(KEY);
     token.pin = "another";
 
-    assertFails(false, "refuses the PIN");
-    assertFails(false, "refuses the PIN");
+    assertFails(false, "rejected the PIN");
+    assertFails(false, "rejected the PIN");
 
     assertThat(token.wrongPins).isOne();
     assertThat(library.openSessions()).isZero();
@@ -176,7 +176,7 @@ final class OpeningKeysTest {
     own.showsPublicKeys = true;
     own.pin = "changed";
 
-    assertFails(false, "refuses the PIN");
+    assertFails(false, "rejected the PIN");
     assertThat(foreign.wrongPins).isZero();
   }
 

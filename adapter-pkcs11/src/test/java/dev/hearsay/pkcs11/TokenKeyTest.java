@@ -99,7 +99,7 @@ final class TokenKeyTest {
   @Test
   void tokenInfoHasSerialNumberAndPinState() throws CryptokiException {
     Cryptoki library = new NativeCryptoki(SoftHsm.library());
-    assertReported(new TokenSettings(SoftHsm.library(), SoftHsm.LOCKED, "87654321"), "refuses");
+    assertReported(new TokenSettings(SoftHsm.library(), SoftHsm.LOCKED, "87654321"), "rejected");
     List<Token> tokens = new ArrayList<>();
     for (long slot : library.getSlotList()) {
       tokens.add(library.getTokenInfo(slot));
@@ -118,7 +118,7 @@ final class TokenKeyTest {
   void wrongPinIsReported() {
     TokenSettings wrong = new TokenSettings(SoftHsm.library(), SoftHsm.LOCKED, "12345678");
 
-    assertReported(wrong, "token 'locked' of", "refuses the PIN", "CKR_PIN_INCORRECT", "correct");
+    assertReported(wrong, "token 'locked' of", "rejected the PIN", "CKR_PIN_INCORRECT", "correct");
     assertThat(wrong.toString()).doesNotContain(wrong.pin());
   }
 
@@ -128,7 +128,7 @@ final class TokenKeyTest {
 
     assertReported(
         new TokenSettings(nowhere.toString(), SoftHsm.TOKEN, SoftHsm.PIN),
-        "there is no file " + nowhere + "; install");
+        "no such file: " + nowhere + "; install");
   }
 
   @ParameterizedTest
@@ -137,7 +137,7 @@ final class TokenKeyTest {
     assertReported(
         new TokenSettings(name, SoftHsm.TOKEN, SoftHsm.PIN),
         "the library " + name + " cannot be loaded: ",
-        "; name the PKCS #11 library");
+        "; specify the HSM's PKCS #11 library");
   }
 
   private static void assertReported(TokenSettings settings, String... parts) {

@@ -30,7 +30,7 @@ final class WatchdogTest {
   private void timeOut() {
     assertThatExceptionOfType(TokenException.class)
         .isThrownBy(() -> watchdog.call(TIMEOUT, response::join))
-        .withMessageContaining("did not respond to a call of library within 1 ms");
+        .withMessageContaining("did not respond to a call to library within 1 ms");
   }
 
   private String callQuickOperation() {

@@ -57,7 +57,7 @@ class MainTest {
 
     assertThat(process.inputReader().lines())
         .containsExactly(
-            "hearsay: Java cannot run " + jar + ": rename the folder with ! at its end");
+            "hearsay: Java cannot run " + jar + ": rename the directory whose name ends with !");
     assertThat(process.waitFor()).isEqualTo(2);
   }
 

@@ -86,7 +86,7 @@ class AdminClientTest {
     try (AdminClient client = client(SHORT)) {
       assertThatThrownBy(() -> client.get("/node"))
           .isInstanceOf(AdminException.class)
-          .hasMessageContaining("has not answered within");
+          .hasMessageContaining("did not respond within");
     }
   }
 
@@ -150,7 +150,7 @@ class AdminClientTest {
     try (AdminClient client = client(SHORT)) {
       assertThatThrownBy(() -> client.follow(event -> {}))
           .isInstanceOf(AdminException.class)
-          .hasMessageContaining("has not answered within");
+          .hasMessageContaining("did not respond within");
     }
   }
 

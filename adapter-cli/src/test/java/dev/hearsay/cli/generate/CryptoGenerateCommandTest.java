@@ -95,11 +95,11 @@ class CryptoGenerateCommandTest {
   @Test
   void wrongOptionsPrintOneLineAndExitWithTwo() {
     assertThat(run("--out", "x", "--org", "Org1MSP")).isEqualTo(2);
-    assertOneLine("'Org1MSP' is not a name and a number of peers such as Org1MSP:3");
+    assertOneLine("'Org1MSP' is not an MSP ID and a peer count such as Org1MSP:3");
     assertThat(run("--out", "x", "--org", "Org1MSP:0")).isEqualTo(2);
     assertOneLine("Org1MSP");
     assertThat(run("--out", "x", "--org", "../up:1")).isEqualTo(2);
-    assertOneLine("'../up' cannot name an organization");
+    assertOneLine("'../up' is not a valid organization name");
     assertThat(run("--out", "x", "--org", "Org1MSP:1", "--org", "Org1MSP:2")).isEqualTo(2);
     assertOneLine("Org1MSP");
     assertThat(run("--out", "x", "--org", "Org1MSP:1", "--algorithm", "rsa")).isEqualTo(2);

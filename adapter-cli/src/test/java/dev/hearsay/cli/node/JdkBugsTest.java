@@ -21,7 +21,7 @@ class JdkBugsTest {
     assertThat(JdkBugs.describe(Runtime.Version.parse(java)))
         .hasValueSatisfying(text ->
             assertThat(text)
-                .contains("Java " + java + " ", "corrected in " + update + ":", "JDK-8373120"));
+                .contains("Java " + java + " ", "fixed in " + update + ":", "JDK-8373120"));
   }
 
   @ParameterizedTest

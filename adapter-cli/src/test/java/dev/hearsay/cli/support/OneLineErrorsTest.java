@@ -49,7 +49,7 @@ class OneLineErrorsTest {
   void lackOfMemoryPrintsOneLineWithTheHeap() {
     assertThat(runFailingWith(new OutOfMemoryError("Java heap space"))).isEqualTo(1);
     assertThat(err.toString())
-        .startsWith("hearsay: out of memory: Java heap space. The heap has at most ")
+        .startsWith("hearsay: out of memory: Java heap space. The heap is limited to ")
         .containsOnlyOnce("\n");
   }
 

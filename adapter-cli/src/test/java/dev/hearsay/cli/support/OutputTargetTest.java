@@ -59,17 +59,18 @@ class OutputTargetTest {
         .withMessageContaining(
             "--json "
                 + folder.resolve("none/result.json")
-                + ": there is no folder "
-                + folder.resolve("none"));
+                + ": directory "
+                + folder.resolve("none")
+                + " does not exist");
   }
 
   @Test
   void whatCannotBeWrittenIsRejectedByTheCheck(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("file"), "x");
 
-    assertRejected(folder.toString(), "this is a folder; name a file");
-    assertRejected("", "this is a folder; name a file");
-    assertRejected(file + "/result.json", "there is no folder " + file);
+    assertRejected(folder.toString(), "this is a directory; specify a file");
+    assertRejected("", "this is a directory; specify a file");
+    assertRejected(file + "/result.json", "directory " + file + " does not exist");
     assertRejected(folder.resolve("n".repeat(300)).toString(), "cannot be written (");
   }
 

@@ -30,7 +30,7 @@ class ResultStreamTest {
     assertThat(printForever("No space left on device")).isEqualTo(2);
     assertThat(err.toString())
         .isEqualToIgnoringNewLines(
-            "hearsay: standard output cannot be written: No space left on device");
+            "hearsay: cannot write to standard output: No space left on device");
   }
 
   @Test

@@ -174,13 +174,13 @@ final class FabricBlockVerifierTest {
   void signaturesOfOthersAreNotAccepted() {
     assertRejected(
         TestBlocks.signed(block(transaction()), List.of(peer)),
-        "not signed as the channel demands");
+        "do not satisfy the channel's policy");
     assertRejected(
-        TestBlocks.signed(block(transaction()), List.of()), "not signed as the channel demands");
+        TestBlocks.signed(block(transaction()), List.of()), "do not satisfy the channel's policy");
     SigningIdentity unrelated = new TestOrg("OrdererMSP").signer("orderer0", Role.ORDERER);
     assertRejected(
         TestBlocks.signed(block(transaction()), List.of(unrelated)),
-        "not signed as the channel demands");
+        "do not satisfy the channel's policy");
   }
 
   @Test
@@ -190,14 +190,15 @@ final class FabricBlockVerifierTest {
     Metadata metadata = Metadata.newBuilder().addSignatures(foreign).build();
     assertRejected(
         TestBlocks.with(block(transaction()), metadata).build(),
-        "not signed as the channel demands");
+        "do not satisfy the channel's policy");
     Block.Builder block = block(transaction());
     Metadata otherValue =
         Metadata.newBuilder()
             .setValue(ByteString.copyFromUtf8("another value"))
             .addSignatures(TestBlocks.signature(block, orderer))
             .build();
-    assertRejected(TestBlocks.with(block, otherValue).build(), "not signed as the channel demands");
+    assertRejected(
+        TestBlocks.with(block, otherValue).build(), "do not satisfy the channel's policy");
   }
 
   @Test

@@ -129,7 +129,7 @@ final class CryptoGeneratorTest {
         .singleElement()
         .isInstanceOf(CryptoConfigurationException.class)
         .asString()
-        .contains("exists already");
+        .contains("already exists");
     assertThat(target)
         .isDirectoryContaining("glob:**/peerOrganizations")
         .isDirectoryNotContaining("glob:**/.*");
@@ -266,8 +266,8 @@ final class CryptoGeneratorTest {
         .isInstanceOf(CryptoConfigurationException.class)
         .hasMessage(
             folder
-                + ": it exists already, and nothing is overwritten;"
-                + " name another folder, or remove it");
+                + ": it already exists and will not be overwritten; specify another directory, or"
+                + " remove it");
     assertThat(TestNetworks.read(folder.resolve("precious"))).isEqualTo("keys");
   }
 
@@ -277,7 +277,7 @@ final class CryptoGeneratorTest {
     TestNetworks.write(file, Bytes.utf8("text"));
     assertThatThrownBy(() -> TestNetworks.network(file))
         .isInstanceOf(CryptoConfigurationException.class)
-        .hasMessageContaining("nothing is overwritten");
+        .hasMessageContaining("will not be overwritten");
     assertThatThrownBy(() -> TestNetworks.network(file.resolve("below")))
         .isInstanceOf(CryptoConfigurationException.class)
         .hasMessageContaining("cannot be written");
@@ -357,7 +357,7 @@ final class CryptoGeneratorTest {
     assertThatThrownBy(() -> settings(host))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "'%s' is neither a host name nor an IP address: write it without port, brackets and blanks"
+            "'%s' is neither a host name nor an IP address: omit any port, brackets, and spaces"
                 .formatted(host));
   }
 
@@ -377,6 +377,6 @@ final class CryptoGeneratorTest {
     }
     assertThatThrownBy(() -> KeyAlgorithm.parse("--algorithm", "rsa"))
         .isInstanceOf(CryptoConfigurationException.class)
-        .hasMessage("--algorithm: 'rsa' is no key algorithm; use p256, p384 or ed25519");
+        .hasMessage("--algorithm: 'rsa' is not a key algorithm; use p256, p384 or ed25519");
   }
 }

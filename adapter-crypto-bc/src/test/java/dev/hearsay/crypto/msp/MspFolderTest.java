@@ -91,14 +91,14 @@ final class MspFolderTest {
   @Test
   void missingFolderIsReported() {
     Path nowhere = temporary.resolve("nowhere");
-    assertReported(() -> MspFolder.member(nowhere, "Org1MSP"), nowhere, "there is no such folder");
+    assertReported(() -> MspFolder.member(nowhere, "Org1MSP"), nowhere, "no such directory");
   }
 
   @ParameterizedTest
   @CsvSource({"cacerts, ca.org1-cert.pem", "signcerts, peer0.org1-cert.pem", "keystore, priv_sk"})
   void missingFileIsReportedWithItsFolder(String folder, String file) {
     TestNetworks.delete(msp.resolve(folder).resolve(file));
-    assertReported(msp.resolve(folder), "the folder is empty or does not exist");
+    assertReported(msp.resolve(folder), "the directory is empty or does not exist");
   }
 
   @ParameterizedTest
@@ -170,7 +170,7 @@ final class MspFolderTest {
     Path link = msp.resolve("crls/list.pem");
     TestNetworks.write(msp.resolve("crls/README"), Bytes.utf8("Revocation lists\n"));
     Files.createSymbolicLink(link, temporary.resolve("nowhere"));
-    assertReported(link, "there is no such file");
+    assertReported(link, "no such file");
   }
 
   @Test
@@ -185,9 +185,9 @@ final class MspFolderTest {
     Path other = organization.nodes().getLast().mspFolder().resolve("keystore/priv_sk");
     Path file = msp.resolve("keystore/priv_sk");
     TestNetworks.write(file, Bytes.utf8(TestNetworks.read(other)));
-    assertReported(file, "no key there matches the certificate 'peer0.org1'");
+    assertReported(file, "no key in this directory matches the certificate 'peer0.org1'");
     TestNetworks.write(msp.resolve("keystore/another_sk"), Bytes.utf8(TestNetworks.read(other)));
-    assertReported(msp.resolve("keystore"), "no key there matches");
+    assertReported(msp.resolve("keystore"), "no key in this directory matches");
   }
 
   @Test
@@ -268,33 +268,33 @@ final class MspFolderTest {
   void damagedKeyMatchesNoCertificate(String der) {
     Path file = msp.resolve("keystore/priv_sk");
     TestNetworks.write(file, PemBlock.encode("PRIVATE KEY", Bytes.hex(der).toArray()));
-    assertReported(file, "no key there matches the certificate");
+    assertReported(file, "no key in this directory matches the certificate");
   }
 
   @Test
   void expiredCertificateIsReported() {
     Instant later = NOW.plus(Duration.ofDays(4000));
     assertReported(
-        () -> open(later), certificateFile(), "the certificate 'peer0.org1'", "ended at");
+        () -> open(later), certificateFile(), "the certificate 'peer0.org1'", "expired at");
   }
 
   @Test
   void certificateOlderThanItsAuthorityIsReported() {
     install(
         ca().issue(request(Role.PEER).during(NOW.minus(Duration.ofDays(9)), NOW.plusSeconds(9))));
-    assertReported(certificateFile(), "it is no member of Org1MSP", "begins only at");
+    assertReported(certificateFile(), "it is not a member of Org1MSP", "is not valid until");
   }
 
   @Test
   void certificateOfAnotherOrganizationIsReported() {
     install(new TestOrg("Org2MSP").root().issue(request(Role.PEER)));
-    assertReported(certificateFile(), "it is no member of Org1MSP", "has no valid chain");
+    assertReported(certificateFile(), "it is not a member of Org1MSP", "has no valid chain");
   }
 
   @Test
   void certificateWithTwoRolesIsReported() {
     install(ca().issue(request(Role.PEER).withUnits(List.of("peer", "client"))));
-    assertReported(certificateFile(), "it is no member of Org1MSP", "more than one role");
+    assertReported(certificateFile(), "it is not a member of Org1MSP", "more than one role");
   }
 
   @Test
@@ -307,18 +307,18 @@ final class MspFolderTest {
   void revokedCertificateIsReported() {
     TestNetworks.write(
         msp.resolve("crls/list.pem"), ca().revocationList(List.of(certificate().serial()), NOW));
-    assertReported(certificateFile(), "it is no member of Org1MSP", "was revoked by 'ca.org1'");
+    assertReported(certificateFile(), "it is not a member of Org1MSP", "was revoked by 'ca.org1'");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "'{', 'is not YAML'",
+    "'{', 'is not valid YAML'",
     "'- a\n- b', 'the file is not a map'",
-    "'NodeOus:\n  Enable: true', 'unknown key NodeOus; known are [NodeOUs, Organiz'",
+    "'NodeOus:\n  Enable: true', 'unknown key NodeOus; the known keys are [NodeOUs, Organiz'",
     "'NodeOUs:\n  Enabled: true', 'unknown key NodeOUs.Enabled'",
     "'NodeOUs:\n  Enable: maybe', 'NodeOUs.Enable is neither true nor false'",
     "'NodeOUs: 7', 'NodeOUs is not a map'",
-    "'NodeOUs:\n  PeerOUIdentifier:\n    Certificate: [1]', 'Certificate is not text'",
+    "'NodeOUs:\n  PeerOUIdentifier:\n    Certificate: [1]', 'Certificate is not a string'",
     "'OrganizationalUnitIdentifiers: 7', 'OrganizationalUnitIdentifiers is not a list'",
     "'OrganizationalUnitIdentifiers:\n  - Certificate: x', 'has no OrganizationalUnitIdentifier'",
     "'OrganizationalUnitIdentifiers:\n  - OrganizationalUnitIdentifier: x', 'no Certificate'"
@@ -339,7 +339,7 @@ final class MspFolderTest {
   @Test
   void configYamlWithTooManyLevelsIsReported() {
     TestNetworks.write(msp.resolve("config.yaml"), Bytes.utf8("[".repeat(200_000)));
-    assertReported(msp.resolve("config.yaml"), "has too many levels");
+    assertReported(msp.resolve("config.yaml"), "is nested too deeply");
   }
 
   @Test
@@ -352,7 +352,7 @@ final class MspFolderTest {
               - Certificate: cacerts/gone-cert.pem
                 OrganizationalUnitIdentifier: sales
             """));
-    assertReported(msp.resolve("cacerts/gone-cert.pem"), "there is no such file");
+    assertReported(msp.resolve("cacerts/gone-cert.pem"), "no such file");
   }
 
   @Test
@@ -410,14 +410,14 @@ final class MspFolderTest {
         msp.resolve("config.yaml"),
         Bytes.utf8(yaml.replace("cacerts/ca.org1", "tlscacerts/tlsca.org1")));
     assertReported(
-        msp.resolve("tlscacerts/tlsca.org1-cert.pem"), "is not an authority of this organization");
+        msp.resolve("tlscacerts/tlsca.org1-cert.pem"), "is not one of this organization's CAs");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "NodeOUs:\n", "NodeOUs:\n  Enable: false\n"})
   void administratorsMustBeListedWithoutRoles(String yaml) {
     TestNetworks.write(msp.resolve("config.yaml"), Bytes.utf8(yaml));
-    assertReported(Path.of("MSP Org1MSP"), "neither administrators nor a role for them");
+    assertReported(Path.of("MSP Org1MSP"), "neither administrators nor an admin role");
     Path admin = organization.admin().mspFolder().resolve("signcerts/Admin@org1-cert.pem");
     TestNetworks.write(msp.resolve("admincerts/admin.pem"), Bytes.utf8(TestNetworks.read(admin)));
     assertThat(open(NOW)).isNotNull();
@@ -426,7 +426,8 @@ final class MspFolderTest {
   @Test
   void administratorWithAnotherRoleIsReported() {
     TestNetworks.write(msp.resolve("admincerts/peer.pem"), certificate().pem());
-    assertReported(msp.resolve("admincerts/peer.pem"), "has neither the role admin nor client");
+    assertReported(
+        msp.resolve("admincerts/peer.pem"), "has neither the admin role nor the client role");
   }
 
   @Test
@@ -442,7 +443,7 @@ final class MspFolderTest {
         msp.resolve("intermediatecerts/middle.pem"),
         otherOrg.intermediate(otherOrg.root(), "middle").certificate().pem());
     assertReported(
-        msp.resolve("intermediatecerts/middle.pem"), "cannot be an authority", "signed it");
+        msp.resolve("intermediatecerts/middle.pem"), "cannot be used as a CA", "was not signed by");
   }
 
   @Test
@@ -463,7 +464,7 @@ final class MspFolderTest {
   void subfoldersAreIgnoredAndAnEmptyMspIdIsReported() {
     TestNetworks.write(msp.resolve("cacerts/folder/file"), Bytes.utf8("ignored"));
     assertThat(open(NOW)).isNotNull();
-    assertReported(() -> open("", NOW), Path.of("MSP "), "it has no identifier");
+    assertReported(() -> open("", NOW), Path.of("MSP "), "it has no MSP ID");
   }
 
   private CertificateAuthority ca() {

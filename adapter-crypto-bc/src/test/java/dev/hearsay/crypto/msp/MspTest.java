@@ -72,7 +72,7 @@ final class MspTest {
   void identityOlderThanItsAuthorityIsInvalid() {
     CertificateRequest old =
         org.member("peer0", Role.PEER).during(TestOrg.BEGIN.minusSeconds(9), TestOrg.END);
-    assertRejected(org.root().issue(old), Rejection.INVALID_IDENTITY, "begins only at");
+    assertRejected(org.root().issue(old), Rejection.INVALID_IDENTITY, "is not valid until");
   }
 
   @Test
@@ -133,7 +133,10 @@ final class MspTest {
         new Units(List.of(new Unit("lab", root)), true, TestOrg.roles(MspPart.NONE).roles());
     Msp strict = Msp.of(withUnits(org.configuration(), units), Providers.AUTO);
     assertRejected(
-        strict, with(List.of("peer")), Rejection.INVALID_IDENTITY, "no required organizational");
+        strict,
+        with(List.of("peer")),
+        Rejection.INVALID_IDENTITY,
+        "none of the required organizational");
     valid(strict, with(List.of("peer", "lab")));
   }
 
@@ -191,7 +194,7 @@ final class MspTest {
         tree,
         org.root().issue(org.member("peer0", Role.PEER)),
         Rejection.INVALID_IDENTITY,
-        "has intermediate authorities below it");
+        "has intermediate CAs below it");
   }
 
   @Test

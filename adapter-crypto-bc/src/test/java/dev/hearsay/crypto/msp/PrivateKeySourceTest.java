@@ -64,7 +64,8 @@ final class PrivateKeySourceTest {
 
     assertThatExceptionOfType(CryptoConfigurationException.class)
         .isThrownBy(() -> open(peers.getFirst(), other))
-        .withMessageContainingAll("signcerts", "belongs to another certificate", "enrollment");
+        .withMessageContainingAll(
+            "signcerts", "private key does not match the certificate", "enrollment");
   }
 
   @Test

@@ -174,6 +174,6 @@ final class SignatureAlgorithmTest {
 
     assertThatThrownBy(withoutKeys::build)
         .isInstanceOf(CryptoConfigurationException.class)
-        .hasMessageContaining("'mine': its description is incomplete; give it a name, a curve");
+        .hasMessageContaining("'mine': its description is incomplete; specify a name, a curve");
   }
 }

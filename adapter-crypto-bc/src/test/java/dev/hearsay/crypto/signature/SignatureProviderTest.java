@@ -139,8 +139,8 @@ final class SignatureProviderTest {
             () -> SignatureProvider.select(candidates(acceptAll, BC), ProviderPreference.CORRETTO))
         .isInstanceOf(CryptoConfigurationException.class)
         .hasMessage(
-            "signature provider 'corretto': it cannot be used: accepts a forged signature;"
-                + " choose auto, or another of corretto, bc and jdk");
+            "signature provider 'corretto': it cannot be used: accepts a forged signature; choose"
+                + " auto, or a different provider: corretto, bc, or jdk");
   }
 
   @Test
@@ -186,7 +186,7 @@ final class SignatureProviderTest {
         .hasMessage(
             "crypto.provider: '"
                 + value
-                + "' is no signature provider; use auto, corretto, bc or jdk");
+                + "' is not a signature provider; use auto, corretto, bc or jdk");
   }
 
   @ParameterizedTest

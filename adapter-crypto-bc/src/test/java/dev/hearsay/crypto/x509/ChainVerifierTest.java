@@ -121,9 +121,9 @@ final class ChainVerifierTest {
   void validityIsCheckedAsOfTheBeginningOfTheCertificate() {
     Instant later = TestOrg.END.plusSeconds(5);
     Certificate young = root.issue(request.during(later, later.plusSeconds(10)));
-    assertThat(reason(young)).contains("ended at");
+    assertThat(reason(young)).contains("expired at");
     Certificate old = root.issue(request.during(TestOrg.BEGIN.minusSeconds(60), TestOrg.END));
-    assertThat(reason(old)).contains("begins only at");
+    assertThat(reason(old)).contains("is not valid until");
     Certificate brief = root.issue(request.during(TestOrg.BEGIN, TestOrg.BEGIN.plusSeconds(2)));
     assertThat(chain(brief)).hasSize(2);
   }
@@ -131,7 +131,7 @@ final class ChainVerifierTest {
   @Test
   void certificateValidForLessThanASecondIsInvalid() {
     Certificate none = root.issue(request.during(TestOrg.BEGIN, TestOrg.BEGIN));
-    assertThat(reason(none)).contains("ended at");
+    assertThat(reason(none)).contains("expired at");
   }
 
   @Test
@@ -163,7 +163,7 @@ final class ChainVerifierTest {
     Certificate peer = below.issue(request);
     ChainVerifier.Result found =
         chains(List.of(root), List.of(above.certificate(), below.certificate())).verify(peer);
-    assertThat(rejection(found).reason()).contains("too many authorities");
+    assertThat(rejection(found).reason()).contains("too many CAs");
     assertThat(chains(List.of(root), List.of(above.certificate())).verify(above.issue(request)))
         .isInstanceOf(ChainVerifier.Valid.class);
   }

@@ -154,12 +154,12 @@ class StalledChannelTest {
       tryToGoOn();
       assertThat(log.lines())
           .filteredOn(line -> line.startsWith("WARN"))
-          .containsExactly("WARN channel 'mychannel' cannot be joined again yet");
+          .containsExactly("WARN channel 'mychannel' cannot be rejoined yet");
 
       joinFailure = null;
       tryToGoOn();
       assertThat(log.lines())
-          .endsWith("INFO channel 'mychannel' goes on: its blocks are stored again");
+          .endsWith("INFO channel 'mychannel' has resumed: its blocks are being stored again");
     }
     assertThat(joined).containsExactly("first node", "first node");
     assertGoesOn();

@@ -314,17 +314,18 @@ class EmbeddedNodeTest {
           EmbeddedNode.member("Org1MSP", network.peer(1)).endpoint(running.endpoint()), "use");
       assertMistake(network.first().channel(folder.resolve("no.block")), "no.block: no such file");
       assertMistake(
-          network.first().channel(network.genesis()).channel(network.genesis()), "named twice");
+          network.first().channel(network.genesis()).channel(network.genesis()), "specified twice");
       assertMistake(
           EmbeddedNode.member("Org2MSP", network.peer(0))
               .endpoint("localhost:0")
               .channel(network.genesis()),
           "Org2MSP is not a member of channel 'mychannel'");
       PrivateKey other = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate();
-      assertMistake(network.first().privateKey(other), "belongs to another certificate");
+      assertMistake(
+          network.first().privateKey(other), "private key does not match the certificate");
       assertMistake(
           inMemory(new MemoryNetwork(Delivery.immediate()), 0).privateKey(other),
-          "the crypto adapter signs");
+          "the crypto adapter does the signing");
     }
     assertThatThrownBy(() -> network.first().endpoint("localhost"))
         .hasMessage("endpoint 'localhost' is not host:port, such as localhost:7051");
@@ -385,7 +386,7 @@ class EmbeddedNodeTest {
     try (EmbeddedNode _ = builder.start()) {
       assertThatThrownBy(builder::start)
           .isInstanceOf(IllegalStateException.class)
-          .hasMessageContaining("use another one");
+          .hasMessageContaining("create a new builder");
     }
   }
 }

@@ -64,7 +64,8 @@ class OwnAlgorithmTest {
     assertThatThrownBy(node::start)
         .isInstanceOf(CryptoConfigurationException.class)
         .hasMessageContaining("cacerts")
-        .hasMessageContaining("its key on the curve sm2p256v1 is not supported, only P-224, P-256")
+        .hasMessageContaining(
+            "its key on the curve sm2p256v1 is not supported; the supported keys are P-224, P-256")
         .hasMessageContaining("hearsay.crypto");
   }
 
@@ -76,7 +77,7 @@ class OwnAlgorithmTest {
     assertThatThrownBy(node::start)
         .isInstanceOf(CryptoConfigurationException.class)
         .hasMessageContaining("cacerts")
-        .hasMessageContaining("such as the user ID of SM2");
+        .hasMessageContaining("such as the SM2 user ID");
   }
 
   @Test
@@ -92,7 +93,7 @@ class OwnAlgorithmTest {
 
     assertThatThrownBy(node::start)
         .hasMessageContaining(certificate.toString())
-        .hasMessageContaining("certifies a key on a curve that TLS does not have")
-        .hasMessageContaining("P-256, P-384 or RSA");
+        .hasMessageContaining("has a key on a curve that TLS does not support")
+        .hasMessageContaining("P-256, P-384, or RSA");
   }
 }

@@ -172,7 +172,7 @@ class OperationsTlsTest {
             first.resolve("server.crt"), second.resolve("server.key"), false, List.of());
     assertThatExceptionOfType(CommException.class)
         .isThrownBy(() -> start(mixed))
-        .withMessageContaining("is not the key of the certificate in");
+        .withMessageContaining("does not match the certificate in");
 
     HttpSecurity.Tls swapped =
         new HttpSecurity.Tls(

@@ -27,7 +27,7 @@ class ConfigurationErrorsTest {
     String yaml = "peer: {mspConfigPath: msp, BCCSP: {Default: PKCS11, PKCS11: {Pin: 98765432}}}";
 
     assertThat(config.errorOf(yaml))
-        .contains("peer.BCCSP.Default", "hardware security module", "a file in ")
+        .contains("peer.BCCSP.Default", "is in an HSM", "a file in ")
         .doesNotContain("98765432");
 
     config.file("msp/keystore/key.pem");
@@ -39,8 +39,8 @@ class ConfigurationErrorsTest {
     assertThat(config.errorOf("peer: {gossip: {pullIntervall: 4s}}"))
         .isEqualTo(
             config.path()
-                + ": unknown key peer.gossip.pullIntervall,"
-                + " the nearest known one is peer.gossip.pullInterval");
+                + ": unknown key peer.gossip.pullIntervall, the closest match is"
+                + " peer.gossip.pullInterval");
   }
 
   @Test
@@ -48,8 +48,8 @@ class ConfigurationErrorsTest {
     config.variable("CORE_HEARSAY_PROVIDER", "bc");
 
     assertThat(config.errorOf("hearsay: {signatureProvidr: bc}"))
-        .contains("hearsay.signatureProvidr, the nearest known one is hearsay.signatureProvider")
-        .contains("CORE_HEARSAY_PROVIDER, the nearest known one is");
+        .contains("hearsay.signatureProvidr, the closest match is hearsay.signatureProvider")
+        .contains("CORE_HEARSAY_PROVIDER, the closest match is");
   }
 
   @ParameterizedTest
@@ -68,7 +68,7 @@ class ConfigurationErrorsTest {
   })
   void misspeltKeyIsReportedInEverySectionThatIsRead(String yaml, String misspelt, String nearest) {
     assertThat(config.errorOf(yaml))
-        .endsWith("unknown key %s, the nearest known one is %s".formatted(misspelt, nearest));
+        .endsWith("unknown key %s, the closest match is %s".formatted(misspelt, nearest));
   }
 
   @Test
@@ -77,15 +77,15 @@ class ConfigurationErrorsTest {
     config.variable("CORE_OPERATIONS_LISTENADRESS", "a");
 
     assertThat(config.errorOf("peer: {}"))
-        .contains("CORE_PEER_TLS_ENABELD, the nearest known one is CORE_PEER_TLS_ENABLED")
-        .contains("the nearest known one is CORE_OPERATIONS_LISTENADDRESS");
+        .contains("CORE_PEER_TLS_ENABELD, the closest match is CORE_PEER_TLS_ENABLED")
+        .contains("the closest match is CORE_OPERATIONS_LISTENADDRESS");
   }
 
   @Test
   void unknownMetricsProviderOrAddressIsRejected() {
     assertThat(config.errorOf("metrics: {provider: carbon}"))
         .contains("metrics.provider is 'carbon'")
-        .contains("write prometheus or disabled");
+        .contains("use prometheus or disabled");
     assertThat(
             config.errorOf(
                 "{metrics: {provider: prometheus}, operations: {listenAddress: nowhere}}"))
@@ -98,15 +98,16 @@ class ConfigurationErrorsTest {
   void twoDifferentMetricsAddressesAreRejected() {
     assertThat(config.errorOf("{metrics: {address: 'a:1'}, operations: {listenAddress: 'b:2'}}"))
         .endsWith(
-            "metrics.address is 'a:1': operations.listenAddress is another one, b:2;"
-                + " leave one of the two out");
+            "metrics.address is 'a:1': it conflicts with operations.listenAddress, which is b:2;"
+                + " remove one of the two settings");
   }
 
   @Test
   void metricsAddressWithDisabledProviderIsRejected() {
     assertThat(config.errorOf("metrics: {provider: disabled, address: 'a:1'}"))
         .endsWith(
-            "metrics.address is 'a:1': metrics.provider is disabled; leave one of the two out");
+            "metrics.address is 'a:1': metrics.provider is disabled; remove one of the two"
+                + " settings");
   }
 
   @Test
@@ -114,9 +115,9 @@ class ConfigurationErrorsTest {
     config.variable("CORE_PEER_GOSSIP_BOOTSTRP", "a:1");
 
     assertThat(config.errorOf("peer: {gossip: {stat: {enabled: true}, dialTimout: 1s}}"))
-        .contains("peer.gossip.stat.enabled, the nearest known one is peer.gossip.state.enabled")
-        .contains("peer.gossip.dialTimout, the nearest known one is peer.gossip.dialTimeout")
-        .contains("CORE_PEER_GOSSIP_BOOTSTRP, the nearest known one is CORE_PEER_GOSSIP_BOOTSTRAP");
+        .contains("peer.gossip.stat.enabled, the closest match is peer.gossip.state.enabled")
+        .contains("peer.gossip.dialTimout, the closest match is peer.gossip.dialTimeout")
+        .contains("CORE_PEER_GOSSIP_BOOTSTRP, the closest match is CORE_PEER_GOSSIP_BOOTSTRAP");
   }
 
   @Test
@@ -124,8 +125,8 @@ class ConfigurationErrorsTest {
     assertThat(config.errorOf("peer: {gossip: {pullInterval: 4 bananas}}"))
         .isEqualTo(
             config.path()
-                + ": peer.gossip.pullInterval is '4 bananas': not a duration with a unit;"
-                + " write one such as 4s or 1500ms");
+                + ": peer.gossip.pullInterval is '4 bananas': not a duration with a unit; use a"
+                + " duration such as 4s or 1500ms");
     assertThat(config.errorOf("peer: {gossip: {pullInterval: 4}}"))
         .contains("not a duration with a unit");
     assertThat(config.errorOf("peer: {gossip: {pullPeerNum: many}}"))
@@ -160,7 +161,7 @@ class ConfigurationErrorsTest {
   @Test
   void addressWithATypographicCharacterIsReportedWithItsName() {
     assertThat(config.errorOf("peer: {gossip: {externalEndpoint: 'peer0\u2011org1:7051'}}"))
-        .contains("it contains a non-breaking hyphen (U+2011); type an ordinary character");
+        .contains("it contains a non-breaking hyphen (U+2011); replace it with an ASCII character");
     assertThat(config.errorOf("peer: {gossip: {bootstrap: ['a\u200b.org1:7051']}}"))
         .contains("it contains a zero width space (U+200B)");
     assertThat(config.errorOf("peer: {address: 'peer0\u2011org1:7051'}"))
@@ -212,7 +213,7 @@ class ConfigurationErrorsTest {
     assertThat(config.errorOf("#".repeat((1 << 20) + 1))).contains("larger than 1 MiB");
     assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> config.reader().read(folder.resolve("none.yaml")))
-        .withMessage(folder.resolve("none.yaml") + ": no such file; name one with --config");
+        .withMessage(folder.resolve("none.yaml") + ": no such file; specify one with --config");
   }
 
   @Test
@@ -221,11 +222,11 @@ class ConfigurationErrorsTest {
 
     assertThat(config.errorOf("peer: {tls: {enabled: true}}"))
         .contains("peer.tls.cert.file is ''")
-        .contains("TLS is on and needs it");
+        .contains("it is required when TLS is enabled");
     assertThat(
             config.errorOf(
                 "peer: {tls: {enabled: true, cert: {file: server.crt}, key: {file: no.key}}}"))
-        .contains("peer.tls.key.file is 'no.key': there is no file " + folder.resolve("no.key"));
+        .contains("peer.tls.key.file is 'no.key': no such file: " + folder.resolve("no.key"));
   }
 
   @Test
@@ -243,14 +244,14 @@ class ConfigurationErrorsTest {
                     rootcert: {file: a.pem}
                     clientCert: {file: a.pem}
                 """))
-        .contains("peer.tls.clientCert.file is 'a.pem': peer.tls.clientKey.file is missing");
+        .contains("peer.tls.clientCert.file is 'a.pem': peer.tls.clientKey.file is not set");
   }
 
   @Test
   void missingMspFolderIsReported() {
     assertThat(config.errorOf("peer: {mspConfigPath: nowhere}"))
-        .contains("peer.mspConfigPath is 'nowhere': there is no folder")
-        .contains("cacerts, signcerts and keystore");
+        .contains("peer.mspConfigPath is 'nowhere': no such directory")
+        .contains("cacerts, signcerts, and keystore");
   }
 
   @Test
@@ -258,7 +259,7 @@ class ConfigurationErrorsTest {
     assertThat(config.errorOf("peer: {gossip: {aliveExpirationTimeout: 1s}}"))
         .startsWith(config.path() + ": aliveExpirationTimeout")
         .contains("aliveTimeInterval")
-        .endsWith("correct it or leave it out");
+        .endsWith("correct or remove it");
   }
 
   @Test
@@ -266,7 +267,7 @@ class ConfigurationErrorsTest {
     assertThat(config.errorOf("peer: {keepalive: {minInterval: 0s}}"))
         .startsWith(config.path() + ": ")
         .contains("keepalive")
-        .endsWith("correct it or leave it out");
+        .endsWith("correct or remove it");
   }
 
   @Test
@@ -281,10 +282,10 @@ class ConfigurationErrorsTest {
   @Test
   void yamlInAnEnvironmentVariableHasTheSameLimitsAsTheFile() {
     config.variable("CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES", "[".repeat(60_000));
-    assertThat(config.errorOf("peer: {}")).contains("ADDRESSOVERRIDES", "not YAML");
+    assertThat(config.errorOf("peer: {}")).contains("ADDRESSOVERRIDES", "not valid YAML");
 
     config.variable("CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES", "&a [{from: {x: *a}, to: b}]");
-    assertThat(config.errorOf("peer: {}")).contains("ADDRESSOVERRIDES", "not YAML");
+    assertThat(config.errorOf("peer: {}")).contains("ADDRESSOVERRIDES", "not valid YAML");
   }
 
   @Test

@@ -77,7 +77,7 @@ class DataDirectoryTest {
 
     try (LogCapture log = new LogCapture("hearsay.node")) {
       assertThat(start(other, 8051)).isNotEqualTo(data);
-      assertThat(log.contains("its data are in one of [" + data + "]", 1)).isTrue();
+      assertThat(log.contains("its data is in one of [" + data + "]", 1)).isTrue();
       assertThat(start(one, 7051)).isEqualTo(data);
     }
     assertThat(start(one, 9051)).isEqualTo(data);
@@ -103,7 +103,7 @@ class DataDirectoryTest {
 
     try (LogCapture log = new LogCapture("hearsay.node")) {
       assertThat(start(one, 7051)).isEqualTo(data);
-      assertThat(log.contains("which Org1MSP peer0.old-domain.example has stored", 1)).isTrue();
+      assertThat(log.contains("which Org1MSP peer0.old-domain.example stored", 1)).isTrue();
     }
     assertThat(start(one, 9051)).isEqualTo(data);
   }
@@ -131,7 +131,7 @@ class DataDirectoryTest {
 
     try (LogCapture log = new LogCapture("hearsay.node")) {
       assertThat(start(one, 7051)).isEqualTo(shared.resolve("hearsay-7051-2"));
-      assertThat(log.contains("its data are in one of [" + data + "]: stop the node", 1)).isTrue();
+      assertThat(log.contains("its data is in one of [" + data + "]: stop the node", 1)).isTrue();
     }
   }
 

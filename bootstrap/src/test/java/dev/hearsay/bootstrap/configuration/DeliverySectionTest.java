@@ -80,7 +80,7 @@ class DeliverySectionTest {
     assertThat(config.errorOf("peer: {gossip: {orgLeader: true, useLeaderElection: true}}"))
         .isEqualTo(
             config.path()
-                + ": peer.gossip.orgLeader is 'true': peer.gossip.useLeaderElection is true, too;"
+                + ": peer.gossip.orgLeader is 'true': peer.gossip.useLeaderElection is also true;"
                 + " set one of them to false");
   }
 
@@ -176,7 +176,7 @@ class DeliverySectionTest {
       assertThat(overridden(withAuthorities(file))).containsExactly(ORDERER);
       assertThat(log.lines())
           .containsExactly(
-              "WARN orderer orderer.example:7050 is asked at that address and not at"
+              "WARN orderer orderer.example:7050 is contacted at its original address instead of"
                   + " 192.0.2.1:7050: there is no certificate in "
                   + folder.resolve(file));
     }

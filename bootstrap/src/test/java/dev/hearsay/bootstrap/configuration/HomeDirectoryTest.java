@@ -55,7 +55,7 @@ class HomeDirectoryTest {
   void homeOfAnotherUserIsRejectedUnlessADirectoryHasThatName() throws IOException {
     assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> resolve("~bob/a"))
-        .withMessageContaining("cannot expand ~bob to a home directory; write the absolute path");
+        .withMessageContaining("cannot expand ~bob to a home directory; use an absolute path");
 
     Files.createDirectory(base.resolve("~bob"));
 

@@ -96,9 +96,9 @@ class HsmSectionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "LIBRARY, name its PKCS #11 library",
-    "LABEL, write the label",
-    "PIN, set the variable CORE_PEER_BCCSP_PKCS11_PIN"
+    "LIBRARY, specify the HSM's PKCS #11 library",
+    "LABEL, specify the token's label",
+    "PIN, set the environment variable CORE_PEER_BCCSP_PKCS11_PIN"
   })
   void missingSettingIsReported(String missing, String remedy) {
     for (String name : new String[] {"LIBRARY", "LABEL", "PIN"}) {
@@ -118,7 +118,7 @@ class HsmSectionTest {
     String section = "{Library: a, Label: b, KeyIds: " + ids + "}";
 
     assertThat(config.errorOf("peer: {BCCSP: {Default: PKCS11, PKCS11: " + section + "}}"))
-        .contains("peer.BCCSP.PKCS11.KeyIds", "lacks 'SKI' or 'ID'", "write a list such as")
+        .contains("peer.BCCSP.PKCS11.KeyIds", "is missing 'SKI' or 'ID'", "use a list such as")
         .doesNotContain(PIN);
   }
 }

@@ -265,7 +265,7 @@ class PeerSettingsReaderTest {
     assertThat(operations(yaml.formatted(false, files)).security())
         .isEqualTo(new HttpSecurity.Plaintext());
     assertThat(config.errorOf(yaml.formatted(true, files)))
-        .contains("operations.tls.cert.file is 'a.crt': there is no file");
+        .contains("operations.tls.cert.file is 'a.crt': no such file");
 
     List.of("a.crt", "a.key", "ca.crt").forEach(config::file);
 
@@ -278,7 +278,7 @@ class PeerSettingsReaderTest {
                 List.of(folder.resolve("ca.crt"))));
     assertThat(config.errorOf(yaml.formatted(true, "cert: {file: a.crt}")))
         .contains("operations.tls.key.file")
-        .contains("operations.tls.enabled is true and needs it");
+        .contains("operations.tls.enabled is true and requires it");
   }
 
   @Test
@@ -302,7 +302,9 @@ class PeerSettingsReaderTest {
     assertThat(settings.notices())
         .singleElement(InstanceOfAssertFactories.STRING)
         .contains(
-            "at 192.0.2.7:7051", "172.17.0.1:7051, 198.51.100.9:7051", "peer.gossip.endpoint");
+            "advertises 192.0.2.7:7051",
+            "172.17.0.1:7051, 198.51.100.9:7051",
+            "peer.gossip.endpoint");
     assertThat(config.read("peer: {gossip: {endpoint: 'me:9'}}").notices()).isEmpty();
     assertThat(config.read("peer: {address: 'me:9'}").notices()).isEmpty();
   }

@@ -64,7 +64,7 @@ class YamlFileTest {
     assertThatExceptionOfType(SetupException.class)
         .isThrownBy(
             () -> entry("peer: {id: caf\u00e9}".getBytes(StandardCharsets.ISO_8859_1), "peer.id"))
-        .withMessageEndingWith("core.yaml: not UTF-8 text; save it as such");
+        .withMessageEndingWith("core.yaml: not UTF-8 text; save it as UTF-8");
   }
 
   @ParameterizedTest
@@ -82,7 +82,9 @@ class YamlFileTest {
     assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> value(lines.replace('~', '\n'), "peer.id"))
         .withMessageEndingWith(
-            "core.yaml: " + problem + ", which YAML takes for a letter; type an ordinary one");
+            "core.yaml: "
+                + problem
+                + ", which YAML treats as a letter; replace it with the ASCII equivalent");
   }
 
   @Test
@@ -96,7 +98,7 @@ class YamlFileTest {
   void tooManyLevelsAreReported(String level) {
     assertThatExceptionOfType(SetupException.class)
         .isThrownBy(() -> value("peer: " + level.repeat(200_000), "peer.address"))
-        .withMessageEndingWith("core.yaml: has too many levels; correct the YAML");
+        .withMessageEndingWith("core.yaml: is nested too deeply; correct the YAML");
   }
 
   @Test
@@ -136,7 +138,7 @@ class YamlFileTest {
     String deep = "[".repeat(30) + "%s" + "]".repeat(30);
 
     assertRejected(
-        "a: &a " + deep.formatted("x") + "\npeer: " + deep.formatted("*a"), "has too many levels");
+        "a: &a " + deep.formatted("x") + "\npeer: " + deep.formatted("*a"), "is nested too deeply");
   }
 
   @Test

@@ -48,7 +48,7 @@ final class FailureReportIT {
 
     assertThatThrownBy(plan::start)
         .isInstanceOf(ContainerLaunchException.class)
-        .hasMessageContainingAll("peer0.org1 does not start", "Unknown option: '--unknown'");
+        .hasMessageContainingAll("peer0.org1 failed to start", "Unknown option: '--unknown'");
   }
 
   @Test
@@ -60,7 +60,7 @@ final class FailureReportIT {
 
     assertThatThrownBy(network::start)
         .isInstanceOf(ContainerLaunchException.class)
-        .hasMessageStartingWith("peer0.org1 does not start (not ready after 1 ms");
+        .hasMessageStartingWith("peer0.org1 failed to start (not ready after 1 ms");
   }
 
   @Test
@@ -69,7 +69,7 @@ final class FailureReportIT {
       engine().killContainerCmd(network.nodes().getFirst().getContainerId()).exec();
 
       assertThatThrownBy(network::awaitMembership)
-          .hasMessageContainingAll("peer0.org1 has ended with exit code 137", "serving at");
+          .hasMessageContainingAll("peer0.org1 has exited with code 137", "serving at");
     }
   }
 

@@ -200,7 +200,7 @@ final class NodeImageIT {
     assertThat(
             ImageUnderTest.fail(
                 container("--read-only", ImageUnderTest.name(), "demo", "--blocks=1")))
-        .contains("hearsay: this command needs a folder for temporary files");
+        .contains("hearsay: cannot create a temporary directory");
   }
 
   /** A command that runs the container until it ends, and then removes it. */

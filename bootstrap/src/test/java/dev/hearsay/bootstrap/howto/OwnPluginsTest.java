@@ -98,7 +98,7 @@ class OwnPluginsTest {
         .contains("\"transport\":\"own-sockets\"")
         .contains("\"deliveries\":2");
     assertThat(run(jar, "demo --transport pigeon"))
-        .contains("there is no 'pigeon'; use grpc, memory, own-sockets, tls-socket, or put")
+        .contains("'pigeon' is unknown; use grpc, memory, own-sockets, tls-socket, or put")
         .hasLineCount(1);
   }
 
@@ -169,7 +169,7 @@ class OwnPluginsTest {
     assertThat(run(jar, "replay " + recording)).contains("the same as recorded, to the end");
     assertThat(run(Path.of(""), "replay " + recording))
         .contains(recording.toString())
-        .contains("there is no 'own-ring'; put its jar into")
+        .contains("'own-ring' is unknown; put its JAR in")
         .hasLineCount(1);
   }
 

@@ -45,7 +45,7 @@ class DoctorInteropTest {
       CommandResult result = examine(network, node.configuration());
 
       assertThat(result.text())
-          .contains("no mistake found")
+          .contains("no problems found")
           .contains(network.peer(1, 1).endpoint().text())
           .contains(network.peer(2, 0).endpoint().text());
       assertThat(result.exitCode()).isZero();
@@ -58,7 +58,7 @@ class DoctorInteropTest {
   void findsABootstrapPeerOfAnotherOrganization(FabricNetwork network) throws IOException {
     Endpoint other = network.peer(2, 1).endpoint();
 
-    assertFound(network, other, "the bootstrap peer " + other + " is of Org2MSP");
+    assertFound(network, other, "the bootstrap peer " + other + " belongs to Org2MSP");
   }
 
   @FabricTest
@@ -83,7 +83,7 @@ class DoctorInteropTest {
 
       CommandResult result = examine(network, changed);
 
-      assertThat(result.text()).contains("1 mistake found").contains(expected);
+      assertThat(result.text()).contains("1 problem found").contains(expected);
       assertThat(result.exitCode()).isEqualTo(1);
     }
   }

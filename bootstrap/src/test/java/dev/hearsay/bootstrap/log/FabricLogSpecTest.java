@@ -69,10 +69,10 @@ final class FabricLogSpecTest {
   void malformedPartsAreNamed() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new FabricLogSpec("info:gossip=loud"))
-        .withMessage("'gossip=loud' has no level such as info");
+        .withMessage("'gossip=loud' does not specify a valid level, such as info");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new FabricLogSpec("=debug"))
-        .withMessage("'=debug' names no logger");
+        .withMessage("'=debug' does not specify a valid logger name");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new FabricLogSpec("a=b=debug"))
         .withMessageContaining("'a=b=debug'");

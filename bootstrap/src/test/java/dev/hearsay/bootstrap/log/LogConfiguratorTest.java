@@ -185,8 +185,9 @@ final class LogConfiguratorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "FABRIC_LOGGING_SPEC, gossip=loud, '''gossip=loud'' has no level such as info'",
-    "HEARSAY_LOG_LEVEL, loud, '''loud'' is none of ERROR, WARN, INFO, DEBUG, TRACE and OFF'"
+    "FABRIC_LOGGING_SPEC, gossip=loud, '''gossip=loud'' does not specify a valid level, such as"
+        + " info'",
+    "HEARSAY_LOG_LEVEL, loud, '''loud'' is not one of ERROR, WARN, INFO, DEBUG, TRACE, or OFF'"
   })
   void malformedVariableIsAWarning(String variable, String value, String reason) {
     LoggerContext logging = context();

@@ -156,7 +156,7 @@ class AdapterModulesTest {
     folder.without("hearsay.dissemination");
     assertStartFails(folder.with("hearsay.transientStore", "tape"), "mvstore, memory", "'tape'");
     folder.without("hearsay.transientStore").with("hearsay.transport", "tls-socket");
-    assertStartFails(folder.with("peer.tls.enabled", "false"), "tls-socket", "needs TLS");
+    assertStartFails(folder.with("peer.tls.enabled", "false"), "tls-socket", "requires TLS");
   }
 
   private static void assertStartFails(NodeFolder folder, String... complaints) {

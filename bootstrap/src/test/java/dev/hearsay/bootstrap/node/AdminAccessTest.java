@@ -44,7 +44,8 @@ class AdminAccessTest {
   @Test
   void withoutTlsOnlyPublishingIsPossible() {
     try (CommandInThread _ = node()) {
-      assertThat(ask("status", "--admin", "localhost:" + port)).contains("need hearsay.adminTls");
+      assertThat(ask("status", "--admin", "localhost:" + port))
+          .contains("requires hearsay.adminTls");
       assertThat(
               ask(
                   "publish",

@@ -114,7 +114,8 @@ class AdminInterfaceTest {
     other = start(folder, "two.yaml");
     await().until(() -> hearsay("why", "peer1.org1").contains(" is alive since "));
     assertThat(hearsay("why", "peer1.org1")).containsPattern("alive +resurrected");
-    assertThat(hearsay("why", "nobody")).contains("no other member is called 'nobody'");
+    assertThat(hearsay("why", "nobody"))
+        .contains("no other member has the name or ID prefix 'nobody'");
   }
 
   @Test

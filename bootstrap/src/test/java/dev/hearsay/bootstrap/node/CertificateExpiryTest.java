@@ -59,7 +59,7 @@ class CertificateExpiryTest {
 
     pass(Duration.ofDays(7), Duration.ZERO);
 
-    assertThat(log.contains("WARN the enrollment certificate in /msp/cert.pem ends in", 7))
+    assertThat(log.contains("WARN the enrollment certificate in /msp/cert.pem expires in", 7))
         .isTrue();
     assertThat(log.contains("in 6 days and 0 hours", 1)).isTrue();
     assertThat(log.contains("WARN", 8)).isFalse();
@@ -71,7 +71,7 @@ class CertificateExpiryTest {
     replace(END, Duration.ofMinutes(30));
     pass(Duration.ofMinutes(30), Duration.ofHours(-3));
 
-    assertThat(log.contains("ERROR the enrollment certificate in /msp/cert.pem ended at", 3))
+    assertThat(log.contains("ERROR the enrollment certificate in /msp/cert.pem expired at", 3))
         .isTrue();
     assertThat(log.contains("ERROR", 4)).isFalse();
   }

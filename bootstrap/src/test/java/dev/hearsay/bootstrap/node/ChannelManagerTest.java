@@ -125,7 +125,7 @@ class ChannelManagerTest {
       publish(publisher, maker.next(100));
 
       awaitHeight(follower, 6);
-      assertThat(log.contains("begins again with block 5, since no peer has", 1)).isTrue();
+      assertThat(log.contains("restarts at block 5 because no peer has", 1)).isTrue();
     }
     try (NodeProcess alone = start(options, two)) {
       assertThat(height(alone)).isEqualTo(6);
@@ -172,10 +172,10 @@ class ChannelManagerTest {
 
   @Test
   void blockLogNeedsExactlyOneChannel() {
-    assertThat(errorOf()).contains("--block-log").contains("--channel names none");
+    assertThat(errorOf()).contains("--block-log").contains("--channel specifies none");
     assertThat(errorOf(folder.channel("a"), folder.channel("b")))
         .contains("--block-log")
-        .contains("--channel names [a, b]");
+        .contains("--channel specifies [a, b]");
   }
 
   @Test
@@ -208,7 +208,7 @@ class ChannelManagerTest {
     folder = new NodeFolder(Files.createDirectory(temporary.resolve("new")));
 
     assertThat(errorOf(folder.channel("mychannel")))
-        .contains("--block-log: " + log + " holds blocks of another network");
+        .contains("--block-log: " + log + " holds blocks from another network");
     assertThat(Files.readAllBytes(log)).isEqualTo(before);
   }
 

@@ -77,9 +77,9 @@ class ChannelStatusTest {
   void organizationKnowsItsLeaderAndTheLeaderItsOrderer() {
     try (StubOrderer orderer = StubOrderer.sending(folder, genesis, maker.next(10).serialized());
         Running leader = start("leader.yaml")) {
-      leader.awaitLine("mychannel gets its blocks from orderer " + orderer.address());
-      leader.awaitLine("mychannel is stored from block 0 on");
-      leader.awaitLine("mychannel has its newest configuration in block 0");
+      leader.awaitLine("mychannel receives its blocks from orderer " + orderer.address());
+      leader.awaitLine("mychannel is stored starting at block 0");
+      leader.awaitLine("mychannel has its latest configuration in block 0");
       assertThat(leader.channels()).containsPattern("mychannel +\\(this node\\) +2 +leader");
       assertThat(scraped("gossip_orderer_connected")).isEqualTo(1);
       assertThat(scraped("gossip_leader_election_leader")).isEqualTo(1);
@@ -120,7 +120,7 @@ class ChannelStatusTest {
     try (StubOrderer orderer = StubOrderer.answering(folder, 403);
         Running leader = start("leader.yaml")) {
       leader.awaitLine(
-          "mychannel gets no blocks from orderers: " + orderer.address() + ": FORBIDDEN: ");
+          "mychannel receives no blocks from orderers: " + orderer.address() + ": FORBIDDEN: ");
       assertThat(scraped("gossip_orderer_connected")).isZero();
       assertThat(
               ScrapedMetrics.of(metrics)
@@ -134,9 +134,9 @@ class ChannelStatusTest {
     try (StubOrderer orderer = StubOrderer.sending(folder, genesis, genesis);
         Running leader = start("leader.yaml")) {
       leader.awaitLine(
-          "mychannel gets no blocks from orderers: "
+          "mychannel receives no blocks from orderers: "
               + orderer.address()
-              + ": block 1 does not continue the ledger: ");
+              + ": block 1 does not extend the ledger: ");
       assertThat(
               ScrapedMetrics.of(metrics)
                   .value("gossip_orderer_failures_total", "cause", "INVALID_BLOCK"))
@@ -157,8 +157,8 @@ class ChannelStatusTest {
     try (StubOrderer _ = StubOrderer.sending(folder, genesis, refused);
         Running leader = start("leader.yaml")) {
       leader.awaitLine(
-          "mychannel has stopped: block 1 of channel 'mychannel' has a configuration that is"
-              + " refused: ");
+          "mychannel has stopped: block 1 of channel 'mychannel' has a configuration that was"
+              + " rejected: ");
       assertThat(leader.channels()).containsPattern("mychannel +\\(this node\\) +1");
     }
   }

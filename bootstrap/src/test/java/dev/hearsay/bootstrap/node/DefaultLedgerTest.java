@@ -133,7 +133,7 @@ class DefaultLedgerTest {
         CommandInThread _ = node()) {
       assertThat(height()).isEqualTo(1);
       publish(1);
-      assertThat(log.contains("holds blocks of another network", 1)).isTrue();
+      assertThat(log.contains("holds blocks from another network", 1)).isTrue();
     }
 
     assertThat(stored()).hasSize(2);
@@ -165,7 +165,7 @@ class DefaultLedgerTest {
     Path ledger = ledger();
     Files.writeString(ledger, "HRSYLOG2");
 
-    assertPutAside(ledger, "it was written by a newer version of this program");
+    assertPutAside(ledger, "it was written by a newer version of Hearsay");
   }
 
   @Test
@@ -190,7 +190,7 @@ class DefaultLedgerTest {
       blocks.append(0, genesis.block());
     }
 
-    assertPutAside(ledger, "holds blocks of another network");
+    assertPutAside(ledger, "holds blocks from another network");
   }
 
   @Test
@@ -204,7 +204,7 @@ class DefaultLedgerTest {
       publish(1);
 
       assertThat(height()).isEqualTo(2);
-      String line = "are not stored before the node starts again: hearsay.ledger: cannot open";
+      String line = "are not stored until the node is restarted: hearsay.ledger: cannot open";
       assertThat(log.contains(line, 1)).isTrue();
     }
     assertThat(stored()).containsExactly(ledger);
@@ -219,7 +219,7 @@ class DefaultLedgerTest {
       publish(1);
 
       assertThat(height()).isEqualTo(2);
-      assertThat(log.contains("another node does that in the same folder", 1)).isTrue();
+      assertThat(log.contains("another node is using the same directory", 1)).isTrue();
     }
     assertThat(stored()).containsExactly(ledger);
   }
@@ -232,18 +232,18 @@ class DefaultLedgerTest {
     try (LogCapture log = new LogCapture("hearsay.node");
         LogCapture delivery = new LogCapture("dev.hearsay.application.delivery");
         CommandInThread node = node()) {
-      await().atMost(TIMEOUT).until(() -> delivery.contains("sends no blocks", 1));
+      await().atMost(TIMEOUT).until(() -> delivery.contains("is not sending blocks", 1));
       publish(2);
       Path ledger = stored().getFirst();
       limitFiles(String.valueOf(Files.size(ledger) + 100));
       try {
         assertThat(publishing(1).text()).contains("cannot append to block log " + ledger);
-        await().atMost(TIMEOUT).until(() -> log.contains("'mychannel' stands still until", 1));
+        await().atMost(TIMEOUT).until(() -> log.contains("'mychannel' is stalled until", 1));
       } finally {
         limitFiles("unlimited");
       }
-      await().atMost(TIMEOUT).until(() -> log.contains("'mychannel' goes on", 1));
-      await().atMost(TIMEOUT).until(() -> delivery.contains("sends no blocks", 2));
+      await().atMost(TIMEOUT).until(() -> log.contains("'mychannel' has resumed", 1));
+      await().atMost(TIMEOUT).until(() -> delivery.contains("is not sending blocks", 2));
 
       publish(2);
       assertThat(height()).isEqualTo(6);

@@ -108,7 +108,7 @@ class HsmKeysTest {
         await().atMost(TIMEOUT).until(() -> knows(second) && knows(first));
         await().atMost(TIMEOUT).until(() -> health(port).startsWith("200 "));
         assertThat(failures.getFirst()).startsWith("signing failed: ").doesNotContain(SoftHsm.PIN);
-        assertThat(log.contains("ERROR cannot sign with the own key: signing failed: ", 1))
+        assertThat(log.contains("ERROR cannot sign with this node's key: signing failed: ", 1))
             .isTrue();
         assertThat(log.contains(SoftHsm.PIN, 1)).isFalse();
       }
@@ -142,7 +142,7 @@ class HsmKeysTest {
     try (LogCapture log = new LogCapture("dev.hearsay.application.delivery");
         NodeProcess _ = StartedNode.of(folder.write("core.yaml"), folder.channel("mychannel"))) {
       // Wait for the signatures of the start, so that the failure below is not one of theirs.
-      await().atMost(TIMEOUT).until(() -> log.contains("sends no blocks", 1));
+      await().atMost(TIMEOUT).until(() -> log.contains("is not sending blocks", 1));
       SoftHsm.setConnected(false);
       try {
         await().atMost(TIMEOUT).until(() -> health(port).startsWith("503 "));

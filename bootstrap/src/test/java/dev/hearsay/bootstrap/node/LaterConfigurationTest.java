@@ -176,7 +176,8 @@ class LaterConfigurationTest {
     order(orderer);
 
     try (EmbeddedNode node = start(ledger(), 2)) {
-      assertThatThrownBy(() -> publish(node, 3)).hasMessageContaining("not signed as the channel");
+      assertThatThrownBy(() -> publish(node, 3))
+          .hasMessageContaining("do not satisfy the channel's policy");
     }
   }
 

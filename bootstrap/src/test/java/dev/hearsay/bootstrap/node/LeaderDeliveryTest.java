@@ -84,7 +84,7 @@ class LeaderDeliveryTest {
         NodeProcess _ = start()) {
       await()
           .atMost(TIMEOUT)
-          .until(() -> log.contains("orderer " + orderer + " sends no blocks", 1));
+          .until(() -> log.contains("orderer " + orderer + " is not sending blocks", 1));
     }
   }
 }

@@ -76,10 +76,10 @@ class MspErrorsTest {
     Path file = install(folder.authority().issue(peer().during(before, now.plus(DAY))));
 
     assertThat(error())
-        .contains(file + ": it is no member of Org1MSP: ")
+        .contains(file + ": it is not a member of Org1MSP: ")
         .contains("'ca.org1'")
-        .contains("begins only at " + folder.authority().certificate().notBefore())
-        .contains("; use a certificate that");
+        .contains("is not valid until " + folder.authority().certificate().notBefore())
+        .contains("; use a node certificate issued by");
   }
 
   @Test
@@ -87,10 +87,10 @@ class MspErrorsTest {
     Path file = install(folder.authority().issue(peer().withUnits(List.of("peer", "client"))));
 
     assertThat(error())
-        .contains(file + ": it is no member of Org1MSP: ")
+        .contains(file + ": it is not a member of Org1MSP: ")
         .contains("'peer0.org1'")
         .contains("has more than one role")
-        .contains("; use a certificate that");
+        .contains("; use a node certificate issued by");
   }
 
   @Test
@@ -115,8 +115,8 @@ class MspErrorsTest {
             new CommandInThread("node", "--config", folder.write("core.yaml").toString())) {
       node.awaitOutput("of Org1MSP");
 
-      assertThat(log.contains("WARN " + file + ": the authority 'old.org1'", 1)).isTrue();
-      assertThat(log.contains("ended at " + now.minus(DAY), 1)).isTrue();
+      assertThat(log.contains("WARN " + file + ": the CA certificate 'old.org1'", 1)).isTrue();
+      assertThat(log.contains("expired at " + now.minus(DAY), 1)).isTrue();
     }
   }
 
@@ -133,7 +133,7 @@ class MspErrorsTest {
       node.awaitOutput("of Org1MSP");
 
       assertThat(log.contains("WARN " + stray + ": skipped", 1)).isTrue();
-      assertThat(log.contains("WARN " + authority + ": there is no such file", 1)).isTrue();
+      assertThat(log.contains("WARN " + authority + ": no such file", 1)).isTrue();
     }
   }
 }

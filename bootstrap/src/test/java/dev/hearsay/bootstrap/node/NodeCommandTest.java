@@ -68,7 +68,7 @@ class NodeCommandTest {
 
       await()
           .atMost(TIMEOUT)
-          .until(() -> log.contains("INFO no channel is joined: name one with --channel", 1));
+          .until(() -> log.contains("INFO no channel joined: specify one with --channel", 1));
     }
   }
 
@@ -242,7 +242,7 @@ class NodeCommandTest {
 
       await()
           .atMost(TIMEOUT)
-          .until(() -> Files.readString(log).contains("certificates of this node have not"));
+          .until(() -> Files.readString(log).contains("keys and certificates have not"));
       assertThat(process.isAlive()).isTrue();
     } finally {
       process.destroyForcibly();

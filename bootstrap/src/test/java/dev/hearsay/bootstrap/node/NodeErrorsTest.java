@@ -111,7 +111,7 @@ class NodeErrorsTest {
     Path other = folder.peer(1).tlsFolder().resolve("server.key");
     folder.with("peer.tls.key.file", other.toString());
 
-    assertThat(errorOf()).contains(other.toString()).contains("is not the key");
+    assertThat(errorOf()).contains(other.toString()).contains("does not match the certificate");
   }
 
   @Test
@@ -126,7 +126,7 @@ class NodeErrorsTest {
   void tlsWithoutFilesIsRejected() {
     folder.without("peer.tls.cert.file");
 
-    assertThat(errorOf()).contains("peer.tls.cert.file").contains("TLS is on");
+    assertThat(errorOf()).contains("peer.tls.cert.file").contains("required when TLS is enabled");
   }
 
   @Test

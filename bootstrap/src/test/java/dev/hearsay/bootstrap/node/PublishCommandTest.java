@@ -128,7 +128,7 @@ class PublishCommandTest {
       assertThat(publish(1, address)).isEqualTo(1);
       assertThat(err.toString())
           .startsWith("hearsay: " + address)
-          .contains("rejected block 1: it is not signed as the channel demands");
+          .contains("rejected block 1: its signatures do not satisfy the channel's policy");
       assertThat(node.out()).doesNotContain("#1");
     }
   }
@@ -203,7 +203,7 @@ class PublishCommandTest {
         .anyMatch(line -> line.contains("no node responds at " + nowhere))
         .anyMatch(line -> line.contains("--blocks -1 is negative"))
         .anyMatch(line -> line.contains("--admin: endpoint 'nowhere' is not host:port"))
-        .anyMatch(line -> line.contains("MSP identifier"))
-        .anyMatch(line -> line.contains("'My channel' is not a channel name"));
+        .anyMatch(line -> line.contains("MSP ID"))
+        .anyMatch(line -> line.contains("'My channel' is not a valid channel name"));
   }
 }

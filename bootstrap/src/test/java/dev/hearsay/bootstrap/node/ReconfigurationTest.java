@@ -54,8 +54,8 @@ class ReconfigurationTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final String REFUSAL =
-      "block 2 of channel 'mychannel' has a configuration that is refused: group"
-          + " /Channel/Application may only be changed with signatures that fulfil policy"
+      "block 2 of channel 'mychannel' has a configuration that was rejected: group"
+          + " /Channel/Application may only be changed with signatures that satisfy policy"
           + " /Channel/Application/Admins";
 
   @TempDir private Path temporary;
@@ -146,7 +146,8 @@ class ReconfigurationTest {
       configure(NewConfigurations.groupOf(theirs, "Orderer"));
       assertThatThrownBy(() -> admin.publish(CHANNEL, orderer.next(10).serialized()))
           .isInstanceOf(AdminException.class)
-          .hasMessageContaining("rejected block 3: it is not signed as the channel demands");
+          .hasMessageContaining(
+              "rejected block 3: its signatures do not satisfy the channel's policy");
       LedgerInfo ledger = admin.ledger(CHANNEL);
       BlockMaker successor = orderer(others).after(2, ledger.hash(), ledger.lastConfig());
       admin.publish(CHANNEL, successor.next(10).serialized());

@@ -86,7 +86,7 @@ class RecordOptionTest {
         .isEqualToIgnoringNewLines(
             "hearsay: --record: "
                 + recording
-                + " exists already; move it away or name another file");
+                + " already exists; move it aside or specify another file");
     assertThat(recording).hasContent("existing");
   }
 
@@ -96,7 +96,7 @@ class RecordOptionTest {
 
     assertThat(hearsay("replay", recording.toString())).isEqualTo(2);
     assertThat(err.toString())
-        .isEqualToIgnoringNewLines("hearsay: " + recording + " is no recording");
+        .isEqualToIgnoringNewLines("hearsay: " + recording + " is not a recording");
     assertThat(hearsay("replay", temporary.toString())).isEqualTo(2);
     assertThat(hearsay("replay", temporary.resolve("nowhere").toString())).isEqualTo(2);
     assertThat(hearsay("replay")).isEqualTo(2);

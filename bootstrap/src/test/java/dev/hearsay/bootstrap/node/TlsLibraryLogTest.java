@@ -41,13 +41,13 @@ class TlsLibraryLogTest {
     try (LogCapture log = new LogCapture("dev.hearsay.grpc");
         GrpcTransports transports = new GrpcTransports(1)) {
       GrpcComm comm = new GrpcComm(settings, transports);
-      assertThat(log.contains("JDK's TLS", 1)).isFalse();
+      assertThat(log.contains("JDK's slower TLS", 1)).isFalse();
 
       comm.replaceTrusted(List.of(Bytes.utf8(ED25519_AUTHORITY)));
       comm.replaceTrusted(List.of(Bytes.utf8(ED25519_AUTHORITY)));
 
-      assertThat(log.contains("JDK's TLS", 1)).isTrue();
-      assertThat(log.contains("JDK's TLS", 2)).isFalse();
+      assertThat(log.contains("JDK's slower TLS", 1)).isTrue();
+      assertThat(log.contains("JDK's slower TLS", 2)).isFalse();
     }
   }
 }

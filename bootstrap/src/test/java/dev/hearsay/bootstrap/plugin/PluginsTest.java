@@ -118,10 +118,10 @@ class PluginsTest {
     Plugins plugins = plugins("");
 
     assertFails(
-        "hearsay.transport: there is no 'pigeon'; use grpc, tls-socket, or put",
+        "hearsay.transport: 'pigeon' is unknown; use grpc, tls-socket, or put",
         () -> choice(plugins, TransportProvider.class, "grpc").find("hearsay.transport", "pigeon"));
     assertFails(
-        temporary.resolve("plugins") + ", or name it in HEARSAY_CLASSPATH",
+        temporary.resolve("plugins") + ", or list it in HEARSAY_CLASSPATH",
         () -> find(plugins, "pigeon"));
   }
 
@@ -130,13 +130,13 @@ class PluginsTest {
     Path broken = Files.createDirectories(temporary.resolve("plugins")).resolve("broken.jar");
     Files.writeString(broken, "not a jar");
 
-    assertFails(broken + " is no jar", () -> find(plugins(""), "any"));
+    assertFails(broken + " is not a readable JAR", () -> find(plugins(""), "any"));
     assertThat(choice(plugins(""), MetricsProvider.class, "own").names()).containsExactly("own");
   }
 
   @Test
   void jarThatIsNamedAndDoesNotExistIsReported() {
-    assertFails("there is no absent.jar", () -> find(plugins("absent.jar"), "any"));
+    assertFails("absent.jar does not exist", () -> find(plugins("absent.jar"), "any"));
   }
 
   @Test

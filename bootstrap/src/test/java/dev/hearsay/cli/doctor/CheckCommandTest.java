@@ -72,7 +72,7 @@ class CheckCommandTest {
         .contains("127.0.0.1:9444 if it is free")
         .contains("peer0.example:7051")
         .contains("peer1.example:7051")
-        .contains("mychannel, from block 0, of Org1MSP, Org2MSP")
+        .contains("mychannel, from block 0, with members Org1MSP, Org2MSP")
         .contains("enrollment, until 20")
         .contains("server TLS, until 20");
   }
@@ -111,7 +111,7 @@ class CheckCommandTest {
   @Test
   void unusableKeysAreErrorsLikeAtTheNode() {
     folder.with("peer.tls.key.file", folder.peer(1).tlsFolder().resolve("server.key").toString());
-    assertSameErrorAsNode("is not the key");
+    assertSameErrorAsNode("does not match the certificate");
 
     folder.with("peer.mspConfigPath", folder.peer(1).tlsFolder().toString());
     assertSameErrorAsNode(folder.peer(1).tlsFolder().toString());
@@ -126,13 +126,13 @@ class CheckCommandTest {
         .with("operations.tls.cert.file", folder.value("peer.tls.cert.file"))
         .with("operations.tls.key.file", key);
 
-    assertSameErrorAsNode("is not the key");
+    assertSameErrorAsNode("does not match the certificate");
 
     folder
         .without("operations.listenAddress")
         .with("hearsay.adminAddress", "127.0.0.1:0")
         .with("hearsay.adminTls", "true");
-    assertSameErrorAsNode("is not the key");
+    assertSameErrorAsNode("does not match the certificate");
   }
 
   @Test
@@ -141,7 +141,7 @@ class CheckCommandTest {
     assertSameErrorAsNode("Org1MSP is not a member of channel 'theirs'", "--channel", theirs);
 
     String channel = folder.channel("mychannel");
-    assertSameErrorAsNode("named twice", "--channel", channel, "--channel", channel);
+    assertSameErrorAsNode("specified twice", "--channel", channel, "--channel", channel);
 
     assertSameErrorAsNode(
         "channel bad cannot be joined",
@@ -171,7 +171,7 @@ class CheckCommandTest {
             .toByteArray());
 
     assertSameErrorAsNode(
-        "older than V1_4_3; name the newest configuration block", "--channel", channel);
+        "older than V1_4_3; specify the latest configuration block", "--channel", channel);
   }
 
   /** The length of a file is no reason to reserve memory for it. */

@@ -183,7 +183,7 @@ class DoctorCommandTest {
             .execute("--config", configuration().write("core.yaml").toString());
 
     assertThat(out.toString())
-        .contains("no mistake found", "update Java: Java 25.0.2 has", "corrected in 25.0.4");
+        .contains("no problems found", "update Java: Java 25.0.2 has", "fixed in 25.0.4");
     assertThat(exitCode).isZero();
   }
 
@@ -227,7 +227,7 @@ class DoctorCommandTest {
 
     network
         .examine(channel)
-        .assertFound(Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "is of Org2MSP");
+        .assertFound(Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "belongs to Org2MSP");
   }
 
   @Test
@@ -235,7 +235,7 @@ class DoctorCommandTest {
     configuration().with("peer.gossip.bootstrap", network.other().text());
 
     examineWithoutChannel()
-        .assertFound(Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "is of Org2MSP");
+        .assertFound(Problem.BOOTSTRAP_PEER_OF_ANOTHER_ORGANIZATION, "belongs to Org2MSP");
   }
 
   @Test
@@ -249,7 +249,7 @@ class DoctorCommandTest {
 
     network
         .examine(wrong)
-        .assertFound(Problem.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION, "as anchor peer of Org2MSP");
+        .assertFound(Problem.ANCHOR_PEER_OF_ANOTHER_ORGANIZATION, "as an anchor peer of Org2MSP");
   }
 
   // ---- orderers
@@ -283,7 +283,7 @@ class DoctorCommandTest {
         StubOrderer.sending(configuration(), genesis(), firstBlock("Org1MSP", peer))) {
       assertFoundWhileTheNodeRuns(
           Problem.BLOCKS_REJECTED,
-          orderer.address() + ": block 1: it is not signed as the channel demands");
+          orderer.address() + ": block 1: its signatures do not satisfy the channel's policy");
     }
   }
 
@@ -293,7 +293,7 @@ class DoctorCommandTest {
     try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), genesis())) {
       network
           .examine(channel)
-          .assertFound(Problem.BLOCKS_REJECTED, "block 1: it does not continue the node's ledger");
+          .assertFound(Problem.BLOCKS_REJECTED, "block 1: it does not extend the node's ledger");
     }
   }
 
@@ -331,7 +331,7 @@ class DoctorCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"400, BAD_REQUEST: the clocks", "403, FORBIDDEN: this node may not read"})
+  @CsvSource({"400, BAD_REQUEST: this machine's clock", "403, FORBIDDEN: this node may not read"})
   void findsOrderersThatRefuseTheNode(int status, String evidence) {
     configuration().with("peer.gossip.orgLeader", "true");
     try (StubOrderer _ = StubOrderer.answering(configuration(), status)) {

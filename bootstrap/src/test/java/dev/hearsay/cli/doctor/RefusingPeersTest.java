@@ -65,7 +65,7 @@ class RefusingPeersTest {
 
     network
         .examine(Clock.systemUTC())
-        .assertFound(Problem.CERTIFICATE_PURPOSE, network.second() + " refuses");
+        .assertFound(Problem.CERTIFICATE_PURPOSE, network.second() + " rejects");
   }
 
   @Test
@@ -94,7 +94,9 @@ class RefusingPeersTest {
     network.startSecond(channel);
     renewFirst(KeyPurposeId.id_kp_clientAuth);
 
-    network.examine(channel).assertFound(Problem.CERTIFICATE_PURPOSE, "not for servers");
+    network
+        .examine(channel)
+        .assertFound(Problem.CERTIFICATE_PURPOSE, "not valid for server authentication");
   }
 
   @Test
@@ -105,7 +107,9 @@ class RefusingPeersTest {
 
     network
         .examine(Clock.systemUTC())
-        .assertFound(Problem.CERTIFICATE_PURPOSE, "of " + network.second() + " is not for servers");
+        .assertFound(
+            Problem.CERTIFICATE_PURPOSE,
+            "of " + network.second() + " is not valid for server authentication");
   }
 
   private void renewFirst(KeyPurposeId purpose) {
@@ -135,7 +139,7 @@ class RefusingPeersTest {
 
     network
         .examine(network.channel("mychannel"))
-        .assertFound(Problem.OTHER_CONFIGURATION, network.other() + " of Org2MSP refuses");
+        .assertFound(Problem.OTHER_CONFIGURATION, network.other() + " of Org2MSP rejects");
   }
 
   @Test

@@ -165,7 +165,7 @@ class ChannelCreateCommandTest {
             org2,
             "--orderer-org",
             orderer),
-        "--anchor stands before the first --org; write it after the organization");
+        "--anchor appears before the first --org; put it after the organization");
     assertError(
         create(
             "a",
@@ -177,7 +177,7 @@ class ChannelCreateCommandTest {
             orderer,
             "--orderer-org",
             "OtherMSP=" + orderer),
-        "--orderer stands before the first --orderer-org; write it after the organization");
+        "--orderer appears before the first --orderer-org; put it after the organization");
     assertError(create("a", "--anchor", "a:1", "--orderer-org", orderer), "--org=[MSPID=]DIR");
     assertThat(folder.resolve("a")).doesNotExist();
   }
@@ -193,7 +193,7 @@ class ChannelCreateCommandTest {
     assertThat(err.toString().lines())
         .singleElement()
         .asString()
-        .contains("the MSP identifier of the organization is unknown")
+        .contains("the organization's MSP ID is unknown")
         .contains("--org Org1MSP=" + others);
     assertThat(create("named.block", "--org", "MineMSP=" + others, "--orderer-org", orderer))
         .as(err.toString())
@@ -262,7 +262,7 @@ class ChannelCreateCommandTest {
   void channelAcceptsKeysOfEachAlgorithm(String algorithm) throws IOException {
     assertThat(examine(generate(algorithm))).as(out.toString()).isZero();
 
-    assertThat(out.toString().contains("capability V3_0, which the Ed25519 keys of Org1MSP"))
+    assertThat(out.toString().contains("capability V3_0, required by the Ed25519 keys of Org1MSP"))
         .isEqualTo(algorithm.equals("ed25519"));
   }
 
@@ -277,7 +277,8 @@ class ChannelCreateCommandTest {
     assertThat(examine(keys)).as(out.toString()).isZero();
 
     assertThat(out.toString())
-        .contains("hearsay.crypto must be " + algorithm + " in every node, for its keys");
+        .contains(
+            "hearsay.crypto must be " + algorithm + " on every node to support the channel's keys");
   }
 
   @Test
@@ -316,8 +317,8 @@ class ChannelCreateCommandTest {
     assertThat(examine(keys, "--capability", "V2_0")).isEqualTo(1);
 
     assertThat(out.toString())
-        .contains("capability V2_0, with which nobody accepts the Ed25519 keys of Org1MSP")
-        .contains("the channel lacks the capability V3_0");
+        .contains("capability V2_0, so the Ed25519 keys of Org1MSP and OrdererMSP will be rejected")
+        .contains("which requires the channel capability V3_0");
   }
 
   @Test
@@ -336,7 +337,7 @@ class ChannelCreateCommandTest {
 
     assertError(
         create("once.block", "--org", org1, "--orderer-org", orderer),
-        "once.block: exists already and is not overwritten; name another file");
+        "once.block: already exists and will not be overwritten; specify another file");
   }
 
   @Test
@@ -344,26 +345,26 @@ class ChannelCreateCommandTest {
     assertError(create("a", "--org", org1), "--orderer-org");
     assertError(
         create("a", "--org", org1, "--org", org1, "--orderer-org", orderer),
-        "Org1MSP stands twice; name it once");
+        "Org1MSP is listed twice; specify it once");
     assertError(
         create("a", "--org", org1, "--orderer-org", "OrdererMSP=" + orderer + "/msp"),
-        "no orderers found; name the folder of an orderer organization");
+        "no orderers found; specify the directory of an orderer organization");
     assertError(
         create("a", "--org", org1, "--anchor", "nowhere", "--orderer-org", orderer),
         "endpoint 'nowhere' is not host:port");
     assertError(
         create(
             "a", "--org", org1, "--orderer-org", orderer, "--orderer", "a:1", "--orderer", "b:2"),
-        "has 1 orderer, but 2 addresses are given");
+        "has 1 orderer, but 2 addresses were given");
     assertError(
         create("a", "--org", "crypt/org1", "--orderer-org", orderer),
-        "--org crypt/org1: there is no folder 'crypt/org1'");
+        "--org crypt/org1: directory 'crypt/org1' does not exist");
     assertError(
         create("nowhere/a", "--org", org1, "--orderer-org", orderer),
-        "there is no folder " + folder.resolve("nowhere") + "; create it first");
+        "directory " + folder.resolve("nowhere") + " does not exist; create it first");
     assertError(
         create("a", "--org", org1, "--orderer-org", "OrdererMSP=nowhere"),
-        "--orderer-org OrdererMSP=nowhere: there is no folder 'nowhere'");
+        "--orderer-org OrdererMSP=nowhere: directory 'nowhere' does not exist");
     assertError(
         hearsay(
             "channel",
@@ -376,7 +377,7 @@ class ChannelCreateCommandTest {
             orderer,
             "--out",
             folder.resolve("a").toString()),
-        "the channel name is too long: it has 250 characters, and 249 are allowed");
+        "the channel name is too long: it has 250 characters, and the limit is 249");
     assertError(create("a", "--org", "Org1MSP=" + folder, "--orderer-org", orderer), "cacerts");
     assertThat(folder.resolve("a")).doesNotExist();
   }

@@ -172,7 +172,8 @@ class OperationsEndpointTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{\"spec\":\"a=loud\"} | invalid logging specification 'a=loud': 'a=loud' has no level",
+        "{\"spec\":\"a=loud\"} | invalid logging specification 'a=loud': 'a=loud' does not specify"
+            + " a valid level",
         "{\"spec\":7} | spec is 7, not a string",
         "goo | not a JSON object",
         "null | not a JSON object",

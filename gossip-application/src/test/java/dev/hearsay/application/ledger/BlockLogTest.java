@@ -197,7 +197,7 @@ class BlockLogTest {
 
     assertThatThrownBy(() -> BlockLogRecord.requireMemory(7, 20 << 20, 64L << 20))
         .isNotInstanceOf(UnusableBlockLogException.class)
-        .hasMessage("block 7 has 20 MB, too much for a heap of 64 MB: enlarge it with -Xmx");
+        .hasMessage("block 7 is 20 MB, too large for a heap of 64 MB: increase the heap with -Xmx");
   }
 
   @Test
@@ -243,8 +243,7 @@ class BlockLogTest {
   void logOfANewerVersionIsNotChanged() throws IOException {
     Files.writeString(file(), "HRSYLOG2 something else");
 
-    assertThatThrownBy(this::open)
-        .hasMessageContaining("written by a newer version of this program");
+    assertThatThrownBy(this::open).hasMessageContaining("written by a newer version of Hearsay");
     assertThat(Files.readString(file())).isEqualTo("HRSYLOG2 something else");
   }
 
@@ -279,7 +278,7 @@ class BlockLogTest {
 
       assertThatThrownBy(() -> append(log, 1))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("the next is 2");
+          .hasMessageContaining("the next block is 2");
     }
   }
 

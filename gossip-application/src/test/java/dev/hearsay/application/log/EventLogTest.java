@@ -42,7 +42,7 @@ class EventLogTest {
     assertThat(lines.texts())
         .containsExactly(
             "WARN rejected data from peer1: bad signature (of an alive)",
-            "WARN rejected data from peer1: bad signature (of an alive) [and 2 more times before]");
+            "WARN rejected data from peer1: bad signature (of an alive) [repeated 2 more times]");
   }
 
   @Test
@@ -70,7 +70,7 @@ class EventLogTest {
     log.on(new GossipEvent.Rejected(Rejection.MALFORMED_MESSAGE, "10.0.0.2:1", ""));
 
     assertThat(lines.texts().getLast())
-        .endsWith("[%s lines about others omitted]".formatted(9 * EventLog.MAX_SUBJECTS));
+        .endsWith("[%s similar lines omitted]".formatted(9 * EventLog.MAX_SUBJECTS));
   }
 
   @Test
@@ -133,7 +133,7 @@ class EventLogTest {
     assertThat(lines.texts())
         .containsExactly(
             "DEBUG rejected data from peer1: foreign identity",
-            "INFO channel mychannel: configuration 0 is in force",
+            "INFO channel mychannel: configuration 0 is in effect",
             "WARN rejected data from peer1: foreign identity");
   }
 
@@ -266,7 +266,7 @@ class EventLogTest {
     assertThat(quiet.texts())
         .extracting(text -> text.substring(0, text.indexOf(':')))
         .containsExactly(
-            "ERROR cannot sign with the own key",
+            "ERROR cannot sign with this node's key",
             "ERROR a subscriber failed",
             "ERROR closed a subscription");
   }
@@ -279,7 +279,7 @@ class EventLogTest {
 
     assertThat(lines.texts())
         .containsExactly(
-            "ERROR cannot sign with the own key: the key does not answer",
+            "ERROR cannot sign with this node's key: the key does not answer",
             "ERROR a subscriber failed: exception",
             "ERROR closed a subscription: too many unread blocks for longer than 30 s");
   }

@@ -99,7 +99,7 @@ class RecordingFileTest {
     try (RecordingFile recording = RecordingFile.open(file, messages)) {
       assertThatThrownBy(recording::next)
           .isInstanceOf(NoRecordingException.class)
-          .hasMessageStartingWith(file + " was recorded by another version of this program");
+          .hasMessageStartingWith(file + " was recorded by another version of Hearsay");
     }
   }
 

@@ -89,7 +89,7 @@ final class StoredBlocksTest {
   /** The size of the stored blocks of each channel. */
   private List<Long> storedBytes() {
     return fixture.state.fills(fixture.time.now()).stream()
-        .filter(fill -> fill.name().equals("bytes of blocks at hand"))
+        .filter(fill -> fill.name().equals("bytes of cached blocks"))
         .map(ResourceUsage::used)
         .toList();
   }

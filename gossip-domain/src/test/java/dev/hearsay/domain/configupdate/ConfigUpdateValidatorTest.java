@@ -134,7 +134,8 @@ class ConfigUpdateValidatorTest {
     Transaction next = update("app", larger);
     next.elements = current.with(List.of(size(4, "Writers")));
 
-    assertRefused(validate(next), size.name() + " is not what last_update leads to");
+    assertRefused(
+        validate(next), size.name() + " does not match the result of applying last_update");
   }
 
   @Test
@@ -171,13 +172,15 @@ class ConfigUpdateValidatorTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "/", "a//b", "a b"})
   void changedElementNeedsAValidPolicy(String modPolicy) {
-    assertRefused(validate(update("app", size(4, modPolicy))), "gets no valid policy");
+    assertRefused(
+        validate(update("app", size(4, modPolicy))),
+        "has no valid modification policy in the update");
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, 3, 5})
   void changedElementNeedsTheNextVersion(long version) {
-    assertRefused(validate(update("app", size(version, "Admins"))), "and 4 is next");
+    assertRefused(validate(update("app", size(version, "Admins"))), "but the next version is 4");
   }
 
   @Test
@@ -187,14 +190,14 @@ class ConfigUpdateValidatorTest {
     assertThat(validate(update("root", parent, group(ORDERER + "/New", 0, "NewMSP"))))
         .isInstanceOf(Accepted.class);
     assertRefused(
-        validate(update("root", parent, group(ORDERER + "/New", 1, "NewMSP"))), "and 0 is next");
+        validate(update("root", parent, group(ORDERER + "/New", 1, "NewMSP"))),
+        "but the next version is 0");
   }
 
   @Test
   void elementsThatWereReadMustBeCurrent() {
     assertRefused(
-        validate(reading(size(2, ""), larger)),
-        "has version 3, and the update was made for version 2");
+        validate(reading(size(2, ""), larger)), "has version 3, but the update expects version 2");
     assertRefused(validate(reading(group(ROOT + "/Gone", 0, ""), larger)), "does not exist");
     assertThat(validate(reading(size, larger))).isInstanceOf(Accepted.class);
   }
@@ -210,7 +213,7 @@ class ConfigUpdateValidatorTest {
   @ValueSource(strings = {APPLICATION, ORDERER, CONSORTIUMS + "/Sample"})
   void organizationKeepsItsMspId(String parent) {
     assertRefused(
-        validate(update("root", group(parent + "/Org", 1, "OtherMSP"))), "gets another MSP ID");
+        validate(update("root", group(parent + "/Org", 1, "OtherMSP"))), "changes its MSP ID");
     assertThat(validate(update("root", group(parent + "/Org", 1, "OrgMSP"))))
         .isInstanceOf(Accepted.class);
   }
@@ -257,7 +260,7 @@ class ConfigUpdateValidatorTest {
     Transaction later = new Transaction(sequence, current);
 
     assertThat(afterGap(later))
-        .isEqualTo(new Unproven(later.config(), "configurations before it are missing"));
+        .isEqualTo(new Unproven(later.config(), "earlier configurations are missing"));
   }
 
   @Test

@@ -50,7 +50,8 @@ class TagRulesTest {
       assertThat(TagRules.isLegal(message(TRADE, tag, pull))).isFalse();
       assertThatIllegalArgumentException()
           .isThrownBy(() -> TagRules.requireLegal(message(TRADE, tag, pull)))
-          .withMessage("GossipHello with tag " + tag + " is illegal: it must say what is pulled");
+          .withMessage(
+              "GossipHello with tag " + tag + " is illegal: it must specify what is pulled");
     }
   }
 
@@ -66,7 +67,7 @@ class TagRulesTest {
   void messageForAChannelMustNameIt() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> TagRules.requireLegal(message(ChannelId.NONE, Tag.CHAN_AND_ORG, BLOCK)))
-        .withMessage("DataMessage with tag CHAN_AND_ORG must name its channel");
+        .withMessage("DataMessage with tag CHAN_AND_ORG must specify its channel");
     assertThatIllegalArgumentException()
         .isThrownBy(() ->
             TagRules.requireLegal(
@@ -74,7 +75,7 @@ class TagRulesTest {
                     ChannelId.NONE,
                     Tag.CHAN_ONLY,
                     new Content.RemotePrivateDataRequest(List.of()))))
-        .withMessage("RemotePrivateDataRequest with tag CHAN_ONLY must name its channel");
+        .withMessage("RemotePrivateDataRequest with tag CHAN_ONLY must specify its channel");
   }
 
   @Test

@@ -47,6 +47,6 @@ class CatchUpCommandTest {
   @CsvSource({"--peers,0", "--blocks,0", "--runs,0", "--block-size,-1"})
   void impossibleNumbersAreRefused(String option, String value) {
     assertThat(bench(option, value)).isEqualTo(2);
-    assertThat(err.toString()).startsWith("hearsay: " + option + " " + value + " is not from");
+    assertThat(err.toString()).startsWith("hearsay: " + option + " " + value + " must be between");
   }
 }

@@ -80,9 +80,9 @@ class CompareCommandTest {
     assertThat(errorOf(1, "--with", "echo no disk >&2; exit 3"))
         .contains("exit code 3")
         .contains("no disk");
-    assertThat(errorOf(1, "--with", "echo 5")).contains("prints no JSON object");
-    assertThat(errorOf(1, "--with", "echo '{5'")).contains("prints no valid JSON");
-    assertThat(errorOf(1, "--with", "yes")).contains("prints more than a result");
+    assertThat(errorOf(1, "--with", "echo 5")).contains("printed no JSON object");
+    assertThat(errorOf(1, "--with", "echo '{5'")).contains("printed invalid JSON");
+    assertThat(errorOf(1, "--with", "yes")).contains("printed too much output");
   }
 
   @Test
@@ -90,7 +90,7 @@ class CompareCommandTest {
     Path started = folder.resolve("started");
 
     assertThat(errorOf(1, "--timeout", "1s", "--with", ENDLESS.formatted(started)))
-        .contains("has not ended after 1 s");
+        .contains("did not finish within 1 s");
 
     assertThat(processesThatName(started)).isEmpty();
   }

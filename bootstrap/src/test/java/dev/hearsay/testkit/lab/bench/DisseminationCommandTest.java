@@ -106,7 +106,7 @@ class DisseminationCommandTest {
     assertThat(errorOf("--nodes", "3")).contains("--orgs 2 does not divide --nodes 3");
     assertThat(errorOf("--blocks", "0")).contains("--blocks 0");
     assertThat(errorOf("--strategy", "rumour"))
-        .contains("--strategy: there is no 'rumour'")
+        .contains("--strategy: 'rumour' is unknown")
         .contains("fabric-push")
         .contains("flood");
     assertThat(errorOf("--stopped-member", "--transport", "memory")).contains("--stopped-member");

@@ -123,18 +123,18 @@ class DemoOptionsTest {
 
   @Test
   void wrongUsagePrintsOneLineAndExitsWithTwo() {
-    assertWrong("--orgs 0 is not from 1 to 26", "--orgs", "0");
+    assertWrong("--orgs 0 must be between 1 and 26", "--orgs", "0");
     assertWrong("--peers 0 is less than 1", "--peers", "0");
     assertWrong("more than 500 nodes", "--orgs", "2", "--peers", "251");
     assertWrong("--duration must be positive", "--duration", "0");
     assertWrong("'soon' is not a duration such as 90s", "--duration", "soon");
     assertWrong("--blocks -1 is negative", "--blocks", "-1");
-    assertWrong("--block-size -1 is not from 0", "--block-size", "-1");
-    assertWrong("--rate 0.0 is not above 0", "--rate", "0");
+    assertWrong("--block-size -1 must be between 0", "--block-size", "-1");
+    assertWrong("--rate 0.0 must be greater than 0", "--rate", "0");
     assertWrong("--transport", "--transport", "pigeon");
     assertWrong("--crypto", "--crypto", "rot13");
     assertWrong("--strategy", "--strategy", "telepathy");
-    assertWrong("--metrics: there is no 'abacus'; put the jar", "--metrics", "abacus");
+    assertWrong("--metrics: 'abacus' is unknown; put the JAR", "--metrics", "abacus");
     assertWrong("Unknown option: '--color'", "--color");
     assertWrong("--peers", "--peers", "many");
   }

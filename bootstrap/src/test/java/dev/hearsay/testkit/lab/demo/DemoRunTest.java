@@ -77,7 +77,7 @@ class DemoRunTest {
         .startsWith(
             NODE + " is already running; 'kill peer1.org1' stops it",
             NODE + " is not paused; 'pause peer1.org1' pauses it",
-            "the nodes do not know each other yet; try again in some seconds",
+            "the nodes have not discovered each other yet; try again in a few seconds",
             NODE + " killed; 'start peer1.org1' starts it again",
             NODE + " is not running; 'start peer1.org1' starts it",
             NODE + " is not running; 'start peer1.org1' starts it",
@@ -199,8 +199,8 @@ class DemoRunTest {
     assertThat(result.goalMet()).as("%s", result.toJson()).isTrue();
     assertThat(display.responses())
         .containsExactly(
-            LEADER + " paused; the others notice it after 3 s; 'resume peer0.org1' ends it",
-            LEADER + " is paused; 'resume peer0.org1' lets it go on",
+            LEADER + " paused; the others will notice after 3 s; 'resume peer0.org1' resumes it",
+            LEADER + " is paused; 'resume peer0.org1' resumes it",
             "publishing 20 blocks",
             LEADER + " resumed");
   }

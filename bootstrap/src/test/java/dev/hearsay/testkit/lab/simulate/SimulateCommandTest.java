@@ -162,7 +162,7 @@ class SimulateCommandTest {
     assertThat(run(List.of("simulate", "--seeds", "1..2"))).isZero();
 
     assertThat(out.toString())
-        .startsWith("seeds 1 to 2, each a small network of its own")
+        .startsWith("seeds 1 to 2, each with its own small network")
         .contains("2 seeds, 0 failed")
         .contains("  faults");
   }
@@ -195,8 +195,9 @@ class SimulateCommandTest {
     assertThat(errorOf("--nodes", "some")).contains("--nodes");
     assertThat(errorOf("--script", "seed=1")).contains("--script determines the network");
     assertThat(errorOf("--plot", "run.png")).contains("--plot run.png: plots are written as SVG");
-    assertThat(errorOf("--plot", "a.svg", "--json", "./a.svg")).contains("name the same place");
-    assertThat(errorOf("--plot", "-", "--json", "-")).contains("name the same place");
+    assertThat(errorOf("--plot", "a.svg", "--json", "./a.svg"))
+        .contains("specify the same destination");
+    assertThat(errorOf("--plot", "-", "--json", "-")).contains("specify the same destination");
     assertThat(out.toString()).isEmpty();
   }
 

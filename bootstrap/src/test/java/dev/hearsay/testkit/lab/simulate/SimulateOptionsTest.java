@@ -187,20 +187,20 @@ class SimulateOptionsTest {
       delimiter = '|',
       textBlock =
           """
-          --nodes 3 --orgs 2                   | each organization needs two nodes or more
+          --nodes 3 --orgs 2                   | each organization needs at least two nodes
           --nodes 5000                         | --nodes 5000 is more than 2000
           --orgs 0                             | --orgs 0
-          --duration 0s                        | --duration is not from 1s
-          --seed 1 --seeds 1..2                | --seed and --seeds exclude each other
+          --duration 0s                        | --duration must be between 1s
+          --seed 1 --seeds 1..2                | --seed and --seeds are mutually exclusive
           --seeds 3..2                         | --seeds 3..2 is not a range
           --seeds many                         | --seeds many is not a range such as 1..200
           --seeds 1..9999999                   | not a range of 1 to 1000000 seeds
           --seeds 1..2 --map                   | --map shows a single run
           --seeds 1..2 --plot a.svg            | --plot shows a single run
-          --large-blocks                       | --large-blocks goes with --seeds and --json only
+          --large-blocks                       | --large-blocks can be combined only with --seeds and --json
           --faults DROPP                       | did you mean DROP?
           --faults DROP,,CRASH                 | unknown fault ''
-          --faults all --fault-count 1001      | --fault-count 1001 is not from 0 to 1000
+          --faults all --fault-count 1001      | --fault-count 1001 must be between 0 and 1000
           --loss 101%                          | --loss 101% is not a percentage
           --loss 5                             | --loss 5 is not a percentage such as 5%
           --latency 80ms..20ms                 | --latency 80ms..20ms is not a range
@@ -208,28 +208,28 @@ class SimulateOptionsTest {
           --latency fast                       | --latency fast
           --blocks -1                          | --blocks -1
           --blocks 1000000                     | --blocks 1000000 is more than 100000
-          --blocks 10000 --block-size 1000000  | more than 256 MiB in all
+          --blocks 10000 --block-size 1000000  | more than 256 MiB in total
           --block-size 2GB                     | '2GB' is not a size such as 1024, 100KB, 2MB
           --block-size 1.5                     | '1.5' is not a whole number of bytes
           --block-size 3000MB                  | '3000MB' is not a whole number of bytes below 2 GiB
           --uplink 0                           | --uplink 0 is not a number of Mbit/s from 0.1
           --uplink 20Mbit                      | --uplink 20Mbit is not a number of Mbit/s
-          --load 50%                           | --load is a share of the uplink; add one
+          --load 50%                           | --load is a percentage of the uplink; specify one
           --uplink 20 --load 0.8               | --load 0.8 is not a whole percentage from 1% to 1000%
           --small-blocks 101%                  | --small-blocks 101% is not a whole percentage
-          --late 50                            | --late 50 is not from 0 to 49
-          --late 49 --publishers 2             | --publishers 2 is not from 1 to 1
-          --publishers 0                       | --publishers 0 is not from 1 to 50
-          --publishers 51                      | --publishers 51 is not from 1 to 50
-          --warmup-blocks 51                   | --warmup-blocks 51 is not from 0 to 50
-          --strategy rumour                    | --strategy: there is no 'rumour'; use prefix-tree,
-          --invisible 50                       | --invisible 50 is not from 0 to 49
-          --insiders 51                        | --insiders 51 is not from 0 to 50
-          --faster 11                          | --faster 11 is not from 1 to 10
-          --alive-time-interval 99ms           | --alive-time-interval is not from 100ms to 10m
+          --late 50                            | --late 50 must be between 0 and 49
+          --late 49 --publishers 2             | --publishers 2 must be between 1 and 1
+          --publishers 0                       | --publishers 0 must be between 1 and 50
+          --publishers 51                      | --publishers 51 must be between 1 and 50
+          --warmup-blocks 51                   | --warmup-blocks 51 must be between 0 and 50
+          --strategy rumour                    | --strategy: 'rumour' is unknown; use prefix-tree,
+          --invisible 50                       | --invisible 50 must be between 0 and 49
+          --insiders 51                        | --insiders 51 must be between 0 and 50
+          --faster 11                          | --faster 11 must be between 1 and 10
+          --alive-time-interval 99ms           | --alive-time-interval must be between 100ms and 10m
           --alive-time-interval often          | 'often' is not a duration such as 90s
-          --alive-expiration-timeout 11m       | --alive-expiration-timeout is not from 100ms to 10m
-          --alive-expiration-timeout 5s        | 5 s is not longer than the time between heartbeats, 5 s
+          --alive-expiration-timeout 11m       | --alive-expiration-timeout must be between 100ms and 10m
+          --alive-expiration-timeout 5s        | 5 s must be longer than the heartbeat interval, 5 s
           """)
   void invalidOptionsAreReported(String words, String message) {
     assertThatThrownBy(() -> parse(Arrays.stream(words.split(" ", -1)).toArray(String[]::new)))

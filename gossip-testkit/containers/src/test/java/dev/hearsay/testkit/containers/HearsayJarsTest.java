@@ -54,7 +54,7 @@ final class HearsayJarsTest {
     try (URLClassLoader loader = loader(folder)) {
       assertThatThrownBy(() -> HearsayJars.find(loader))
           .isInstanceOf(IllegalStateException.class)
-          .hasMessageContaining("must be packaged as a jar");
+          .hasMessageContaining("must be packaged as a JAR");
     }
   }
 

@@ -30,9 +30,9 @@ final class HearsayNetworkTest {
     assertThatThrownBy(() -> network.withOrganization("Org1MSP", -1))
         .hasMessageContaining("has -1 nodes");
     assertThatThrownBy(() -> network.withOrganization("Org 1", 0))
-        .hasMessageContaining("cannot name an organization");
+        .hasMessageContaining("is not a valid organization name");
     assertThatThrownBy(() -> network.withChannelName("../My"))
-        .hasMessageContaining("cannot name a channel");
+        .hasMessageContaining("is not a valid channel name");
     assertThatThrownBy(() -> network.withAliveInterval(Duration.ZERO))
         .hasMessageContaining("must be positive");
   }

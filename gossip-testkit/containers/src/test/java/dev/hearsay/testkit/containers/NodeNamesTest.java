@@ -37,7 +37,8 @@ final class NodeNamesTest {
   void noNameIsGivenOutWhileAllAreInUse() {
     assertThatThrownBy(() -> names.next("Org1MSP", node -> true))
         .hasMessage(
-            "8 nodes that have joined Org1MSP later are running: close or stop one of them");
+            "8 nodes that joined Org1MSP after startup are already running: close or stop one of"
+                + " them");
   }
 
   @Test

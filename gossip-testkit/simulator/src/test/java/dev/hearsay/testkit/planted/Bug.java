@@ -65,7 +65,10 @@ enum Bug {
 
   /** All alive messages of a node have the same sequence number. */
   SEQUENCE_NOT_INCREASED(
-      "domain.discovery.HeartbeatPublisher", "sign", withoutAdding(), "alive timestamps grow"),
+      "domain.discovery.HeartbeatPublisher",
+      "sign",
+      withoutAdding(),
+      "heartbeat timestamps increase"),
 
   /** Delivered blocks are not remembered. */
   BLOCK_DELIVERED_TWICE(
@@ -79,14 +82,14 @@ enum Bug {
       "domain.trust.MessageVerifier",
       "verifyBy",
       withCall("verify", constant(true)),
-      "only verified statements are passed on"),
+      "only verified messages are forwarded"),
 
   /** StateInfos are accepted from authors that may not read the channel. */
   READERS_RULE_SKIPPED(
       "domain.trust.MessageVerifier",
       "verifyReader",
       withCall("verifyByChannel", constant(true)),
-      "only verified statements are passed on",
+      "only verified messages are forwarded",
       9),
 
   /** Blocks are pushed to members of all organizations. */
@@ -115,7 +118,7 @@ enum Bug {
       "domain.discovery.MembershipTable",
       "silentFor*",
       withCall("compareTo", constant(true)),
-      "nobody is declared dead while nothing is wrong"),
+      "no node is declared dead in a healthy network"),
 
   /** Dead members are never dialled. */
   NO_RECONNECTION(
@@ -150,7 +153,7 @@ enum Bug {
 
   /** A node goes on after it was stopped. */
   TIMERS_AFTER_STOP(
-      "application.node.GossipNode", "stop", toNothing(), "after a stop nothing runs", 5),
+      "application.node.GossipNode", "stop", toNothing(), "nothing runs after a node stops", 5),
 
   /** Send queues have no bound. */
   LANE_WITHOUT_BOUND(

@@ -174,8 +174,7 @@ class DamagedRecordingTest {
 
     assertThat(report.ending())
         .isEqualTo(
-            new Ending.Different(
-                "the state after input " + report.inputs(), "its state is another"));
+            new Ending.Different("the state after input " + report.inputs(), "its state differs"));
   }
 
   @Test
@@ -205,12 +204,12 @@ class DamagedRecordingTest {
   @Test
   void fileThatIsNoRecordingIsRejectedWithOneLine() throws IOException {
     assertRejected(folder.resolve("nowhere"), "does not exist");
-    assertRejected(folder, "is no file");
-    assertRejected(write(new byte[0]), "is no recording");
-    assertRejected(write("HRSYLOG1".getBytes(StandardCharsets.US_ASCII)), "is no recording");
-    assertRejected(write(Arrays.copyOf(whole, 7)), "holds nothing");
-    assertRejected(write(Arrays.copyOf(whole, HEADER)), "holds no node");
-    assertRejected(write(Arrays.copyOf(whole, HEADER + 20)), "holds no node");
+    assertRejected(folder, "is not a file");
+    assertRejected(write(new byte[0]), "is not a recording");
+    assertRejected(write("HRSYLOG1".getBytes(StandardCharsets.US_ASCII)), "is not a recording");
+    assertRejected(write(Arrays.copyOf(whole, 7)), "is an empty recording");
+    assertRejected(write(Arrays.copyOf(whole, HEADER)), "contains no node");
+    assertRejected(write(Arrays.copyOf(whole, HEADER + 20)), "contains no node");
     byte[] newer = whole.clone();
     newer[7] = 9;
     assertRejected(write(newer), "of version 9; only version " + whole[7]);

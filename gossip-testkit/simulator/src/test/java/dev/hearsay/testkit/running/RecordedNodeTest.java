@@ -122,7 +122,7 @@ class RecordedNodeTest {
 
     assertThatThrownBy(() -> Recorder.to(file))
         .isInstanceOf(UncheckedIOException.class)
-        .hasMessageContaining("old.rec exists already");
+        .hasMessageContaining("old.rec already exists");
     assertThat(file).hasContent("former recording");
   }
 
@@ -177,7 +177,7 @@ class RecordedNodeTest {
             different ->
                 assertThat(different.detail())
                     .isEqualTo(
-                        "it throws nothing; when it was recorded,"
+                        "it threw nothing, but the recorded node threw"
                             + " java.lang.UnsupportedOperationException"));
   }
 
@@ -225,7 +225,7 @@ class RecordedNodeTest {
     try (Recorder recorder = Recorder.to("one", new ByteArrayOutputStream(), BUFFER_BYTES)) {
       assertThatThrownBy(() -> RecordedNodes.run(recorder, recorder))
           .isInstanceOf(IllegalStateException.class)
-          .hasMessage("one records another node already");
+          .hasMessage("one is already recording another node");
     }
   }
 

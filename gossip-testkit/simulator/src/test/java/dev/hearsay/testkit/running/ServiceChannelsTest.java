@@ -252,7 +252,7 @@ class ServiceChannelsTest {
 
     assertThatThrownBy(() -> bob.updateChaincodes(tooMany, CHANNEL))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("fit into a state info");
+        .hasMessageContaining("fit into a StateInfo");
   }
 
   private static Content.Chaincode chaincode(String name) {

@@ -189,7 +189,7 @@ class InteractiveNetworkTest {
 
   @ParameterizedTest
   @CsvSource({
-    "start, org1-peer0, runs already",
+    "start, org1-peer0, is already running",
     "stop, nobody, there is no node called 'nobody'",
     "cut, 'org1-peer0,nobody', there is no node called 'nobody'",
     "nodes, 1000, nodes: '1000' is not a number from 2 to 32",
@@ -197,7 +197,7 @@ class InteractiveNetworkTest {
     "timeout, 1s, cannot be simulated",
     "strategy, magic, magic",
     "delay, 5, '5' is not a time such as 2.5s",
-    "dance, '', 'dance' is none of publish, stop",
+    "dance, '', 'dance' is not one of publish, stop",
   })
   void impossibleActionsChangeNothing(String action, String value, String message) {
     assertThatIllegalArgumentException()

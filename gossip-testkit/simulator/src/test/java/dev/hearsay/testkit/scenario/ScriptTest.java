@@ -55,7 +55,7 @@ class ScriptTest {
   void stepsStandInTheOrderOfTime() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Script.parse("5s=heal&4.9s=heal"))
-        .withMessage("'4.9s=heal' stands after a later step");
+        .withMessage("'4.9s=heal' appears after a later step");
   }
 
   @Test

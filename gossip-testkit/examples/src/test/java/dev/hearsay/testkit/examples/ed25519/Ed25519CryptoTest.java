@@ -142,7 +142,7 @@ class Ed25519CryptoTest {
     Bytes block = network.blockMaker(CHANNEL, ORG1).next(10).serialized();
 
     assertThat(crypto.verifyBlock(CHANNEL, 1, block))
-        .isEqualTo(new BlockVerdict.Refused("it is not signed as the channel demands"));
+        .isEqualTo(new BlockVerdict.Refused("its signatures do not satisfy the channel's policy"));
   }
 
   @Test
@@ -181,10 +181,10 @@ class Ed25519CryptoTest {
     Files.copy(
         network.mspFolder(ORDERER_ORG, 0).resolve("keystore/priv_sk"),
         keystore.resolve("second_sk"));
-    assertOpenFails(folder, NOW, "holds 2 files");
+    assertOpenFails(folder, NOW, "contains 2 files");
 
     Files.delete(keystore.resolve("priv_sk"));
-    assertOpenFails(folder, NOW, "second_sk is not the key of");
+    assertOpenFails(folder, NOW, "second_sk does not match");
   }
 
   @Test

@@ -78,7 +78,7 @@ class ComparisonTest {
                 new Benchmark("a", List.of(Map.of("pulled", 0))),
                 new Benchmark("b", List.of(NOTHING))));
 
-    assertThat(comparison.table()).containsExactly("no number has the same name in all results");
+    assertThat(comparison.table()).containsExactly("the results have no numeric field in common");
   }
 
   @SuppressWarnings("unchecked")

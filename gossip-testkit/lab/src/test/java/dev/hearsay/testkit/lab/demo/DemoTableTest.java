@@ -47,7 +47,7 @@ class DemoTableTest {
             " 2 peer1.org1   ● - ·      1    0     2    12.5     21      -   01:05",
             " 3 peer0.org2   stopped",
             "",
-            "● alive   ✗ dead   · unknown: what the node of a row thinks of node 1, 2, ...",
+            "● alive   ✗ dead   · unknown: how each row's node sees node 1, 2, ...",
             "kill NAME   start NAME   pause NAME   publish   help   q",
             STATUS);
   }

@@ -39,7 +39,7 @@ class FreePortsTest {
     try (FreePorts other = new FreePorts(HOST, port, port + 1)) {
       assertThatExceptionOfType(CommException.class)
           .isThrownBy(() -> other.take(1))
-          .withMessageContaining("no 1 free ports");
+          .withMessageContaining("does not have 1 free ports");
     }
   }
 }
