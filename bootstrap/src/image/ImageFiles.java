@@ -24,8 +24,8 @@ import java.util.zip.ZipOutputStream;
 /**
  * Lays out the files of the container image. The usage is {@code ImageFiles PROGRAM ROOT}, where
  * PROGRAM contains {@code hearsay.jar}, {@code lib} and {@code core.yaml}, and ROOT becomes the
- * image's root directory. The Dockerfile runs this class from source in a JDK image, whose libc is
- * also copied into the result. Neither image needs a shell.
+ * image's root directory. The Dockerfile runs this class from source in a JDK image. That image's
+ * libc is also copied into ROOT. Neither the JDK image nor the resulting image needs a shell.
  */
 public final class ImageFiles {
   /**
@@ -60,9 +60,9 @@ public final class ImageFiles {
           "libnss_files.so.2");
 
   /**
-   * The health check and the {@code hearsay} command run through this program to unset Java's
-   * option variables. Those variables are meant for the node, and may load agents that open their
-   * own ports.
+   * The health check and the {@code hearsay} command are started through this program, which unsets
+   * the environment variables that hold JVM options. Those variables are meant for the node. They
+   * may load agents that listen on a port, and a second JVM could not open the same port.
    */
   private static final Path ENV = Path.of("/usr/bin/env");
 
@@ -141,7 +141,7 @@ public final class ImageFiles {
    * overridden by {@code JAVA_TOOL_OPTIONS}.
    *
    * <p>For fast startup, the heap starts small, class loading does not trigger a full collection,
-   * and the second-tier compiler waits for three times as many invocations as usual. The young
+   * and the optimizing compiler (C2) waits for three times as many invocations as usual. The young
    * generation is small, which keeps collection pauses short. Warnings go to standard error,
    * because standard output is reserved for results. The Corretto and JNA native libraries are
    * loaded from the system library directory instead of from their JARs.
@@ -157,8 +157,9 @@ public final class ImageFiles {
       options += " -XX:-UseCompactObjectHeaders";
     }
     if (VERSION < 26) {
-      // Default to the serial collector without selecting it, because Java rejects two explicitly
-      // selected collectors. The second option leaves the compilers unchanged.
+      // Make the serial collector the default without selecting it explicitly. Otherwise, a user
+      // could not choose another one, because Java rejects two explicitly selected collectors. The
+      // second option keeps the first from also changing which JIT compilers run.
       options += " -XX:+NeverActAsServerClassMachine -XX:TieredStopAtLevel=4";
     }
     if (VERSION > 24) {
@@ -189,8 +190,8 @@ public final class ImageFiles {
 
   /**
    * Removes the security providers whose modules are not included. Otherwise, the JDK would search
-   * all of Hearsay's JARs for them at every startup. The rest are renumbered, because the JDK reads
-   * providers from 1 up to the first gap.
+   * all of Hearsay's JARs for those providers at every startup. The remaining providers are
+   * renumbered, because the JDK starts at provider 1 and stops at the first missing number.
    */
   private static void providers(Path file) throws IOException {
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
@@ -243,8 +244,8 @@ public final class ImageFiles {
 
   /**
    * Creates the {@code hearsay} executable, which queries a node from inside its container, as in
-   * {@code hearsay members}. The image has no shell to run a script, so the file is a JAR with a
-   * shebang line, which Java ignores.
+   * {@code hearsay members}. The image has no shell to run a script, so the file is a JAR that is
+   * preceded by a shebang line. Java ignores that line.
    */
   private void command() throws IOException {
     Manifest manifest = new Manifest();
@@ -261,8 +262,9 @@ public final class ImageFiles {
   }
 
   /**
-   * Copies the parts of a JAR that this platform can use, without the class signatures. The JDK
-   * would verify them at every startup and exclude signed classes from its cache.
+   * Copies the parts of a JAR that this platform can use, and omits the JAR's signatures. If they
+   * were kept, the JDK would verify them at every startup and would exclude the signed classes from
+   * its ahead-of-time cache.
    */
   private void copyJar(Path jar, Path target) throws IOException, InterruptedException {
     try (JarFile from = new JarFile(jar.toFile(), false);
@@ -288,8 +290,9 @@ public final class ImageFiles {
   }
 
   /**
-   * Installs a native library where Java looks first. Otherwise, every startup would extract it to
-   * {@code /tmp}, and fall back to slower Java code if that directory is read-only.
+   * Installs a native library in the directory that Java searches first. Otherwise, the library
+   * would be extracted to {@code /tmp} at every startup, and slower Java code would be used instead
+   * if that directory were read-only.
    */
   private void nativeLibrary(Path name, InputStream content)
       throws IOException, InterruptedException {

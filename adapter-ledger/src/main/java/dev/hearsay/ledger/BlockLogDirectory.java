@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The default ledger store, which keeps one gapless block log per channel in a directory. Because
  * the operator did not explicitly ask for these ledgers, an unusable log never prevents the node
- * from starting. Instead, the log is moved aside, or the channel runs without a ledger. Not
- * thread-safe.
+ * from starting. Instead, the log is renamed and replaced with a new one, or the channel runs
+ * without a ledger. Not thread-safe.
  */
 @InternalApi
 public final class BlockLogDirectory implements LedgerStore {

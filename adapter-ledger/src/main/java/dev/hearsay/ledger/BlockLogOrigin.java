@@ -25,10 +25,11 @@ import org.slf4j.LoggerFactory;
  * Detects a block log that belongs to a different channel, even one with the same name. Such a log
  * is left behind when a network's keys are regenerated.
  *
- * <p>To tell channels with the same name apart, this class examines the block that follows the join
- * block. That block belongs to the channel if it contains the join block's hash, or if its
- * signatures satisfy the join block's configuration. A log that does not contain this block is
- * accepted, because the orderers may have changed since then.
+ * <p>To distinguish channels that have the same name, this class examines the block that follows
+ * the join block. That block belongs to the channel if it contains the join block's hash, or if its
+ * signatures satisfy the join block's configuration. A log that does not contain that block is
+ * accepted. Later blocks cannot be checked in the same way, because the channel's orderers may have
+ * changed since the join block.
  */
 final class BlockLogOrigin {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -48,7 +49,7 @@ final class BlockLogOrigin {
   private boolean hasDecided;
 
   /**
-   * Creates a checker for the {@code blockLog} with which a node joins {@code channel}.
+   * Creates a checker for the block log that a node uses when it joins {@code channel}.
    *
    * @param setting the name of the option that specifies the file, for error messages
    * @param crypto the node's crypto adapter, which must not have joined the channel yet
@@ -77,8 +78,8 @@ final class BlockLogOrigin {
   /**
    * Opens the log and checks it.
    *
-   * @param log a function that opens the log, given the configuration block predicate that {@link
-   *     BlockLog#openLedger} requires
+   * @param log a function that opens the log. Its argument is the predicate that {@link
+   *     BlockLog#openLedger} needs in order to recognize configuration blocks
    * @throws SetupException if the log is unusable, or belongs to another channel or network
    */
   Ledger open(Function<BiPredicate<Ledger, Bytes>, Ledger> log) {

@@ -42,9 +42,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   private static final int NONCE_BYTES = 24;
   private static final int MAX_BYTES = 100 << 20;
 
-  /**
-   * The bytes of memory that a node needs per byte of configuration in order to read and apply it.
-   */
+  /** How many bytes of memory a node needs to read and apply each byte of a configuration. */
   private static final int MEMORY_PER_BYTE = 8;
 
   private static final String CORRECT_FILE_HINT =
@@ -87,8 +85,8 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   }
 
   /**
-   * Writes a new file atomically. Only one of several concurrent writers succeeds. A writer that is
-   * killed leaves behind a hidden file with a different name.
+   * Writes a new file atomically. Only one of several concurrent writers succeeds. If a writer is
+   * killed, it leaves behind only a hidden temporary file.
    */
   private static void writeNew(Path file, Bytes block) throws IOException {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -122,7 +120,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   }
 
   /**
-   * Reads the file that an option specifies in the form {@code NAME=FILE}.
+   * Reads the file specified by an option whose value has the form {@code NAME=FILE}.
    *
    * @throws SetupException if the file does not exist, or does not contain a complete configuration
    *     block for the channel

@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A ledger backed by a block log that has no gaps. The log starts with the join block. If blocks
- * are skipped, the ledger starts a new log with the newest configuration, and keeps the old log
- * under a different name. If the log is corrupt, the ledger similarly continues in a new log after
- * the last intact block.
+ * are skipped, the ledger starts a new log that begins with the newest configuration block, and
+ * keeps the old log under a different name. If the log is corrupt, the ledger likewise switches to
+ * a new log, which continues from the last intact block.
  */
 final class GaplessLedger implements Ledger {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -68,8 +68,8 @@ final class GaplessLedger implements Ledger {
   }
 
   /**
-   * Opens the log. If a crash or an error interrupted a replacement, first renames the copy to
-   * complete it.
+   * Opens the log. If a crash or an error interrupted the replacement of the log, this method first
+   * completes the replacement by renaming the copy.
    */
   private BlockLog openLog() {
     if (Files.notExists(file) && Files.exists(copy)) {

@@ -18,7 +18,9 @@ final class MemberGauge {
   /** The label whose values are {@code alive} and {@code dead}. */
   static final String LABEL = "state";
 
-  /** The maximum number of tracked members, which exceeds the size of a node's membership table. */
+  /**
+   * The maximum number of tracked members. This is more than a node's membership table can hold.
+   */
   static final int MAX_MEMBERS = 65_536;
 
   /** The state of a member. */

@@ -108,8 +108,8 @@ public final class OperationsServer implements AutoCloseable {
   }
 
   /**
-   * Calls a handler and catches its exceptions, which would otherwise close the connection without
-   * a response or a log entry.
+   * Calls a handler and catches its exceptions. An uncaught exception would close the connection
+   * without a response or a log entry.
    */
   private static void handle(HttpHandler handler, HttpExchange exchange) throws IOException {
     try {

@@ -146,9 +146,9 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   // ---- channels
 
   /**
-   * The channels that have series, mapped to their label values. Series are changed only inside an
-   * update of this map, so that a late event cannot recreate the series of a channel that the node
-   * has left.
+   * The channels that have time series, mapped to their label values. A channel's series are
+   * changed only within an atomic update of this map, so that a late event cannot recreate the
+   * series of a channel that the node has left.
    */
   private final Map<ChannelId, String> configuredChannels = new ConcurrentHashMap<>();
 

@@ -14,18 +14,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * An MVStore file whose header always points to the last commit on disk.
  *
- * <p>H2 writes each commit as a chunk and updates the header only occasionally. After a crash, it
- * follows links from chunk to chunk, starting at the header. If a store reuses free space
- * immediately, it overwrites those links, so a crash during one commit would silently undo earlier
- * commits. This class relies on H2 internals, which {@code CrashRecoveryTest} checks.
+ * <p>H2 writes each commit as a chunk and normally updates the header only occasionally. After a
+ * crash, H2 finds the last commit by following links from chunk to chunk, starting at the header. A
+ * store that reuses free space immediately overwrites those links. Without an up-to-date header, a
+ * crash during one commit could therefore silently undo earlier commits. This class relies on H2
+ * internals, which {@code CrashRecoveryTest} checks.
  */
 class CrashSafeFileStore extends SingleFileStore {
 
   private static final int CACHE_MEGABYTES = 4;
 
   /**
-   * A header field whose presence makes H2 rewrite the header, without the field, when it writes a
-   * chunk.
+   * The name of a header field. If this field is set, H2 removes it and rewrites the header the
+   * next time it writes a chunk.
    */
   private static final String CLEAN_SHUTDOWN = "clean";
 
@@ -74,7 +75,7 @@ class CrashSafeFileStore extends SingleFileStore {
     super.writeFully(chunk, position, content);
   }
 
-  /** Rejects a damaged length before H2 allocates a buffer for it. */
+  /** Rejects a corrupt length value before H2 allocates a buffer of that size. */
   @Override
   public ByteBuffer readFully(@Nullable SFChunk chunk, long position, int length) {
     if (length > size()) {

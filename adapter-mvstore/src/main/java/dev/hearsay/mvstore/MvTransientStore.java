@@ -22,15 +22,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores private data in a file that only its owner can read. Data is flushed to disk before {@link
- * #put} returns, so it survives a crash of the process or the machine.
+ * Stores private data in a file that only the file's owner can read. Data is flushed to disk before
+ * {@link #put} returns, so it survives a crash of the process or the machine.
  *
- * <p>Purged data is also erased from the file. To do this, the file is rewritten as soon as
- * possible, but without blocking callers for more than 0.1% of the time.
+ * <p>Purged data is also erased from the file, which requires rewriting the file. A rewrite happens
+ * as soon as possible, but rewrites are spaced out so that they block callers no more than 0.1% of
+ * the time.
  *
- * <p>A single thread reads and writes the file. It saves the changes from all waiting calls in one
- * commit, so many concurrent calls take little longer than one. After a failure, such as a full
- * disk, the next call reopens the file. Only one process at a time can open the file.
+ * <p>A single thread reads and writes the file. That thread saves the changes from all waiting
+ * calls in one commit, so many concurrent calls take only slightly longer than a single call. After
+ * a failure, such as a full disk, the next call reopens the file. Only one process at a time can
+ * open the file.
  */
 public final class MvTransientStore implements TransientStore {
 
@@ -78,8 +80,8 @@ public final class MvTransientStore implements TransientStore {
   /**
    * Opens a store, creating it if necessary.
    *
-   * @param path the file. Its directory should contain nothing else, because other users lose
-   *     access to that directory
+   * @param path the file. Its directory should contain nothing else, because this method revokes
+   *     other users' access to that directory
    * @param maxBytes the size limit, which includes about half a kilobyte of overhead per entry. The
    *     file may grow to twice this size
    * @throws UncheckedIOException if the file is not writable, is corrupt, or is already open; the
@@ -233,7 +235,10 @@ public final class MvTransientStore implements TransientStore {
     }
   }
 
-  /** Opens the file. Retries are limited to one per second, because every block triggers a call. */
+  /**
+   * Opens the file. After a failure, this method tries at most once per second. Every block causes
+   * a call to the store, and each call would otherwise trigger another attempt.
+   */
   private StoreFile openFile() {
     if (unusable != null && System.nanoTime() - triedAt < RETRY_NANOS) {
       throw unusable;

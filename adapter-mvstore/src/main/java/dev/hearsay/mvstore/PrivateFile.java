@@ -58,8 +58,8 @@ final class PrivateFile {
       try (FileChannel names = FileChannel.open(each, StandardOpenOption.READ)) {
         names.force(true);
       } catch (IOException impossible) {
-        // Not supported on some systems, such as Windows, or for a parent directory that another
-        // user created.
+        // Flushing a directory is not supported on some systems, such as Windows. It can also fail
+        // for a parent directory that another user created.
       }
     }
   }

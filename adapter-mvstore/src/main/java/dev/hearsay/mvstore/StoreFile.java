@@ -28,7 +28,10 @@ import org.h2.mvstore.type.DataType;
 /** The open file of an {@link MvTransientStore}. Confined to one thread. */
 final class StoreFile {
 
-  /** The step size for saving large changes, which are held in memory until they are saved. */
+  /**
+   * Large changes are saved in steps of this many bytes, because unsaved changes are held in
+   * memory.
+   */
   private static final int STEP_BYTES = 4 << 20;
 
   /** Parts of the file whose fill rate is below this percentage are compacted. */
@@ -42,7 +45,7 @@ final class StoreFile {
 
   /**
    * The files that this process has open. A file must not be opened twice, because on most systems
-   * closing it again would release the lock that keeps other processes out.
+   * closing the second handle would release the lock that keeps other processes out.
    */
   private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -161,7 +164,7 @@ final class StoreFile {
   static String reason(Throwable failure) {
     if (failure instanceof OutOfMemoryError) {
       return "it is damaged, or the heap is too small; move it aside so that a new store is"
-                 + " created";
+          + " created";
     }
     int code = failure instanceof MVStoreException known ? known.getErrorCode() : 0;
     boolean isDamaged =
@@ -239,7 +242,7 @@ final class StoreFile {
     return store.hasMap(PURGED);
   }
 
-  /** Atomically flushes all changes since the last call to disk. */
+  /** Atomically writes to disk all changes made since the last call. */
   void save() {
     if (store.hasUnsavedChanges()) {
       data.seal();

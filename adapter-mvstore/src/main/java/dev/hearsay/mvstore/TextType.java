@@ -16,7 +16,10 @@ final class TextType extends StringDataType {
   /** A generous upper bound, given that H2 splits pages at 48 keys. */
   private static final int MAX_KEYS_PER_PAGE = 1 << 12;
 
-  /** H2 calls this with the key count from the file, before it allocates the rest of a page. */
+  /**
+   * H2 calls this method with the key count that it read from the file, before it allocates the
+   * rest of the page.
+   */
   @Override
   public String[] createStorage(int keys) {
     if (keys > MAX_KEYS_PER_PAGE) {

@@ -109,8 +109,8 @@ final class Hsm {
 
   /**
    * Finalizes the library, which closes every session in the process. The next operation
-   * reinitializes it. Does nothing if other code initialized the library, or if a call is still in
-   * progress.
+   * reinitializes the library. Does nothing if other code initialized the library, or if a call is
+   * still in progress.
    *
    * @return whether the library was finalized
    */

@@ -14,10 +14,11 @@ import java.util.List;
  * logged in to that token.
  *
  * <p>Several tokens can have the same label. On a YubiHSM, the label cannot even be changed.
- * Private keys are visible only after a login, but the PIN may be wrong for the other tokens and
- * count toward their lockout. The search therefore first tries tokens that expose the key's ID
- * without a login, on a public key or a certificate. It then tries the rest, starting with those
- * that have no failed logins, and skips any token that one more wrong PIN would lock.
+ * Private keys are visible only after a login, but the PIN may be valid for only one of the tokens,
+ * and each failed login brings a token closer to lockout. The search therefore first tries tokens
+ * that have a public key or a certificate with the key's ID, because those objects are visible
+ * without a login. It then tries the remaining tokens, starting with those that have no failed
+ * logins, and skips any token that would be locked by one more wrong PIN.
  */
 final class KeySearch {
 
@@ -98,8 +99,8 @@ final class KeySearch {
   }
 
   /**
-   * Creates the exception for a missing token. It blames the label only if the HSM is clearly
-   * working.
+   * Creates the exception for a missing token. The error message suggests correcting the label only
+   * if the HSM is clearly working.
    */
   private TokenException missingToken(
       List<String> otherLabels, List<CryptokiException> unreadable) {

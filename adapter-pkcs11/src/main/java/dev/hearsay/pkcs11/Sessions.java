@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A pool of PKCS #11 sessions. Some HSMs allow only a few sessions, so just one is kept open for
- * each token that holds a key, no matter how many keys are opened. This class is thread-safe. A
- * session that is in use is never handed out again, so an operation that hangs does not block later
- * operations.
+ * A pool of PKCS #11 sessions. Some HSMs allow only a few sessions, so just one session is kept
+ * open for each token that holds a key, no matter how many keys are opened. A session that is in
+ * use is never handed to another operation, so an operation that hangs does not block later
+ * operations. This class is thread-safe.
  */
 final class Sessions {
 

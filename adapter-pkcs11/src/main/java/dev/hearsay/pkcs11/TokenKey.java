@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TokenKey implements PrivateKey {
 
-  /** Fabric makes the same number of attempts to open a session, with the same delay. */
+  /**
+   * The number of attempts to open a key. Fabric makes the same number of attempts to open a
+   * session, with the same delay between them.
+   */
   static final int OPEN_ATTEMPTS = 10;
 
   private static final Timing TIMING =
@@ -64,8 +67,8 @@ public final class TokenKey implements PrivateKey {
    * attempts, 100 ms apart, and waits up to 20 seconds for a response. A rejected PIN is never sent
    * again.
    *
-   * <p>Your application may use the same library, for example through SunPKCS11. The key never
-   * finalizes the library, logs out, or closes sessions that it did not open.
+   * <p>Your application may use the same library, for example through SunPKCS11. A key opened with
+   * this method never finalizes the library, logs out, or closes sessions that it did not open.
    *
    * @param settings the token that holds the key
    * @param id the ID of the key; Fabric uses the SHA-256 hash of the public key
@@ -78,8 +81,8 @@ public final class TokenKey implements PrivateKey {
   /**
    * Opens a key like {@link #open(TokenSettings, Bytes)}, for a process in which only {@code
    * TokenKey} instances use the library. If reconnecting fails, the key also finalizes and
-   * reinitializes the library, which some libraries require after an outage. This closes every
-   * session in the process.
+   * reinitializes the library, because some libraries need this after an outage. Finalizing the
+   * library closes every session in the process.
    */
   public static TokenKey openExclusive(TokenSettings settings, Bytes id) {
     return open(driver(settings), new KeyName(settings, id), /* exclusive= */ true);

@@ -20,10 +20,11 @@ import java.util.function.Supplier;
  * Enforces a deadline on operations that call a native library. Thread-safe.
  *
  * <p>A native call cannot be interrupted, so operations run on daemon threads, one operation at a
- * time. An operation that misses its deadline is abandoned and keeps its thread. Later operations
- * then fail immediately until the abandoned one returns. Because it may never return, for example
- * on a dead connection, another operation is let through after a pause that doubles each time. At
- * most {@value #MAX_ABANDONED} threads are ever blocked.
+ * time. An operation that misses its deadline is abandoned, but its thread stays blocked. Later
+ * operations then fail immediately until the abandoned one returns. However, the abandoned
+ * operation may never return, for example if the connection is dead. Another operation is therefore
+ * let through after a pause, and the pause doubles each time. At most {@value #MAX_ABANDONED}
+ * threads are ever blocked.
  */
 final class Watchdog {
 

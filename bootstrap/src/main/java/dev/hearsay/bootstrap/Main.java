@@ -81,21 +81,23 @@ public final class Main extends CommandGroup {
   private static final String MAX_HTTP_CONNECTIONS = "jdk.httpserver.maxConnections";
 
   /**
-   * The system property that disables TLS extensions. The JDK's TLS servers would otherwise close
-   * the connection when a client requests a host name with an underscore, as Go clients do. No
-   * Hearsay server needs the requested name.
+   * The system property that disables TLS extensions, used here to disable Server Name Indication.
+   * Otherwise, the JDK's TLS servers would close the connection when a client requests a host name
+   * that contains an underscore. Go clients do send such names. No Hearsay server needs the
+   * requested name.
    */
   private static final String IGNORED_TLS_EXTENSIONS = "jdk.tls.server.disableExtensions";
 
   /**
-   * The system property that controls Guice's bytecode generation. Generating classes uses a JDK
-   * method that triggers a warning, and gains nothing because each object is created only once.
+   * The system property that controls Guice's bytecode generation. To generate classes, Guice calls
+   * a JDK method that triggers a warning. Generated classes would not speed anything up, because
+   * each object is created only once.
    */
   private static final String GENERATED_CLASSES = "guice_bytecode_gen_option";
 
   /**
-   * The JAR URL separator. Java cannot find services, such as the logging provider, in a JAR whose
-   * URL contains it twice.
+   * The separator that ends the JAR's path in a JAR URL. If the path itself also contains this
+   * separator, Java cannot find services in the JAR, such as the logging provider.
    */
   private static final String END_OF_JAR = "!/";
 
@@ -136,9 +138,9 @@ public final class Main extends CommandGroup {
   }
 
   /**
-   * Creates the parser. If {@code args} starts with a command, only that command is registered, and
-   * a version request registers none. This is because reading the annotations of all commands takes
-   * longer than running most commands.
+   * Creates the parser. If {@code args} starts with a command, only that command is registered. For
+   * a version request, no command is registered. The reason is that reading the annotations of all
+   * commands takes longer than running most commands.
    */
   static CommandLine commandLine(String... args) {
     CommandLine line =

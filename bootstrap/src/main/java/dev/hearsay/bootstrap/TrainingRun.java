@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A training run for the JVM's ahead-of-time cache. It runs a node and a network that publishes
- * blocks, while the JVM records which classes and compiled code they need: {@code java
- * -XX:AOTCacheOutput=FILE -cp hearsay.jar dev.hearsay.bootstrap.TrainingRun}. Later runs with
- * {@code -XX:AOTCache=FILE} start from that cache.
+ * A training run for the JVM's ahead-of-time cache. It runs a standalone node and a network that
+ * publishes blocks, while the JVM records which classes and compiled code they need. Start it with
+ * {@code java -XX:AOTCacheOutput=FILE -cp hearsay.jar dev.hearsay.bootstrap.TrainingRun}. Later
+ * runs with {@code -XX:AOTCache=FILE} start from that cache.
  */
 public final class TrainingRun {
   private static final int TIMEOUT_MINUTES = 5;

@@ -76,8 +76,8 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   /**
-   * Returns a builder for a node that uses the keys of an organization's member, in the directory
-   * layout that {@code cryptogen} and {@code hearsay crypto generate} create.
+   * Returns a builder for a node that uses the keys of an organization's member. The keys must be
+   * in the directory layout that {@code cryptogen} and {@code hearsay crypto generate} create.
    *
    * @param mspId the organization's MSP ID, such as {@code Org1MSP}
    * @param folder the member's directory, which contains {@code msp} and {@code tls}
@@ -117,7 +117,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
   /**
    * Returns a builder for a node that uses a custom crypto adapter. A single object may implement
-   * all three ports.
+   * all three interfaces.
    */
   public static NodeBuilder crypto(
       MessageCryptoService service, SecurityAdvisor advisor, ChannelConfigurations channels) {
@@ -174,8 +174,8 @@ public final class EmbeddedNode implements AutoCloseable {
 
   /**
    * Returns a stage that completes when the node is closed. If an exception stops the node or a
-   * channel's ledger, for example an exception thrown by a block consumer, the stage completes
-   * exceptionally with it.
+   * channel's ledger, the stage completes exceptionally with that exception. This happens, for
+   * example, when a block consumer throws.
    */
   public CompletionStage<Void> termination() {
     return ended.minimalCompletionStage();

@@ -203,9 +203,9 @@ public final class NodeBuilder {
    * including blocks that this node publishes. A configuration in a block takes effect before the
    * next block is passed.
    *
-   * <p>Nothing is stored. After a restart, blocks are delivered again from the beginning, as far as
-   * other peers still have them. If {@code blocks} throws an exception, the node receives no more
-   * blocks for the channel, and {@link EmbeddedNode#termination()} completes exceptionally.
+   * <p>Nothing is stored. After a restart, blocks are delivered again from the beginning, provided
+   * that other peers still have them. If {@code blocks} throws an exception, the node receives no
+   * more blocks for the channel, and {@link EmbeddedNode#termination()} completes exceptionally.
    *
    * @param file the file that contains the join block
    */
@@ -238,8 +238,8 @@ public final class NodeBuilder {
   }
 
   /**
-   * Joins a channel like {@link #channel(Path, Path, Consumer)}, but stores the blocks in a ledger
-   * that the application provides instead of in a file.
+   * Joins a channel like {@link #channel(Path, Path, Consumer)}, but stores the blocks in an
+   * application-provided ledger instead of in a file.
    *
    * @param ledger a ledger that is empty or contains this channel's earlier blocks; the node closes
    *     it
@@ -297,9 +297,10 @@ public final class NodeBuilder {
   }
 
   /**
-   * Returns Fabric's gossip service for use on the application's own gRPC server, in which case the
-   * node does not start a server. Add the service with {@link GossipGrpcService#addTo}, start the
-   * server, and then start the node. Call this method after {@link #tls}.
+   * Returns Fabric's gossip service for use on the application's own gRPC server. If you call this
+   * method, the node does not start its own server. Add the service with {@link
+   * GossipGrpcService#addTo}, start the server, and then start the node. Call this method after
+   * {@link #tls}.
    *
    * <p>The server must present the node's certificate and request a certificate from each client.
    */
@@ -354,9 +355,9 @@ public final class NodeBuilder {
   }
 
   /**
-   * Sets the node's private key, for keys that are not stored in the MSP directory, such as keys in
-   * an HSM. The key does not have to be extractable, because signing is done by a registered
-   * provider that accepts it.
+   * Sets the node's private key. Use this for keys that are not stored in the MSP directory, such
+   * as keys in an HSM. The key does not have to be extractable, because signing is done by a
+   * registered security provider that supports the key.
    */
   public NodeBuilder privateKey(PrivateKey key) {
     keys = ski -> new PrivateKeySource.Found(key, null);

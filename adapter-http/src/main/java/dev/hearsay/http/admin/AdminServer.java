@@ -32,8 +32,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The HTTP server for a running node's admin API. Responses are JSON objects. In addition to the
- * node's state, which {@link NodeRoutes} and {@link MapRoutes} serve, it has these routes:
+ * The HTTP server for a running node's admin API. Responses are JSON objects. {@link NodeRoutes}
+ * and {@link MapRoutes} serve the node's state. The server adds these routes:
  *
  * <pre>
  * GET  /channels/NAME          {"height": 5, "hash": "…", "lastConfig": 0, "peersHeight": 5}
@@ -50,15 +50,18 @@ public final class AdminServer implements AutoCloseable {
   private static final String BLOCKS = "/blocks";
   private static final int MAX_CONCURRENT_BLOCKS = 4;
 
-  /** Blocks being received here are budgeted at the heap size divided by this value. */
+  /**
+   * The memory budget for the blocks that this server is receiving is the heap size divided by this
+   * value.
+   */
   private static final int HEAP_PARTS = 16;
 
   private static final int MAX_WAIT_SECONDS = 10;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
 
   /**
-   * Shorter than {@link #MAX_WAIT_SECONDS}, so that a stalled client times out before the clients
-   * waiting behind it do.
+   * The timeout for receiving a block. It is shorter than {@link #MAX_WAIT_SECONDS}, so that a
+   * stalled client times out before the clients waiting behind it do.
    */
   private static final Duration RECEIVE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -93,7 +96,8 @@ public final class AdminServer implements AutoCloseable {
    * Starts a server.
    *
    * @param isPublic whether {@code state} is served to all clients
-   * @param arrival the timeout for receiving a block, not including the allowance for its size
+   * @param arrival the base timeout for receiving a block; extra time is added in proportion to the
+   *     block's size
    * @param state the handlers that expose the node's state, by path; unless public, they are served
    *     only to local clients or clients with certificates
    */
@@ -253,9 +257,9 @@ public final class AdminServer implements AutoCloseable {
   }
 
   /**
-   * Reads a block, stopping one byte past the limit if it is too large. If the block does not
-   * arrive in time, the connection is closed, because it holds permits that other requests are
-   * waiting for.
+   * Reads a block, stopping one byte past the size limit if the block is too large. If the block
+   * does not arrive in time, the connection is closed, because this request holds permits that
+   * other requests are waiting for.
    */
   private byte[] read(long length, InputStream body) throws IOException {
     boolean known = length >= 0 && length <= maxBlockBytes;

@@ -12,6 +12,9 @@ import dev.hearsay.http.operations.HttpSecurity;
  * @param isPublic whether the node's state is exposed to other machines without TLS
  */
 public record AdminSettings(HttpAddress address, HttpSecurity security, boolean isPublic) {
-  /** The port that is used, on the loopback interface, unless another address is configured. */
+  /**
+   * The default port. Unless another address is configured, the API listens on this port on the
+   * loopback interface.
+   */
   public static final int DEFAULT_PORT = 9444;
 }

@@ -31,10 +31,10 @@ final class EventStream implements HttpHandler {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /**
-   * The number of idle pauses after which comment lines are sent to detect a disconnected client,
-   * so that it does not count toward the server's limit. Two comments are needed, because the
-   * operating system always accepts the first write, and fails the second only if the first was
-   * refused.
+   * The number of polls without an event after which the stream sends comment lines. The comments
+   * reveal whether the client has disconnected, so that a dead connection does not keep counting
+   * toward the server's limit. Two comments are needed, because the operating system always accepts
+   * the first write. The second write fails only if the client's side refused the first.
    */
   private static final int SILENT_PAUSES = 10;
 

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 
 /**
  * Protects a server on the loopback interface from malicious web pages, which could use a local
- * browser to send requests to it. Such a request has either a foreign {@code Origin} header or a
- * foreign host name that resolves to this machine.
+ * browser to send requests to the server. Such a request either has an {@code Origin} header that
+ * names another site, or uses another site's host name that resolves to this machine.
  */
 final class LocalRequests {
   private static final Pattern LOCAL_HOST =
@@ -42,8 +42,8 @@ final class LocalRequests {
   }
 
   /**
-   * Wraps a handler so that requests with a foreign origin are rejected with status 403. Any host
-   * name is allowed, because clients other than browsers also use the handler.
+   * Wraps a handler so that requests whose origin is another site are rejected with status 403. Any
+   * host name is allowed, because clients other than browsers also use the handler.
    */
   static HttpHandler withoutForeignOrigin(HttpHandler handler) {
     return exchange -> {

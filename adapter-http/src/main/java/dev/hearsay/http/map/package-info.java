@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The live map. Its static files are resources in this package, and it is updated through {@link
- * dev.hearsay.http.map.Observation}s.
+ * The live map of a network. The page's static files are resources in this package, and the page is
+ * updated through {@link dev.hearsay.http.map.Observation}s.
  */
 @InternalApi
 @NullMarked

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * Parses JSON received over HTTP. The caller limits the length of the text; this class limits its
- * depth and the number of objects built from it.
+ * Parses JSON received over HTTP. The caller limits the length of the text. This class limits the
+ * nesting depth and the number of objects that parsing creates.
  */
 public final class JsonInput {
   private static final int MAX_DEPTH = 50;

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Checks whether the node is healthy. The node loop must execute a no-op command that is queued
- * behind all pending inputs, and the node must be able to sign. Thread-safe.
+ * Checks whether the node is healthy. A healthy node meets two conditions: its node loop executes a
+ * no-op command that is queued behind all pending inputs, and it can sign messages. Thread-safe.
  */
 final class NodeHealth {
   private static final GossipMessage NOTHING = GossipMessage.of(new Content.Empty());

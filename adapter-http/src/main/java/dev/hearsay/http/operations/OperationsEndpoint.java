@@ -44,8 +44,9 @@ public final class OperationsEndpoint implements AutoCloseable {
   }
 
   /**
-   * Starts the endpoint. If the address cannot be used and metrics are disabled, this only logs a
-   * warning, because Fabric's sample configuration gives all nodes on a machine the same address.
+   * Starts the endpoint. If the address cannot be used and metrics are disabled, this method logs a
+   * warning instead of failing. Address conflicts are to be expected, because Fabric's sample
+   * configuration gives all nodes on a machine the same address.
    *
    * @param node supplies the current node, or empty if no node is running
    * @param signingProblem supplies the reason why the node cannot sign, or empty if it can

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Responds to requests as a Fabric peer does (settings §7), including its differing error formats.
+ * Responds to requests as a Fabric peer does (settings §7). As in Fabric, the error format differs
+ * from one path to another.
  */
 final class OperationsHandlers {
   private static final int WITHOUT_BODY = -1;
@@ -44,8 +45,8 @@ final class OperationsHandlers {
   }
 
   /**
-   * Handles {@code /version}. Unknown fields are omitted, so the response from an unpackaged build
-   * has no fields.
+   * Handles {@code /version}. Fields whose values are unknown are omitted, so the response from an
+   * unpackaged build has no fields.
    */
   void version(HttpExchange exchange) throws IOException {
     if (exchange.getRequestMethod().equals("GET")) {

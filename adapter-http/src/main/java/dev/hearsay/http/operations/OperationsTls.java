@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The TLS setup of the operations endpoint. Each new connection uses the current contents of the
- * files. If they cannot be used, for example because the key has been replaced but the certificate
- * has not, the previous contents stay in use. Thread-safe.
+ * certificate and key files. If those files cannot be used, for example because the key has been
+ * replaced but the certificate has not, the previous contents stay in use. Thread-safe.
  */
 public final class OperationsTls {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");

@@ -15,7 +15,10 @@ import java.util.Properties;
  *     repository
  */
 public record ProgramVersion(String number, String commit) {
-  /** Written by the build, using the Maven plugin's standard property names. */
+  /**
+   * The resource that holds the Git commit. The build writes it with a Maven plugin, under that
+   * plugin's standard property names.
+   */
   private static final String COMMIT_FILE = "/dev/hearsay/git.properties";
 
   /** Reads the version of the JAR that contains {@code program}. */

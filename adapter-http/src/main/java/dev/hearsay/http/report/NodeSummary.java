@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  * the admin API.
  *
  * @param self the node
- * @param alive the members that the node considers alive, in the node's own order
- * @param dead the members that the node considers dead, in the node's own order
+ * @param alive the members that the node considers alive, in the order in which the node lists them
+ * @param dead the members that the node considers dead, in the order in which the node lists them
  * @param links the number of open links to authenticated peers
  * @param heights the unsigned ledger height that the node advertises in each of its channels
  */

@@ -30,9 +30,9 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
  * Loads a YAML document of limited size and depth. An alias counts as a copy of its anchor, so
  * callers can traverse or print the result without further checks.
  *
- * <p>The limits apply to the parser's events, before the library builds anything from them. The
- * library itself limits only the number of aliases, and a few nested aliases are enough to expand a
- * small file exponentially.
+ * <p>The limits are checked against the parser's events, before the YAML library builds any objects
+ * from those events. The library itself limits only the number of aliases. That is not sufficient,
+ * because a few nested aliases can expand a small file exponentially.
  */
 final class BoundedYaml implements Parser {
   /**
@@ -44,13 +44,19 @@ final class BoundedYaml implements Parser {
   private static final int MAX_CHARACTERS = 2 << 20;
   private static final int MAX_DEPTH = 50;
 
-  /** Needed because the library takes quadratic time to convert a value tagged {@code !!int}. */
+  /**
+   * The maximum length of a value tagged {@code !!int}. The YAML library takes quadratic time to
+   * convert such a value.
+   */
   private static final int MAX_DIGITS = 100;
 
   /** The expanded size of a node; a scalar has depth 0. */
   private record Size(int nodes, int characters, int depth) {}
 
-  /** A list or section whose end has not been read yet, with the totals at its start. */
+  /**
+   * A list or section whose end has not been read yet. It records the node and character counts at
+   * the point where it started.
+   */
   private final class OpenCollection {
     final CollectionStartEvent start;
     final String key;
@@ -180,7 +186,7 @@ final class BoundedYaml implements Parser {
     Size size =
         new Size(nodes - ended.nodesBefore, characters - ended.charactersBefore, ended.depth);
     count(new Size(0, 0, ended.depth));
-    // An anchor with the same name inside the collection takes precedence.
+    // If the same anchor name was defined again inside the collection, that definition wins.
     ended.start.getAnchor().ifPresent(anchor -> anchors.putIfAbsent(anchor, size));
   }
 

@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The directory in which a node keeps its blocks and private data. Nodes on the same machine often
  * share the configured directory, so each node has its own subdirectory, named after the port that
- * the node used when the subdirectory was created. A file inside records the owner, so the node
- * still finds its directory after a port change. If the node's name has changed, it finds the
- * directory by port instead.
+ * the node used when the subdirectory was created. A file in the subdirectory records the owner's
+ * organization and name, so the node still finds its subdirectory after a port change. If the
+ * node's name has changed, the node finds the subdirectory by port instead.
  */
 public final class DataDirectory {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -64,9 +64,9 @@ public final class DataDirectory {
   }
 
   /**
-   * Returns the directory left behind by a node on the same port, if there is exactly one. It must
-   * belong to the same organization, because its private data is meant for that organization's
-   * peers.
+   * Returns the directory that an earlier node on the same port left behind, if there is exactly
+   * one such directory. The earlier node must have belonged to the same organization, because the
+   * private data in the directory is meant for that organization's peers.
    */
   private static Optional<Path> findAbandoned(String mspId, Path named, List<Path> folders) {
     String prefix = named.getFileName().toString();

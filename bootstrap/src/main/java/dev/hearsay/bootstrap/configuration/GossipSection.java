@@ -20,12 +20,12 @@ import java.time.Duration;
 /**
  * Reads a node's timing settings and limits from {@code peer.gossip} and {@code hearsay}.
  *
- * <p>Limits that have no configuration key use the defaults of their settings record. Durations
- * that have no key are derived as a fraction or multiple of a related configured duration, and
- * match the defaults when that duration does.
+ * <p>Limits that have no configuration key use the defaults of their settings record. A duration
+ * that has no key is derived as a fraction or multiple of a related configurable duration. If the
+ * configurable duration has its default value, so does the derived one.
  *
  * <p>The records validate their values and throw an {@link IllegalArgumentException} that
- * identifies the invalid one.
+ * identifies the invalid value.
  */
 final class GossipSection {
   private static final Duration LONGEST_BACK_OFF = Duration.ofDays(1);
@@ -140,9 +140,10 @@ final class GossipSection {
   }
 
   /**
-   * Returns the request wait time. The sample configurations of Fabric 1.0 and 1.1 make it equal to
-   * the digest wait time, which causes requests to arrive too late. In that case, the ratio from
-   * later Fabric versions is used.
+   * Returns the request wait time. The sample configurations of Fabric 1.0 and 1.1 set it equal to
+   * the digest wait time. A peer sends its pull requests only after the digest wait time, so they
+   * would arrive too late. If the two times are equal, this method therefore uses the ratio between
+   * them from later Fabric versions.
    */
   private Duration requestWait() {
     Duration digestWait = values.get(PeerKeys.DIGEST_WAIT);

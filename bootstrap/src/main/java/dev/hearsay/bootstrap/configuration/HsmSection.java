@@ -22,7 +22,8 @@ final class HsmSection {
    * Reads the settings.
    *
    * @param keystore the directory for key files
-   * @param hasFile whether a key file exists; it is used if no library is configured
+   * @param hasFile whether a key file exists; the key file is used if no PKCS #11 library is
+   *     configured
    * @return the HSM settings, or empty if the key is in a file
    * @throws SetupException if a setting is missing or malformed
    */

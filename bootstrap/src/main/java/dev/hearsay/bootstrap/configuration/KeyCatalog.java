@@ -141,8 +141,8 @@ final class KeyCatalog {
   }
 
   /**
-   * Returns whether {@code name} is a section or a key within it. The section ends with a
-   * separator.
+   * Returns whether {@code name} is the given section or a key within it. {@code section} must
+   * include its trailing separator.
    */
   private static boolean isIn(String section, String name, String separator) {
     return name.regionMatches(true, 0, section, 0, section.length())

@@ -13,7 +13,8 @@ import java.util.Map;
  * An element of {@code peer.BCCSP.PKCS11.KeyIds}, which specifies the ID of a private key in an
  * HSM.
  *
- * @param ski the hex-encoded subject key identifier, which would otherwise be used as the ID
+ * @param ski the hex-encoded subject key identifier, which serves as the key's ID if no other ID is
+ *     configured
  * @param id the ID, as text
  */
 record KeyId(String ski, String id) {

@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
  * Reads whether and where the node serves its operations endpoint and its admin API.
  *
  * <p>As in Fabric, the operations endpoint listens on {@code operations.listenAddress} and serves
- * metrics if {@code metrics.provider} is {@code prometheus}. Setting only {@code metrics.address}
- * both enables metrics and sets their address. If these keys conflict, an environment variable
- * takes precedence over the file.
+ * metrics if {@code metrics.provider} is {@code prometheus}. Alternatively, the single key {@code
+ * metrics.address} enables metrics and sets their address. If these keys conflict, an environment
+ * variable takes precedence over the file.
  */
 final class OperationsSection {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");

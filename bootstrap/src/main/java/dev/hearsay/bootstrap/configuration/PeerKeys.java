@@ -121,7 +121,7 @@ final class PeerKeys {
 
   static final Key<Integer> TRANSIENT_STORE_BYTES = number("hearsay.transientStoreBytes", 1 << 30);
 
-  /** Whether blocks are stored even if no block log is specified. */
+  /** Whether blocks are stored even if no block log file is specified on the command line. */
   static final Key<String> LEDGER = text("hearsay.ledger", "on");
 
   /** The address of the admin API. If unset, a default address is used if it is free. */

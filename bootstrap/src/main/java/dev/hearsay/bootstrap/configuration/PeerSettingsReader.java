@@ -20,9 +20,9 @@ import java.util.function.Supplier;
  * Reads a node's configuration from a file in the format of Fabric's {@code core.yaml}, with
  * overrides from environment variables such as {@code CORE_PEER_GOSSIP_BOOTSTRAP}.
  *
- * <p>Unused environment variables, and unused keys in the sections that this version reads, are
- * reported. They are errors if they resemble a known name. Relative paths are resolved against the
- * file's directory.
+ * <p>The reader reports unused environment variables, as well as unused keys in the sections that
+ * this version reads. An unknown name that resembles a known one is treated as a misspelling and
+ * causes an error. Relative paths are resolved against the file's directory.
  */
 public final class PeerSettingsReader {
   private final Map<String, String> environment;
@@ -55,7 +55,7 @@ public final class PeerSettingsReader {
   }
 
   private PeerSettings settings(ConfigValues values) {
-    LocalMsp msp = msp(values); // Read first, because new operators must set it first.
+    LocalMsp msp = msp(values); // Read first: it is the first thing an operator must set.
     AddressSection addresses = new AddressSection(values, machineAddresses);
     OperationsSection operations = new OperationsSection(values);
     ListenAddress listen = addresses.listenAddress();

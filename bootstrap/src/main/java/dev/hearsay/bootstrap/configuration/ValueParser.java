@@ -36,7 +36,7 @@ interface ValueParser<T> {
   /** Any string, with surrounding whitespace removed. */
   ValueParser<String> TEXT = ValueParser::text;
 
-  /** Any string, unmodified. The value must never appear in a message. */
+  /** Any string, unmodified. The value must never appear in an error message or a log. */
   ValueParser<String> SECRET = raw -> new Valid<>(raw.toString());
 
   /** True or false. */

@@ -22,8 +22,8 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Reads the sections of a YAML file that this version uses into entries, indexed by {@link
- * Key#folded} path. Keys without a value are treated as absent. If a key occurs twice with
+ * Reads a YAML file and converts the sections that this version uses into entries, indexed by
+ * {@link Key#folded} path. Keys without a value are treated as absent. If a key occurs twice with
  * different capitalization, the last one wins.
  */
 final class YamlFile {
@@ -33,9 +33,9 @@ final class YamlFile {
   private static final int MAX_PATH = 200;
 
   /**
-   * Matches a typographic space or quotation mark in the indentation or at the start of a value,
-   * which YAML would treat as an ordinary character. Text copied from a web page often contains
-   * these.
+   * Matches a typographic space or quotation mark in the indentation or at the start of a value.
+   * YAML would treat such a character as ordinary text. These characters are common in text copied
+   * from a web page.
    */
   private static final Pattern TYPOGRAPHIC =
       Pattern.compile(

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * the class path, or another configurator service. Applications that embed a node therefore keep
  * their own configuration.
  *
- * <p>The configuration is a class because parsing XML would slow down startup.
+ * <p>The configuration is written in Java instead of XML, because parsing XML would slow down
+ * startup.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_LOW_PRIORITY)
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
@@ -131,7 +132,8 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     try {
       Runtime.getRuntime().addShutdownHook(new Thread(LineQueue::flush, "log-flush"));
     } catch (IllegalStateException shuttingDown) {
-      // A signal arrived during startup, so anything logged from now on may be lost.
+      // The JVM received a signal during startup and is already shutting down, so anything logged
+      // from now on may be lost.
     }
   }
 }

@@ -42,9 +42,10 @@ record ActiveNode(
   private static final int CONTACTS = 3;
 
   /**
-   * Returns a few members of each organization. A replacement node discovers the rest through them,
-   * even if it is itself the bootstrap peer for all of them. Live members are chosen unless there
-   * are none, because a node whose certificate has expired declares all members dead.
+   * Returns a few members of each organization, through which a replacement node discovers the
+   * remaining members. This works even if the node is itself the bootstrap peer of all the others.
+   * Live members are chosen if there are any. Otherwise, dead members are chosen, because a node
+   * whose certificate has expired declares all members dead.
    */
   List<Seed> contacts() {
     NodeView view = service.view();

@@ -206,8 +206,9 @@ final class AdapterModules {
   }
 
   /**
-   * Opens the node's keys and certificates on another thread, because loading the crypto libraries
-   * takes as long as everything else that precedes their first use.
+   * Opens the node's keys and certificates on another thread. Loading the crypto libraries takes as
+   * long as all the other startup work that happens before they are first used, so the two run in
+   * parallel.
    */
   private Supplier<BcCrypto> bouncyCastle() {
     ProviderPreference preference =
@@ -252,8 +253,8 @@ final class AdapterModules {
   }
 
   /**
-   * Opens the store. If its file cannot be used, a warning is logged and all data is rejected until
-   * it can.
+   * Opens the store. If its file cannot be used, a warning is logged, and all private data is
+   * rejected until the file becomes usable.
    */
   private static TransientStore openFile(PeerSettings.PrivateData settings) {
     return MvTransientStore.open(

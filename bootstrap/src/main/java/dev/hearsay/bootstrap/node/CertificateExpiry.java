@@ -14,9 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the operator when the node's own certificates expire. It logs the dates at startup, a
- * warning every day during the last week, and an error every hour after a certificate has expired.
- * Thread-safe, except that {@link #replace} and {@link #check} must not be called concurrently.
+ * Tells the operator when the node's own certificates expire. It logs the expiration dates at
+ * startup, a warning every day during the week before a certificate expires, and an error every
+ * hour after it has expired. Thread-safe, except that {@link #replace} and {@link #check} must not
+ * be called concurrently.
  */
 final class CertificateExpiry {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -79,7 +80,10 @@ final class CertificateExpiry {
     return tomorrow.isBefore(afterEnd) ? tomorrow : afterEnd;
   }
 
-  /** Returns the expiration time of each certificate, keyed by its use in lowercase. */
+  /**
+   * Returns the expiration time of each certificate, keyed by the lowercase name of the
+   * certificate's purpose.
+   */
   Map<String, Instant> expirations() {
     return certificates.stream()
         .collect(

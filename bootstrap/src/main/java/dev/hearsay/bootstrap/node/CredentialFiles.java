@@ -102,7 +102,7 @@ final class CredentialFiles {
     return found;
   }
 
-  /** Returns the first certificate in a file, which may start with a key. */
+  /** Returns the first certificate in a file. The file may contain a key before the certificate. */
   private static Optional<LocalCertificate> forTls(LocalCertificate.Use use, Path file) {
     return PemFile.blocks(PemFile.read(file)).stream()
         .flatMap(block -> Certificate.parse(block.content()).stream())

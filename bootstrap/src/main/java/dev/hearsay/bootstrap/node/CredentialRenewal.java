@@ -11,11 +11,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when to switch to new keys and certificates.
  *
- * <p>Tools write a node's files one at a time, and not always atomically. Changed files are
- * therefore read on the second poll, and adopted only if they are usable together. Until then, the
- * node keeps its current credentials. If the files remain unusable for another {@value
- * #POLLS_BEFORE_WARNING} polls, a single warning is logged. Files that were unusable only because
- * the HSM was unavailable are retried at that same interval. Not thread-safe.
+ * <p>Tools write a node's files one at a time, and not always atomically. When a poll detects a
+ * change, the files are therefore not read until the next poll, and they are adopted only if they
+ * are usable together. Until then, the node keeps its current credentials. If the files remain
+ * unusable for another {@value #POLLS_BEFORE_WARNING} polls, a single warning is logged. Files that
+ * were unusable only because the HSM was unavailable are retried each time that number of polls has
+ * passed. Not thread-safe.
  */
 final class CredentialRenewal {
   /** The number of polls for which files may be unusable before a warning is logged. */

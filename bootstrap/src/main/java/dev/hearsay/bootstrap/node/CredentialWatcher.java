@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class CredentialWatcher implements AutoCloseable {
   private static final int INTERVAL_SECONDS = 2;
 
-  /** Longer than it takes to replace a node. */
+  /** The timeout for closing the watcher. It is longer than the time needed to replace a node. */
   private static final int CLOSE_SECONDS = 30;
 
   private final CredentialFiles files;
@@ -93,7 +93,7 @@ final class CredentialWatcher implements AutoCloseable {
     }
   }
 
-  /** Returns the expiration time of each certificate, keyed by its use. */
+  /** Returns the expiration time of each certificate, keyed by the certificate's purpose. */
   Map<String, Instant> expirations() {
     return expiry.expirations();
   }

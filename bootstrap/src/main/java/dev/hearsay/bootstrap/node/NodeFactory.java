@@ -48,14 +48,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the nodes of a process, which runs one node at a time. Successive nodes share the
- * threads, metrics, channel ledgers and private data file, all of which are closed with this
- * factory.
+ * Creates the nodes of a process. The process runs one node at a time. Successive nodes share the
+ * threads, metrics, channel ledgers and private data file, all of which are closed when this
+ * factory is closed.
  */
 final class NodeFactory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
-  /** Enough for a few minutes of activity at two events per block. */
+  /**
+   * The capacity of the event feed, which is enough for a few minutes of activity at two events per
+   * block.
+   */
   private static final int MAX_EVENTS = 5_000;
 
   private final Closer closer = new Closer();

@@ -143,8 +143,8 @@ public final class NodeProcess implements NodeLauncher.Launched {
   }
 
   /**
-   * Starts the admin API. If no address is configured and the default is in use, the node runs
-   * without it.
+   * Starts the admin API. If no address is configured and the default address is in use, the node
+   * runs without an admin API.
    */
   private void serveAdmin() {
     switch (settings.admin().address()) {

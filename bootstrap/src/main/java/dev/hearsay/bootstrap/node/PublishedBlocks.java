@@ -12,8 +12,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The blocks that this process published most recently. When the process replaces its node, no
- * other peer may have received them yet, so the new node publishes them again. Thread-safe.
+ * The blocks that this process published most recently. When the process replaces its node, these
+ * blocks might not have reached any other peer yet, so the new node publishes them again.
+ * Thread-safe.
  */
 final class PublishedBlocks {
   private static final int MAX_BLOCKS = 10;
@@ -39,7 +40,7 @@ final class PublishedBlocks {
     }
   }
 
-  /** Republishes the blocks through a node. Peers that already have them drop them. */
+  /** Republishes the blocks through a node. A peer that already has a block drops the duplicate. */
   void republish(GossipService service) {
     lock.lock();
     try {

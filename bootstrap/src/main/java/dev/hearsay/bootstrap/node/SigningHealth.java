@@ -20,9 +20,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks whether the node can sign, for {@code /healthz}. Thread-safe.
  *
- * <p>After the node reports a failure, this class signs a test message periodically until that
- * works, because a node that has lost its peers may have nothing else to sign. A healthy key is
- * never probed, and a health check never waits for the key.
+ * <p>After the node reports a signing failure, this class periodically tries to sign a test message
+ * until it succeeds. The test is needed because a node that has lost its peers may have nothing
+ * else to sign, and would never notice that its key works again. A healthy key is never probed, and
+ * a health check never waits for the key.
  */
 final class SigningHealth implements GossipMetrics, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");

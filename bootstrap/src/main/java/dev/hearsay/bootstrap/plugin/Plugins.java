@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class Plugins {
   private static final Plugins INSTALLED = new Plugins(PluginPath.defaults());
 
-  /** The crypto services, which are searched together regardless of which one a JAR declares. */
+  /**
+   * The service interfaces for crypto plugins. A lookup searches both of them, so a provider is
+   * found regardless of which one its JAR declares.
+   */
   private static final List<Class<? extends NamedProvider>> CRYPTO =
       List.of(CryptoProvider.class, SignatureAlgorithmProvider.class);
 

@@ -47,7 +47,7 @@ public final class Assembly {
    * @throws CreationException if a binding is missing or duplicated, which is a bug
    */
   public static Injector injector(Module node) {
-    // This stage creates singletons on demand and stops at the first one that fails.
+    // Guice's development stage creates singletons on demand and stops at the first one that fails.
     Injector injector = Guice.createInjector(Stage.DEVELOPMENT, node, new Strict());
     var ignored = provide(injector.getProvider(NodeStartup.class));
     return injector;

@@ -29,9 +29,9 @@ public final class GrpcOrdererModule extends AbstractModule {
   }
 
   /**
-   * Provides the client. It is not a singleton, so that only a node that can become a leader
-   * creates one. {@code peer.maxRecvMsgSize} does not apply to its blocks, because the channel
-   * would stall at the first larger block.
+   * Provides the client. It is not a singleton, so only a node that can become a leader creates
+   * one. {@code peer.maxRecvMsgSize} does not apply to blocks from orderers, because the channel
+   * would otherwise stall at the first block that exceeds that limit.
    */
   @Provides
   OrdererClient client(NodePorts node) {

@@ -26,8 +26,9 @@ import java.util.Set;
 /**
  * Creates a gossip node from its adapters, as Fabric's {@code gossip.New} does. Other modules must
  * bind {@link Comm}, {@link TlsTrust}, {@link MessageCodec}, {@link MessageCryptoService}, {@link
- * ChannelConfigurations} and {@link SecurityAdvisor}. They may add to the set of {@link
- * GossipMetrics}, which receive events in the order of the modules.
+ * ChannelConfigurations} and {@link SecurityAdvisor}. Those modules may also add listeners to the
+ * set of {@link GossipMetrics}. The listeners receive each event in the order in which their
+ * modules were installed.
  */
 public final class NodeModule extends AbstractModule {
   private final NodePlan plan;
@@ -49,8 +50,9 @@ public final class NodeModule extends AbstractModule {
   @Override
   protected void configure() {
     Multibinder.newSetBinder(binder(), GossipMetrics.class);
-    // HearsayModule binds these two. This module must not, because applications that use it on its
-    // own may have their own bindings for the underlying ports.
+    // HearsayModule binds LoopPorts and EventSink. NodeModule must not bind them, because
+    // applications that use it without HearsayModule may have their own bindings for the underlying
+    // ports.
     OptionalBinder.newOptionalBinder(binder(), LoopPorts.class);
     OptionalBinder.newOptionalBinder(binder(), EventSink.class);
   }

@@ -53,8 +53,8 @@ final class ActiveConfiguration {
   }
 
   /**
-   * Validates the configuration in the next block. Returns empty if the block has no configuration
-   * or an outdated one.
+   * Validates the configuration in the next block. Returns empty if the block contains no
+   * configuration, or if its configuration is outdated.
    */
   Optional<ConfigDecision> validate(long next, Bytes candidate, MessageCryptoService crypto) {
     if (!BlockNumbers.isBelow(number, next)) {

@@ -46,7 +46,7 @@ public final class ChannelManager implements AutoCloseable {
   private final Map<ChannelId, OpenChannel> opened = new HashMap<>();
   private final Map<ChannelId, JoinedChannel> joined = new ConcurrentHashMap<>();
 
-  /** Held while channels are being joined. */
+  /** The lock that is held while channels are being joined. */
   private final Lock joining = new ReentrantLock();
 
   /** The node that receives the blocks, or null if no node is attached. */
@@ -196,8 +196,8 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   /**
-   * Handles a channel's failure. A rejected block, or a full disk in the case of an optional
-   * ledger, affects only that channel.
+   * Handles the failure of a channel. Two failures affect only that channel: a rejected block, and
+   * a full disk if the channel's ledger is optional.
    */
   private void failed(OpenChannel channel, GossipService service, Throwable reason) {
     if (reason instanceof LedgerWriteException && channel.isOptional()) {

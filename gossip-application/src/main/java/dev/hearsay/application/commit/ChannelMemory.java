@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An estimate of the heap that channels occupy while a node runs: each channel's configuration,
- * state and metrics, but not its blocks. Without this check, a node with too little heap would
- * collect garbage forever instead of starting.
+ * Estimates how much heap the channels occupy while a node runs. The estimate covers each channel's
+ * configuration, state and metrics, but not its blocks. If the heap size were not checked against
+ * it, a node with too little heap would collect garbage forever instead of starting.
  */
 final class ChannelMemory {
   private static final long NODE_BYTES = 20_000_000;
@@ -26,7 +26,8 @@ final class ChannelMemory {
   private static final double COPIES = 3.6;
 
   /**
-   * A heap of more than this multiple of the estimate leaves enough room for blocks and garbage.
+   * If the heap is larger than the estimate multiplied by this factor, it has enough room for
+   * blocks and garbage.
    */
   private static final int HEADROOM_FACTOR = 2;
 
@@ -58,9 +59,9 @@ final class ChannelMemory {
   }
 
   /**
-   * Returns the space available for long-lived objects. This is the largest heap pool, in case the
-   * collector divides the heap, less 5%. Without that reserve, the JVM would do little but collect
-   * garbage.
+   * Returns the space available for long-lived objects. Some collectors divide the heap into pools,
+   * so this is the size of the largest pool, minus a reserve of 5%. Without that reserve, the JVM
+   * would do little but collect garbage.
    */
   private static long longLivedHeapBytes() {
     long largest =

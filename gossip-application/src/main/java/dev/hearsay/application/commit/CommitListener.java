@@ -6,8 +6,8 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 
 /**
- * A listener for the blocks of all channels as they are committed. It is called on one thread per
- * channel.
+ * A listener that is notified when a block is committed in any channel. Each channel calls the
+ * listener on that channel's own thread.
  */
 public interface CommitListener {
 

@@ -33,16 +33,18 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>calls {@link #validate}, which checks the hash chain and any configuration update;
- *   <li>applies the resulting {@link ChannelChange} to the node and waits for it to complete;
+ *   <li>applies the resulting {@link ChannelChange} to the node and waits for the change to
+ *       complete;
  *   <li>calls {@link #commit}, which appends the block to the ledger.
  * </ol>
  *
- * <p>The join block may be newer than the ledger. In that case, the join block determines the
- * channel's members, while blocks are verified against the ledger's own configurations until the
- * ledger has caught up.
+ * <p>The join block may be newer than the last block in the ledger. In that case, the join block
+ * determines the channel's members, but until the ledger has caught up, blocks are verified against
+ * the configurations stored in the ledger.
  *
- * <p>A committer outlives the gossip nodes in its process, which {@link #attach} to it one at a
- * time. Unless noted otherwise, its methods must not be called concurrently.
+ * <p>A process may replace its gossip node while the committer stays open, so successive nodes
+ * {@link #attach} to the same committer, one at a time. Unless noted otherwise, the committer's
+ * methods must not be called concurrently.
  */
 @InternalApi
 public final class Committer implements AutoCloseable {
@@ -61,14 +63,12 @@ public final class Committer implements AutoCloseable {
   private final ActiveConfiguration newest;
 
   /**
-   * The configuration in effect after the last block. This is the same object as {@link #newest}
-   * unless the ledger lags behind.
+   * The configuration in effect after the ledger's last block. This is the same object as {@link
+   * #newest} unless the ledger has not yet reached the join block.
    */
   private ActiveConfiguration active;
 
-  /**
-   * The action that appends the block that the ledger failed to store, or null if there is none.
-   */
+  /** The action that retries the last failed append, or null if no append needs to be retried. */
   private @Nullable Runnable unstored;
 
   /** The ledger height at which {@link #unstored} was first attempted. */
@@ -127,7 +127,8 @@ public final class Committer implements AutoCloseable {
   }
 
   /**
-   * Opens a channel's ledger, or a replacement if it is unusable, and resumes after its last block.
+   * Opens a channel's ledger and resumes after its last block. If the ledger is unusable, opens a
+   * replacement instead.
    *
    * @throws SetupException if the ledger, or a configuration in it, cannot be used
    */
@@ -288,7 +289,7 @@ public final class Committer implements AutoCloseable {
       if (isMember(config)) {
         return new ChannelChange.Reconfigure(config);
       }
-      // Blocks that arrived early are still committed after the node has left.
+      // Blocks that were already buffered are still committed after the node has left.
       return isMember(newest.config()) ? new ChannelChange.Leave() : new ChannelChange.None();
     }
     try {
@@ -394,7 +395,8 @@ public final class Committer implements AutoCloseable {
   }
 
   /**
-   * Resumes after a {@link LedgerWriteException}, from the last block that the ledger has kept.
+   * Recovers from a {@link LedgerWriteException} and resumes after the last block that is still in
+   * the ledger.
    *
    * @throws LedgerWriteException if blocks still cannot be stored
    */
@@ -456,8 +458,8 @@ public final class Committer implements AutoCloseable {
   }
 
   /**
-   * Validates a stored configuration again. This is needed because a valid configuration is stored
-   * as invalid if the node had joined with a later one.
+   * Validates a stored configuration again. A valid configuration may have been marked as invalid
+   * in the ledger, because the node had joined the channel with a later configuration.
    */
   private void revalidate(long number, long firstStored) {
     crypto.verifyPast(active.config(), newest.number());

@@ -90,7 +90,7 @@ public final class LedgerPublisher {
 
   /**
    * Checks that the block matches any stored block with the same number. The node would not notice
-   * a conflict, because it drops blocks below its height without inspecting them.
+   * a conflict, because it drops blocks below the ledger height without inspecting them.
    */
   private void requireSameAsStored(ChannelId channel, long number, Bytes block) {
     channels

@@ -20,9 +20,9 @@ public interface LedgerStore {
   Ledger open(JoinBlock channel);
 
   /**
-   * Returns whether the node keeps these ledgers by default rather than on request. A problem with
-   * an optional ledger affects only its channel, whereas a problem with any other ledger stops the
-   * node.
+   * Returns whether these ledgers are optional, meaning that the node keeps them by default and not
+   * because the operator asked for them. A problem with an optional ledger affects only its
+   * channel, whereas a problem with any other ledger stops the node.
    */
   default boolean isOptional() {
     return false;

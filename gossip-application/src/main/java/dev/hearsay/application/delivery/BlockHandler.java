@@ -33,7 +33,7 @@ final class BlockHandler implements AutoCloseable {
   private final LedgerFollower ledger;
   private final boolean gossipsBlocks;
 
-  /** The number of the block after the last one added here, whose hash is {@code lastHash}. */
+  /** The number of the next block to add. {@code lastHash} is the hash of the block before it. */
   private long next;
 
   private Bytes lastHash = Bytes.EMPTY;
@@ -61,7 +61,10 @@ final class BlockHandler implements AutoCloseable {
     return service.metrics();
   }
 
-  /** Fails the ledger, which tells its owner that blocks are no longer being fetched. */
+  /**
+   * Stops the ledger with a failure, so that the ledger's owner learns that blocks are no longer
+   * being fetched.
+   */
   void abort(Throwable cause) {
     ledger.abort(cause);
   }
@@ -102,8 +105,8 @@ final class BlockHandler implements AutoCloseable {
    * @return the reason why the block was rejected, or empty if it was accepted
    */
   Optional<String> add(long number, Bytes block, boolean isOld) {
-    // The node never delivers blocks that it published itself, so the ledger must be running to
-    // receive this one.
+    // A node does not deliver the blocks that it publishes to its own subscribers, so this block
+    // can be stored only if the ledger is still running.
     if (ledger.termination().toCompletableFuture().isDone()) {
       throw new IllegalStateException("the ledger has stopped");
     }
@@ -148,8 +151,8 @@ final class BlockHandler implements AutoCloseable {
   }
 
   /**
-   * Waits for lagging peers. Added blocks are made durable first, so that others can read them
-   * during the wait.
+   * Waits for lagging peers. The blocks added so far are made durable first, so that other peers
+   * can read them during the wait.
    */
   private void awaitPeers(long number, boolean isOld) {
     if (!isOld) {

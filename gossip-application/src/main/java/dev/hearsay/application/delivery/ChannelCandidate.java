@@ -189,8 +189,8 @@ final class ChannelCandidate implements AutoCloseable {
     }
 
     /**
-     * {@inheritDoc} A node that does not forward blocks reports no blocks, because electing it
-     * would not help its organization either.
+     * {@inheritDoc} If this node does not forward blocks, it reports that it has seen none, because
+     * electing it would not bring any blocks to its organization.
      */
     @Override
     public BlockProgress blocks() {

@@ -30,8 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link BlockStream} of one channel on a virtual thread until it is stopped, it gives up,
- * or the ledger fails. An {@link Error} on that thread fails the ledger.
+ * Runs the {@link BlockStream} of one channel on a virtual thread until the stream is stopped, the
+ * stream gives up, or the ledger fails. An {@link Error} on that thread stops the ledger with a
+ * failure.
  */
 final class ChannelDelivery {
 
@@ -51,7 +52,8 @@ final class ChannelDelivery {
   private final Supplier<Now> clock = new SystemTime();
 
   /**
-   * Pending events. The queue is bounded in practice by how much was requested from the orderer.
+   * The pending events. In practice, the size of the queue is limited by the number of blocks that
+   * were requested from the orderer.
    */
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
@@ -70,7 +72,7 @@ final class ChannelDelivery {
   /**
    * Creates a delivery without starting it.
    *
-   * @param key the prefix of the IDs of all deliveries that this object requests
+   * @param key the prefix for the ID of each delivery request that this object sends to an orderer
    * @param gaveUp called if the delivery stops on its own; null for a static leader
    */
   ChannelDelivery(

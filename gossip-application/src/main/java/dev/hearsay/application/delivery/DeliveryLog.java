@@ -28,8 +28,8 @@ final class DeliveryLog {
   }
 
   /**
-   * Reports the current orderer to the metrics. Logs it only when a block has arrived and the
-   * orderer has changed.
+   * Reports the current orderer to the metrics. The orderer is logged only if it has changed and a
+   * new block has arrived.
    */
   void report(DeliveryView view) {
     Endpoint connected = view.isConnected() ? view.orderer() : Endpoint.NONE;

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches blocks from orderers only for the channels in which this node is the leader of its
- * organization. The organization's peers elect the leader, and Fabric peers with {@code
- * useLeaderElection} take part in the same election.
+ * organization. The organization's peers elect the leader. Fabric peers that have {@code
+ * useLeaderElection} enabled take part in the same election.
  *
- * <p>A leader that cannot reach any orderer yields leadership to another peer. As long as the
- * leader forwards no blocks, which is the case for a Fabric peer with BFT ordering, another node is
- * elected alongside it.
+ * <p>A leader that cannot reach any orderer yields leadership to another peer. If the leader does
+ * not forward any blocks, a second leader is elected and serves for as long as that remains true.
+ * This happens when the leader is a Fabric peer and the channel uses BFT ordering.
  *
- * <p>Thread-safe. Close it before the {@link OrdererDelivery}.
+ * <p>Thread-safe. Close this object before closing the {@link OrdererDelivery}.
  */
 public final class ElectedDelivery implements AutoCloseable {
 

@@ -77,8 +77,9 @@ public final class OrdererDelivery implements AutoCloseable {
   }
 
   /**
-   * Fetches a channel's blocks as a dynamic leader. The leader gives up if no orderer is reachable
-   * for the time specified in the settings, or for 30 seconds while other peers have more blocks.
+   * Fetches a channel's blocks as a dynamic leader. The leader gives up if it cannot reach any
+   * orderer for the time specified in the settings. If other peers have more blocks than the
+   * leader, it gives up after 30 seconds.
    *
    * @param orderers supplies the orderers in the channel's newest configuration; called frequently
    * @param gaveUp called once if fetching stops without a call to {@link #stop}; it may call

@@ -26,13 +26,14 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Keeps a leader that is catching up from publishing blocks faster than the peers in its
- * organization commit them. Fabric peers reject a block that is 20 or more above their height, and
- * without state transfer they never receive it (election and state transfer §B.3).
+ * Throttles a leader while it is catching up, so that it does not publish blocks faster than the
+ * peers in its organization can commit them. A Fabric peer rejects any block whose number is 20 or
+ * more above the peer's height, and can then obtain that block only through state transfer
+ * (election and state transfer §B.3).
  *
  * <p>Peers advertise their heights only every few seconds, so the throttle requests a block from
  * each peer that may be lagging. The response shows whether the peer has that block. A peer that
- * lagged from the start, or that has stalled, does not delay the others.
+ * was already lagging when throttling began, or that has stalled, does not delay the others.
  *
  * <p>Confined to one thread, except for {@link #close}.
  */
@@ -91,15 +92,18 @@ final class PublishThrottle implements AutoCloseable {
   }
 
   /**
-   * Subscribes to state transfer responses. Close the subscription promptly, because the node
-   * itself receives no such responses while it is open.
+   * Subscribes to state transfer responses. Close the subscription promptly, because while it is
+   * open, it intercepts the responses that the node itself would otherwise handle.
    */
   private Subscription<IncomingMessage> answers() {
     return service.acceptPassThrough(
         MessageFilter.<IncomingMessage>everything().in(channel).saying(RemoteStateResponse.class));
   }
 
-  /** Returns whether any tracked peer is too far behind to accept blocks as they are created. */
+  /**
+   * Returns whether any tracked peer is too far behind to accept new blocks as soon as they are
+   * created.
+   */
   boolean isAnyBehind(long number) {
     return peers.values().stream().anyMatch(peer -> isBelow(peer.height() + WINDOW / 2, number));
   }

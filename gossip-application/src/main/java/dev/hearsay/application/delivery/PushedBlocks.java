@@ -5,8 +5,8 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.port.GossipMetrics;
 
 /**
- * A listener that ignores all events. It exists so that applications that register it still
- * compile.
+ * A listener that ignores all events. It is kept only so that existing applications that register
+ * it continue to compile.
  *
  * @deprecated {@link ElectedDelivery} reads {@link
  *     dev.hearsay.domain.channel.ChannelView#pushedBlocks()} and needs no listener

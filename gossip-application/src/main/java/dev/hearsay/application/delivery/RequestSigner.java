@@ -10,8 +10,8 @@ import dev.hearsay.domain.port.SigningException;
 import java.util.function.UnaryOperator;
 
 /**
- * Signs requests to orderers. It reports failures as events, because a leader without peers signs
- * nothing else that would reveal an unusable key.
+ * Signs requests to orderers and reports each signing failure as an event. A leader that has no
+ * peers signs nothing but these requests, so an unusable key would otherwise go unnoticed.
  */
 @InternalApi
 public record RequestSigner(MessageCryptoService crypto, GossipMetrics metrics)

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The index of a {@link BlockLog}: a file next to the log that records where each block starts.
- * With the index, opening the log does not have to read every block, and no per-block state is kept
- * in memory.
+ * Because of the index, the log can be opened without reading every block, and no per-block state
+ * is kept in memory.
  *
  * <pre>
  * "HRSYIDX1" | number of entries at the last checkpoint (8 bytes), then for each block:
@@ -21,11 +21,12 @@ import org.jspecify.annotations.Nullable;
  *     | CRC-32C over all four (4)
  * </pre>
  *
- * <p>The last block's entry is followed by a marker entry, whose position field holds the length of
- * the log when it was last forced to disk. Earlier versions neither need nor write the marker.
+ * <p>The last block's entry is followed by a marker entry, whose position field holds the length
+ * that the log had when it was last forced to disk. Earlier versions of Hearsay neither need nor
+ * write the marker.
  *
- * <p>Everything else can be rebuilt from the log. Multiple threads may read while one thread
- * writes.
+ * <p>Everything except the marker can be rebuilt from the log. Multiple threads may read while one
+ * thread writes.
  */
 final class BlockIndex implements AutoCloseable {
 
@@ -229,7 +230,10 @@ final class BlockIndex implements AutoCloseable {
     file.write(0, ByteBuffer.allocate(HEADER_BYTES).put(MAGIC).putLong(place).array());
   }
 
-  /** Finds a block by its number. This takes a single read if no later block is missing. */
+  /**
+   * Finds a block by its number. A single read is enough if there is no gap in the block numbers
+   * after that block.
+   */
   Optional<Entry> find(long number) throws IOException {
     End now = end;
     if (now.last() == null || BlockNumbers.isBelow(now.last().number(), number)) {

@@ -55,8 +55,8 @@ public final class BlockLog implements BlockSink, Ledger {
   private static final Logger LOG = LoggerFactory.getLogger(BlockLog.class);
 
   /**
-   * The number of bytes between checkpoints. After a crash, opening the log reads about this much,
-   * which is fast.
+   * The number of bytes between checkpoints. When the log is opened after a crash, about this many
+   * bytes have to be read, which takes little time.
    */
   private static final long CHECKPOINT_BYTES = 16 << 20;
 
@@ -71,7 +71,7 @@ public final class BlockLog implements BlockSink, Ledger {
    */
   private final boolean isLedger;
 
-  /** Readers hold the read lock, so that closing the log waits for them. */
+  /** Readers hold the read lock, so the log cannot be closed until they have finished. */
   private final ReadWriteLock inUse = new ReentrantReadWriteLock();
 
   private boolean closed;
@@ -203,8 +203,8 @@ public final class BlockLog implements BlockSink, Ledger {
 
   /**
    * Copies everything after the last intact block to a separate file, because that data may have
-   * been forced to disk. There is no way to tell if the log was written by an earlier version or a
-   * crash has truncated the index.
+   * been forced to disk. Whether it was forced is unknown in two cases: an earlier version of
+   * Hearsay wrote the log, or a crash has truncated the index.
    */
   private void saveCorruptTail(UnusableBlockLogException damaged) throws IOException {
     Path rest = FileNames.sibling(file, ".from-" + end);
@@ -343,8 +343,8 @@ public final class BlockLog implements BlockSink, Ledger {
   }
 
   /**
-   * Appends a block <b>without forcing it to disk</b>, unlike {@link #append(long, Bytes)}. With
-   * {@code configures} set to false, this is {@link #appendLater}.
+   * Appends a block <b>without forcing it to disk</b>, unlike {@link #append(long, Bytes)}. If
+   * {@code configures} is false, this method is equivalent to {@link #appendLater}.
    */
   @Override
   public void append(long number, Bytes block, boolean configures) {

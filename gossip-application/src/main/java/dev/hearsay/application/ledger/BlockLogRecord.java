@@ -26,15 +26,17 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
   private static final int INVALID = 1 << 31;
 
   /**
-   * The largest length that is trusted without verification, because a wrong value wastes little
-   * memory. For a larger length, the checksum is verified in chunks before any memory is allocated.
+   * The largest block length that is trusted without verification. Up to this size, a corrupt
+   * length field wastes little memory. For a larger length, the checksum is verified in chunks
+   * before memory is allocated for the block.
    */
   private static final int MAX_UNVERIFIED_BYTES = 1 << 20;
 
   private static final int CHUNK_BYTES = 1 << 16;
 
   /**
-   * The heap must be at least this many times as large as a block, because several copies are held.
+   * The heap must be at least this many times as large as a block, because several copies of the
+   * block are held in memory.
    */
   private static final int HEAP_DIVISOR = 4;
 
@@ -44,7 +46,10 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
     void read(long position, ByteBuffer part) throws IOException;
   }
 
-  /** Returns the block length from a length field, without the invalid bit. */
+  /**
+   * Returns the block length from a length field, ignoring the bit that marks an invalid
+   * configuration.
+   */
   static int lengthIn(int field) {
     return field & ~INVALID;
   }
@@ -144,8 +149,8 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
   }
 
   /**
-   * Checks that a block fits in the heap. The heap may be smaller than when the block was stored,
-   * which must not be reported as corruption.
+   * Checks that a block fits in the heap. The heap may be smaller now than it was when the block
+   * was stored, and a block that no longer fits must not be reported as corrupt.
    */
   static void requireMemory(long number, int length, long heapBytes) throws IOException {
     if (length > MAX_UNVERIFIED_BYTES && length > heapBytes / HEAP_DIVISOR) {

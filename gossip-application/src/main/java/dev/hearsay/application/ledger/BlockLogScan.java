@@ -47,7 +47,8 @@ final class BlockLogScan {
   private static final int STEP_PERCENT = 10;
 
   /**
-   * When searching for a block, only numbers at most this far above the last one are considered.
+   * The search for a block after an unreadable one considers only block numbers that exceed the
+   * last valid number by at most this amount.
    */
   private static final long MAX_GAP = 1L << 32;
 
@@ -186,8 +187,8 @@ final class BlockLogScan {
   // ---- Searching past an unreadable block
 
   /**
-   * Handles a block that appears incomplete. If other blocks follow it, its length field is
-   * corrupt.
+   * Handles a block that appears to be incomplete. If other blocks follow it, it was not cut short
+   * by a crash; instead, its length field is corrupt.
    */
   private Optional<BlockLogRecord> incomplete() throws IOException {
     return orDamaged(position >= forced || !isFollowedByAnother());

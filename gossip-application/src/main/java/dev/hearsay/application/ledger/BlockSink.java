@@ -9,12 +9,14 @@ import java.util.Optional;
  * Stores blocks in ascending order. Its methods may block. Except for {@link #read}, they are
  * called by one thread at a time.
  *
- * <p>Implement this interface to receive a channel's blocks from a {@link LedgerFollower} when your
- * application commits them and handles configuration updates. To replace only the storage of a node
- * that does both itself, implement {@link dev.hearsay.domain.port.Ledger} instead.
+ * <p>Implement this interface to receive a channel's blocks from a {@link LedgerFollower} if your
+ * application commits the blocks and handles configuration updates. If the node performs both tasks
+ * and you want to replace only its storage, implement {@link dev.hearsay.domain.port.Ledger}
+ * instead.
  *
- * <p><b>Durability differs between the two:</b> {@link #append} is durable when it returns. {@code
- * Ledger.append} is not durable until {@code force} returns, like {@link #appendLater}.
+ * <p><b>The two interfaces differ in durability:</b> a block is durable as soon as {@link #append}
+ * returns. With {@code Ledger.append}, as with {@link #appendLater}, a block is not durable until
+ * {@code force} returns.
  */
 public interface BlockSink extends BlockReader, AutoCloseable {
 

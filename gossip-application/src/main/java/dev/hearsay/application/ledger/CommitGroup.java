@@ -8,22 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The blocks that were appended since the last force. They share the cost of the next force, and
- * are reported to the node only afterward. Not thread-safe.
+ * The blocks that were appended since the ledger was last forced to disk. They share the cost of
+ * the next force operation, and are reported to the node only after it completes. Not thread-safe.
  */
 @InternalApi
 public final class CommitGroup {
 
-  /** The maximum number of deliveries to apply before a force. */
+  /** The maximum number of deliveries to apply before the ledger is forced to disk. */
   public static final int MAX_DELIVERIES = 256;
 
   private final List<Runnable> whenDurable = new ArrayList<>();
   private boolean nodeLacksHeight;
 
   /**
-   * Records a block, or the start of a range, that the node has delivered. A number below the
-   * ledger height means that the node does not know the height, for example because it has just
-   * rejoined the channel.
+   * Records that the node has delivered a block, or has reported a range of blocks that starts at
+   * the given number. A number below the ledger height means that the node does not know the
+   * height, for example because it has just rejoined the channel.
    */
   public void delivered(long number, long height) {
     nodeLacksHeight |= isBelow(number, height);
@@ -35,7 +35,7 @@ public final class CommitGroup {
   }
 
   /**
-   * Forces the appended blocks, if there are any, and starts the next group.
+   * Forces the appended blocks to disk, if there are any, and starts the next group.
    *
    * @return whether the height must be reported to the node
    */

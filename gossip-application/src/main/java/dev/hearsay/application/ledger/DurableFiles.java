@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Utilities that make files survive a power failure. They force both the content of a file and the
- * directory in which it was created or renamed to disk.
+ * Utilities that make files survive a power failure. They force two things to disk: the content of
+ * a file, and the directory in which the file was created or renamed.
  */
 @InternalApi
 public final class DurableFiles {
@@ -36,8 +36,8 @@ public final class DurableFiles {
   }
 
   /**
-   * Forces everything that was written to a file to disk. This takes a channel because, on macOS,
-   * only a channel flushes the drive's write cache.
+   * Forces a file's written data to disk. This method takes a file channel because, on macOS, only
+   * a file channel flushes the drive's write cache.
    */
   static void force(FileChannel file) throws IOException {
     uninterrupted(() -> file.force(true));
@@ -74,7 +74,7 @@ public final class DurableFiles {
 
   /**
    * Runs an action on a separate thread to shield it from interrupts. An interrupt would close the
-   * channel, and closing any channel releases all locks on the file.
+   * file channel, and closing any file channel releases all locks on that file.
    */
   private static void uninterrupted(Action action) throws IOException {
     Runnable unchecked =

@@ -26,25 +26,25 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the blocks of one channel in order, on its own virtual thread. It appends each block to a
- * {@link BlockSink} and reports the height to the node, which lets a node that has no ledger of its
+ * {@link BlockSink} and reports the height to the node. This lets a node that has no ledger of its
  * own participate in a channel.
  *
  * <p>The node reads old blocks from the sink when other peers request them.
  *
- * <p>Blocks that arrive out of order are buffered here and count as unread. {@link
- * GossipEvent.BlocksWaiting} reports how many there are. If there are too many, the channel accepts
- * only the lowest missing blocks, so the gap closes as long as some peer has them. If no peer has a
- * block, for example after a late join with no other source of old blocks, the channel stops
- * waiting for it. The follower then skips the block with a warning, which leaves a gap in the
- * ledger.
+ * <p>Blocks that arrive out of order are buffered here and count toward the subscription's limit on
+ * unread blocks. {@link GossipEvent.BlocksWaiting} reports how many there are. If there are too
+ * many, the channel accepts only the lowest missing blocks, so the gap closes as long as some peer
+ * has those blocks. If no peer has a block, the channel stops waiting for it. This can happen if
+ * the node joined late and has no other source of old blocks. The follower then logs a warning and
+ * skips the block, leaving a gap in the ledger.
  *
  * <p>The follower keeps running when the node leaves and rejoins the channel. It reports the height
  * again as soon as the node delivers or skips blocks that the sink already has.
  *
  * <p>The follower stops when it is closed, when the node stops, when the sink fails or {@linkplain
  * RefusedBlockException rejects a block}, or when the sink is so slow that the node closes the
- * subscription. It then closes the sink. For Hearsay's own nodes, {@code ChannelManager} starts the
- * follower and decides whether to replace it with a new one.
+ * subscription. The follower then closes the sink. For Hearsay's own nodes, {@code ChannelManager}
+ * starts the follower and decides whether to replace it with a new one.
  */
 public final class LedgerFollower implements AutoCloseable {
 
@@ -63,8 +63,8 @@ public final class LedgerFollower implements AutoCloseable {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   /**
-   * Whether the sink failed. Also true while a block is being stored, so that an exception leaves
-   * it set.
+   * Whether the sink has failed. The flag is also set while a block is being stored, so that it
+   * remains set if the sink throws an exception.
    */
   private volatile boolean failed;
 
@@ -235,7 +235,8 @@ public final class LedgerFollower implements AutoCloseable {
 
   /**
    * Adds a block that the application publishes itself. This is necessary because the node does not
-   * deliver such blocks to its own subscribers. {@link #publish} does both steps.
+   * deliver such blocks to its own subscribers. {@link #publish} both publishes a block and adds
+   * it.
    *
    * @param number the block number, unsigned
    * @throws java.io.UncheckedIOException if the sink cannot store the block; this follower then
@@ -393,8 +394,8 @@ public final class LedgerFollower implements AutoCloseable {
   }
 
   /**
-   * Returns a stage that completes when this follower has stopped, exceptionally if the sink
-   * failed.
+   * Returns a stage that completes when this follower has stopped. The stage completes
+   * exceptionally if the sink failed.
    */
   public CompletionStage<Void> termination() {
     return ended.minimalCompletionStage();

@@ -40,8 +40,8 @@ final class SharedFile implements AutoCloseable {
 
   /**
    * The offset of the byte to lock. It is past the end of any file, because Windows prevents other
-   * handles from reading or writing a locked region. Earlier versions lock the entire range,
-   * including this byte, so old and new versions still exclude each other.
+   * handles from reading or writing a locked region. Earlier versions of Hearsay lock every
+   * possible offset, including this one, so old and new versions still exclude each other.
    */
   private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
 
@@ -107,8 +107,8 @@ final class SharedFile implements AutoCloseable {
 
   /**
    * Opens and locks a file with the given locking function, and logs a warning if locking is
-   * unsupported. Synchronized so that a second attempt cannot open and close the file before the
-   * first has registered it.
+   * unsupported. This method is synchronized so that a second caller cannot open and close the file
+   * before the first caller has recorded it as locked.
    */
   static synchronized SharedFile locked(Path path, Locking locking) throws IOException {
     if (Files.exists(path) && LOCKED.contains(path.toRealPath())) {
@@ -185,7 +185,7 @@ final class SharedFile implements AutoCloseable {
     main.setLength(length);
   }
 
-  /** Forces everything that was written to disk. */
+  /** Forces all written data to disk. */
   void force() throws IOException {
     DurableFiles.force(main.getChannel());
   }

@@ -20,7 +20,7 @@ public final class UnusableBlockLogException extends IOException {
     this.intactBytes = intactBytes;
   }
 
-  /** Returns the length of the intact block log at the start of the file, or 0 if there is none. */
+  /** Returns the length of the intact part at the start of the file, or 0 if no part is intact. */
   public long intactBytes() {
     return intactBytes;
   }

@@ -39,7 +39,7 @@ public final class EventLog implements GossipMetrics {
   static final int MAX_SUBJECTS = 256;
 
   /**
-   * The minimum number of waiting blocks that is logged. Smaller backlogs are normal, because
+   * The smallest backlog of waiting blocks that is logged. Smaller backlogs are normal, because
    * blocks often arrive out of order.
    */
   static final int MANY_BLOCKS = 100;
@@ -81,7 +81,10 @@ public final class EventLog implements GossipMetrics {
   /** The seeds that have been logged as unreachable and have not been reached since. */
   private final Set<Endpoint> unavailableSeeds = ConcurrentHashMap.newKeySet();
 
-  /** The joined channels. A node with no channels does not know any other organization. */
+  /**
+   * The channels that the node has joined. Until it joins a channel, a node knows no organization
+   * but its own.
+   */
   private final Set<ChannelId> channels = ConcurrentHashMap.newKeySet();
 
   /** The key by which repeated log lines are rate-limited. */

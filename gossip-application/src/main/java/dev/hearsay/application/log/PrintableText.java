@@ -5,7 +5,8 @@ package dev.hearsay.application.log;
 import java.util.stream.Collectors;
 
 /**
- * Sanitizes text from other nodes so that it cannot control a terminal or forge a separate line.
+ * Sanitizes text from other nodes so that it cannot control a terminal or forge an additional line
+ * of output.
  */
 public final class PrintableText {
 

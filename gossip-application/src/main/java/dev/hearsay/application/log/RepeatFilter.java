@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Lets each subject pass once per interval and counts the occurrences that it suppresses. A
- * subject's interval doubles each time the subject passes, up to {@value #MAX_INTERVALS} times the
- * base interval. It resets once the subject has been quiet for two intervals.
+ * A rate limiter for log lines, which are grouped by subject. The filter lets each subject pass
+ * once per interval and counts the occurrences that it suppresses. A subject's interval doubles
+ * each time the subject passes, up to {@value #MAX_INTERVALS} times the base interval. The interval
+ * is reset once the subject has been quiet for two intervals.
  *
  * <p>The filter tracks a limited number of subjects. If that many have passed within the base
  * interval, all other subjects are suppressed, so a peer cannot cause more log lines by inventing
@@ -47,7 +48,8 @@ final class RepeatFilter<K> {
    * The counts of suppressed occurrences.
    *
    * @param same the occurrences of this subject since it last passed
-   * @param others the occurrences of subjects beyond the capacity since any subject last passed
+   * @param others the occurrences of subjects that the filter had no room to track, counted since
+   *     any subject last passed
    */
   record Suppressed(long same, long others) {}
 

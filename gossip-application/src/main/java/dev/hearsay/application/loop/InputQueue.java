@@ -47,8 +47,8 @@ public final class InputQueue<I> implements Scheduler<I> {
   private volatile boolean closed;
 
   /**
-   * The time at which the waiting thread will wake up on its own. Set before the thread rechecks
-   * for inputs.
+   * The time at which the waiting thread will wake up on its own. The thread sets this field before
+   * it checks again for inputs.
    */
   private volatile long nextNanos;
 
@@ -83,8 +83,8 @@ public final class InputQueue<I> implements Scheduler<I> {
   }
 
   /**
-   * Adds an input that may be delayed briefly, so that the thread can handle it together with the
-   * next one. Never blocks.
+   * Adds an input that may be delayed briefly, so that the node's thread can handle it together
+   * with the next input. Never blocks.
    */
   public void putLazily(I input) {
     add(input, ordinary);
@@ -166,7 +166,7 @@ public final class InputQueue<I> implements Scheduler<I> {
       if (next == null) {
         // Returns immediately if the deadline has passed.
         LockSupport.parkNanos(this, nextNanos - nanoTime.getAsLong());
-        // Clear any interrupt, which would make every later wait return immediately.
+        // Clear the interrupt flag. Otherwise, every later wait would return immediately.
         Thread.interrupted();
         next = poll();
       }

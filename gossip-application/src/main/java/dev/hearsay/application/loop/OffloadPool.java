@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 /**
  * The platform threads that run the slow work of all nodes in a process.
  *
- * <p>Each job is assigned to one of a fixed number of strands according to its lane. A strand runs
- * one job at a time, so the jobs in a lane complete in order. Two lanes may share a strand. Jobs
- * submitted after {@link #close()} are dropped.
+ * <p>The pool has a fixed number of strands, which are queues that run one job at a time. A job's
+ * offload lane determines its strand, so the jobs in a lane complete in order. Two lanes may share
+ * a strand. Jobs submitted after {@link #close()} are dropped.
  */
 public final class OffloadPool implements AutoCloseable {
 
@@ -40,12 +40,14 @@ public final class OffloadPool implements AutoCloseable {
   }
 
   /**
-   * Returns the offload for one node. When the node is idle, its own thread runs short jobs.
+   * Returns the {@link Offload} through which one node submits jobs. When the node is idle, short
+   * jobs run on the node's own thread.
    *
    * @param node a key that separates this node's lanes from other nodes' lanes
    * @param isIdle reports whether the node has no pending inputs; called on the node's thread
    * @param answers receives each job's result, on a pool thread or on the node's thread
-   * @param failures receives anything that a job throws, which indicates a bug and stops the node
+   * @param failures receives anything that a job throws; such a failure indicates a bug and stops
+   *     the node
    */
   public <A> Offload<A> forNode(
       Object node,

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Real-time timers for components that run outside the node loop, served by a single thread. A node
- * keeps its own timers in its {@link InputQueue}.
+ * Real-time timers for components that run outside the node loop. A single thread serves all of
+ * these timers. A node keeps its own timers in its {@link InputQueue}.
  */
 public final class SystemScheduler implements AutoCloseable {
 
@@ -35,8 +35,8 @@ public final class SystemScheduler implements AutoCloseable {
   }
 
   /**
-   * Returns a scheduler like {@link #into(Consumer)} that also reports failures, for owners that
-   * would stall if they missed a timer.
+   * Returns a scheduler like {@link #into(Consumer)} that also reports failures. It is intended for
+   * components that would stall if they missed a timer.
    *
    * @param failures receives anything that the sink throws
    */

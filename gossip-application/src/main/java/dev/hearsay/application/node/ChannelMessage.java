@@ -9,7 +9,8 @@ import dev.hearsay.domain.message.SignedMessage;
  * A verified message that a channel delivered: a block, a peer's StateInfo, or a leadership
  * message.
  *
- * @param channel the channel, which a StateInfo does not itself contain by name
+ * @param channel the channel, given separately because a StateInfo does not contain the channel's
+ *     name
  * @param signed the message with its original bytes
  */
 public record ChannelMessage(ChannelId channel, SignedMessage signed) {

@@ -38,7 +38,8 @@ public record CheckSettings(int checksPerSecond, int burst, int maxPeers) {
   }
 
   /**
-   * Returns the defaults: half the rate that one CPU can verify, with bursts of two seconds' worth.
+   * Returns the defaults. The sustained rate is half the rate at which one CPU can verify
+   * signatures, and the burst allows two seconds' worth of verifications.
    */
   public static CheckSettings defaults() {
     return new CheckSettings(4_000, 8_000, 4_096);

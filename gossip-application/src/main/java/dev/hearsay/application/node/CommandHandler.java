@@ -114,8 +114,7 @@ final class CommandHandler {
         ticket, isJoined ? new Reply.Done() : new Reply.UnknownChannel(channel));
   }
 
-  // ---- Joining a channel: validate here, update the crypto and transport adapters, then apply
-  // here
+  // ---- Joining a channel: validate, update the crypto and transport adapters, then apply
 
   private void join(long ticket, ChannelConfig config) {
     Optional<String> error = components.channels.validate(config);
@@ -163,8 +162,8 @@ final class CommandHandler {
   }
 
   /**
-   * Stops trusting the organizations of a channel that the node has left, once its peers have had
-   * time to notice.
+   * Stops trusting the organizations of a channel that the node has left. Called once the channel's
+   * peers have had time to notice that the node is gone.
    */
   void channelReleased(ChannelId channel) {
     trust.forget(channel);
@@ -182,7 +181,8 @@ final class CommandHandler {
   }
 
   /**
-   * Revalidates all known identities except the cleared ones, and repeats pending verifications.
+   * Revalidates all known identities except those in {@code cleared}, and repeats pending
+   * verifications.
    */
   private void revalidateIdentitiesExcept(Collection<PkiId> cleared, Now now) {
     components.verifications.invalidatePending();
@@ -202,8 +202,8 @@ final class CommandHandler {
   // ---- Sending messages to a channel
 
   /**
-   * Pushes a message. A block is also stored so that other peers can pull it, and is rejected if it
-   * does not belong to the chain.
+   * Pushes a message. If the message is a block, it is also stored so that other peers can pull it.
+   * A block that does not belong to the chain is rejected.
    */
   private void gossip(long ticket, SignedMessage message, BlockLink link, Now now) {
     ChannelId channel = message.message().channel();

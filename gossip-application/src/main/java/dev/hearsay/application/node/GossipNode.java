@@ -20,12 +20,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A gossip node, which takes one input at a time and dispatches it to the component that handles
- * it.
+ * A gossip node. It takes one input at a time and dispatches each input to the responsible
+ * component.
  *
- * <p>The node's state is owned by the caller of {@link #start} and {@link #step}, which must not be
- * called concurrently. Only {@link #view()} may be called from other threads. A step never blocks:
- * slow work is submitted to the environment's offload, and the result comes back as an input.
+ * <p>The node's state is owned by the caller of {@link #start} and {@link #step}. These two methods
+ * must not be called concurrently. Only {@link #view()} may be called from other threads. A step
+ * never blocks: slow work is submitted as an offloaded job, and the result comes back as an input.
  *
  * <p>Inputs after a {@link Command.Stop} are ignored.
  */
@@ -178,7 +178,9 @@ public final class GossipNode implements DrivenNode {
     environment.timers().schedule(IDENTITY_RETRY_DELAY, new Input.IntroductionDue());
   }
 
-  /** Stops the components that send messages before those that deliver them. */
+  /**
+   * Stops the components that generate messages first, and then the components that transmit them.
+   */
   private void stop() {
     stopped = true;
     components.channels.stop(now);

@@ -28,8 +28,8 @@ public final class Ingress implements CommListener {
    * Creates a listener for one node's transport.
    *
    * @param inputs receives the inputs; must not block
-   * @param metrics receives reports of connections that the transport rejects; these bypass the
-   *     input queue so that a flood of them cannot fill it
+   * @param metrics receives reports of connections that the transport rejects; these reports bypass
+   *     the input queue so that a flood of rejected connections cannot fill it
    */
   public Ingress(MessageCodec codec, Consumer<? super Input> inputs, GossipMetrics metrics) {
     this.codec = codec;

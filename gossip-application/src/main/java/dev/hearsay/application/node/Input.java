@@ -54,7 +54,8 @@ public sealed interface Input {
   // ---- From the transport
 
   /**
-   * A link has opened. This input is urgent, which is safe because it is the link's first event.
+   * A link has opened. This input is urgent. It can safely be handled ahead of other inputs,
+   * because it is always the link's first event.
    */
   record LinkUp(LinkId link, LinkInfo info) implements Input {
     @Override
@@ -126,7 +127,7 @@ public sealed interface Input {
   /**
    * The crypto and transport adapters have processed the removal of a channel's configuration.
    *
-   * @param ended false if the channel was rejoined in the meantime, so that its organizations
+   * @param ended false if the channel was rejoined in the meantime, in which case its organizations
    *     remain trusted
    */
   record TrustEnded(ChannelId channel, boolean ended) implements Input {}
@@ -219,7 +220,7 @@ public sealed interface Input {
      * Gossips a message from this node. The message is already encoded, and signed if its content
      * requires a signature.
      *
-     * @param link the hashes of a block, if known
+     * @param link if the message is a block, its hash and the hash of the previous block, if known
      */
     record Gossip(SignedMessage message, BlockLink link) implements Command {
       /**

@@ -87,7 +87,8 @@ final class MessageRouter implements ConnectionListener {
 
   /**
    * Rejects private data messages that no subscriber handles, and sends a negative response
-   * immediately. Otherwise, a Fabric peer and its clients would wait for several seconds.
+   * immediately. Without a response, the Fabric peer that sent the message would wait for several
+   * seconds, and so would its clients.
    */
   private void requireSubscriber(boolean wasPassedThrough, ReceivedMessage message, Now now) {
     if (!wasPassedThrough) {

@@ -38,8 +38,9 @@ import java.util.function.Supplier;
 /**
  * Creates the components of a node in dependency order, and connects them.
  *
- * <p>Components reach those that are created later through {@link NodeEvents} and {@link
- * MessageRouter}. These two listeners work only after {@link #connectListeners} has been called.
+ * <p>A component that needs to call one that is created later does so through {@link NodeEvents} or
+ * {@link MessageRouter}. These two listeners work only after {@link #connectListeners} has been
+ * called.
  */
 final class NodeComponents {
 
@@ -207,8 +208,8 @@ final class NodeComponents {
   }
 
   /**
-   * Returns the maximum load of blocks under verification, plus the missing blocks that can be
-   * accepted before the lowest one arrives.
+   * Returns the maximum count and size of the blocks that can be under verification, plus those of
+   * the blocks that can be accepted while the lowest missing block has not yet arrived.
    */
   private static Load inVerification(BlockSettings.Checks checks) {
     return new Load(checks.maxNumbers(), Math.max(checks.maxBytes(), checks.maxBlockBytes()))

@@ -6,7 +6,8 @@ import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.Scheduler;
 
 /**
- * The environment of a node apart from its adapters: everything that can make two runs differ.
+ * The parts of a node's environment, other than its adapters, that can make one run differ from
+ * another.
  *
  * @param offload runs slow work and returns the results as inputs
  * @param timers schedules timers, which come back as inputs

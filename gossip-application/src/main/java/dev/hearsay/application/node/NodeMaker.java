@@ -5,7 +5,9 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.domain.time.Now;
 
-/** A factory for nodes, either {@code GossipNode::new} or a factory that wraps them. */
+/**
+ * A factory for nodes: either {@code GossipNode::new} or a factory that wraps each node it creates.
+ */
 @FunctionalInterface
 public interface NodeMaker {
 

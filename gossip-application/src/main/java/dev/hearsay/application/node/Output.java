@@ -32,9 +32,10 @@ public sealed interface Output {
       implements Output {}
 
   /**
-   * A channel subscriber has had too many unread blocks for {@code ServiceSettings.readerPatience},
-   * so its channels have stopped accepting blocks. This output repeats at the same interval. The
-   * application should close the subscription if nothing is being read from it.
+   * A channel subscriber has had too many unread blocks for the duration of {@code
+   * ServiceSettings.readerPatience}, and its channels have stopped accepting blocks. This output is
+   * repeated each time that duration elapses. The application should close the subscription if
+   * nothing is being read from it.
    */
   record Lagging(long subscription) implements Output {}
 

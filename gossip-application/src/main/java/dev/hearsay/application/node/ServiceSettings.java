@@ -11,17 +11,17 @@ import java.util.function.Consumer;
  * @param unpushed the backlog of blocks to push above which {@code gossip} makes its callers wait;
  *     each copy in a peer's send queue counts separately
  * @param maxWaitingPublishers the maximum number of waiting calls
- * @param unreadBlocks the number of unread blocks that a subscription may have before its channel
- *     accepts only the lowest missing blocks. Above twice this limit plus the blocks that can be
- *     under verification at one time, the channel accepts no blocks. Blocks that are already being
- *     verified are still delivered.
- * @param unreadMessages the number of other unread messages that a subscription may have;
- *     additional messages are dropped and counted. In a pass-through subscription, a sender may not
- *     use more capacity than it leaves free, but a sender with no unread messages may fill the
- *     queue to twice the limit.
+ * @param unreadBlocks the limit on a subscription's unread blocks. Above this limit, the channel
+ *     accepts only the lowest missing blocks. The channel accepts no blocks at all above a second
+ *     threshold, which is twice this limit plus the number of blocks that can be under verification
+ *     at one time. Blocks that are already being verified are still delivered.
+ * @param unreadMessages the limit on a subscription's unread messages other than blocks; additional
+ *     messages are dropped and counted. In a pass-through subscription, one sender's messages may
+ *     not occupy more of the queue than remains free. However, a message from a sender with no
+ *     unread messages is accepted until the queue reaches twice the limit.
  * @param readerPatience the time after which a subscription with too many unread blocks is closed
- *     if nothing has been read from it. The check runs at the same interval, so closing can take up
- *     to twice this long.
+ *     if nothing has been read from it. This value is also the interval between checks, so closing
+ *     can take up to twice this long.
  */
 public record ServiceSettings(
     Load unpushed,
@@ -69,9 +69,9 @@ public record ServiceSettings(
   }
 
   /**
-   * Returns the defaults: a push backlog of 500 block copies or 32 MiB, 1,000 unread blocks and
-   * 10,000 other unread messages of up to 64 MiB in total for each kind, and a reader timeout of
-   * two minutes.
+   * Returns the defaults. The push backlog is limited to 500 block copies or 32 MiB. A subscription
+   * may have 1,000 unread blocks and 10,000 other unread messages, and each of the two kinds is
+   * also limited to 64 MiB. The reader timeout is two minutes.
    */
   public static ServiceSettings defaults() {
     return new Builder().build();

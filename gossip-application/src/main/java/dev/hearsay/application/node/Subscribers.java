@@ -27,13 +27,14 @@ import java.util.function.Consumer;
 /**
  * Tracks the application's subscribers and how many messages each has not read yet.
  *
- * <p>Subscribers report what they have read, which allows the limits to be enforced here. Blocks
- * are never dropped. While a subscriber has too many unread blocks, its channels accept only the
- * lowest missing blocks, which an in-order reader is waiting for. Above a second limit, they accept
- * no blocks. They accept all blocks again once the backlog has fallen to half the first limit. If
- * that takes longer than {@link ServiceSettings#readerPatience}, the application receives {@link
- * Output.Lagging} and closes subscriptions from which nothing has been read. Other messages are
- * dropped and counted when the queue is full.
+ * <p>Subscribers report what they have read, so this class can enforce the limits on unread
+ * messages. Blocks are never dropped. While a subscriber has too many unread blocks, its channels
+ * accept only the lowest missing blocks, because those are the ones that an in-order reader is
+ * waiting for. Above a second limit, the channels accept no blocks. They accept all blocks again
+ * once the backlog has fallen to half the first limit. If that takes longer than {@link
+ * ServiceSettings#readerPatience}, the application receives {@link Output.Lagging} and closes
+ * subscriptions from which nothing has been read. Messages other than blocks are dropped and
+ * counted when the queue is full.
  *
  * <p>Owned by the node loop.
  */
@@ -55,8 +56,8 @@ final class Subscribers {
   /**
    * Creates an empty set of subscribers.
    *
-   * @param inVerification the blocks that may still arrive after a channel has stopped accepting
-   *     them
+   * @param inVerification the maximum count and size of the blocks that may still be delivered
+   *     after a channel has stopped accepting new ones
    * @param timers schedules calls to {@link #due}
    * @param onAdmissionChanged called when {@link #admission} may have changed
    */
@@ -165,7 +166,8 @@ final class Subscribers {
   }
 
   /**
-   * Restricts admission when there are too many unread blocks, and restores it at half that limit.
+   * Restricts which blocks are accepted when the subscriber has too many unread blocks. The
+   * restriction is lifted when the backlog has fallen to half the limit.
    */
   private void updateAdmission(Subscriber subscriber, Now now) {
     BlockAdmission former = subscriber.admission;
@@ -226,8 +228,8 @@ final class Subscribers {
   }
 
   /**
-   * Returns the usage of the subscriber with the largest backlog. For blocks, only single-channel
-   * subscribers are considered.
+   * Returns the queue usage of the subscriber with the largest backlog. For blocks, only
+   * single-channel subscribers are considered.
    */
   List<ResourceUsage> fills() {
     Load bound = maxUnreadBlocks.plus(inVerification).plus(new Load(1, 0));
@@ -288,9 +290,10 @@ final class Subscribers {
   }
 
   /**
-   * The unread messages of a pass-through subscriber, counted per sender. A sender with unread
-   * messages may add more only if it leaves as much capacity free as it uses. Other senders may
-   * fill the queue to twice the limit.
+   * The unread messages of a pass-through subscriber, counted per sender. A sender that already has
+   * unread messages may add another only if its messages would then occupy no more of the queue
+   * than is currently free. A message from a sender with no unread messages is accepted until the
+   * queue reaches twice the limit.
    */
   private static final class UnreadMessages {
 

@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 /**
  * Applies the configurations of the joined channels to the crypto and transport adapters.
  *
- * <p>A configuration is accepted here before its channel applies it, and removed after the node has
- * left the channel. Certificates are parsed outside the node loop. All jobs share one offload lane,
- * so they take effect in call order. The state of this class is confined to that lane.
+ * <p>This class accepts a configuration before the channel applies it, and removes the
+ * configuration after the node has left the channel. Certificates are parsed in offloaded jobs,
+ * outside the node loop. All of these jobs share one offload lane, so they take effect in call
+ * order. The state of this class is confined to that lane.
  */
 final class TrustUpdates {
 
@@ -103,8 +104,8 @@ final class TrustUpdates {
 
   /**
    * Removes the configuration of a channel that the node has left, unless the node has since
-   * rejoined it. The result is {@link Input.TrustEnded}. Organizations in other channels remain
-   * trusted.
+   * rejoined it. The result is {@link Input.TrustEnded}. Organizations that also belong to other
+   * channels remain trusted.
    */
   void forget(ChannelId channel) {
     offload.submit(LANE, () -> end(channel, Trusted::left));

@@ -62,7 +62,7 @@ public final class InMemoryTransientStore implements TransientStore {
     return locked(() -> data.put(channel, compact(payload), lifetime, writeSets));
   }
 
-  /** Copies the payload so that it does not retain the rest of the received message. */
+  /** Copies the payload so that it does not keep the rest of the received message in memory. */
   private static PrivatePayload compact(PrivatePayload payload) {
     return new PrivatePayload(
         payload.collection(),

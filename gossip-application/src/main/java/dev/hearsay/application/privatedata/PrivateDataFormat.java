@@ -29,8 +29,8 @@ public interface PrivateDataFormat {
   List<String> txIds(Bytes block);
 
   /**
-   * Returns a parser that determines which keys are written and purged. If there is none, purged
-   * data is stored and served like any other data.
+   * Returns a parser that determines which keys are written and purged. If no parser is available,
+   * purges are not detected, so purged data is stored and served like any other data.
    */
   default Optional<WriteSets> writeSets() {
     return Optional.empty();

@@ -45,11 +45,11 @@ import java.util.concurrent.TimeoutException;
  * Stores the private data that endorsers send and serves it to peers that request it, for all of a
  * node's channels.
  *
- * <p>Data is acknowledged once it has been stored. Every other message also receives an immediate
- * response: data that is not stored is answered with the reason, and a request is answered with an
- * empty list if the peer is not entitled to any of the stored data. Only peers that may read the
- * channel are served. A peer receives a collection's data if the identity from its handshake
- * satisfies the collection's policy.
+ * <p>Data is acknowledged once it has been stored. The handler also responds immediately when it
+ * cannot do what a peer asks. If data is not stored, the response gives the reason. If a peer is
+ * not entitled to any of the stored data that it requests, the response is an empty list. Only
+ * peers that may read the channel are served. A peer receives a collection's data if the identity
+ * from its handshake satisfies the collection's policy.
  *
  * <p>The handler uses its own threads, so a slow store does not delay anything else in the node.
  * Incoming data is stored concurrently, and is rejected if the store's backlog is too large.
@@ -58,15 +58,18 @@ import java.util.concurrent.TimeoutException;
 public final class PrivateDataHandler implements AutoCloseable {
 
   /**
-   * The maximum backlog for the store when the heap is large. A single larger message is accepted
-   * if nothing else is waiting.
+   * The maximum amount of data that may wait for the store when the heap is large. A single message
+   * that exceeds this limit is accepted if nothing else is waiting.
    */
   private static final int MAX_WAITING_KIB = 32 << 10;
 
   /** With a small heap, the backlog is limited to the heap size divided by this value. */
   private static final int HEAP_SHARE = 16;
 
-  /** The memory that each message needs for its thread, in addition to its content. */
+  /**
+   * The memory overhead of each message, in addition to its content, for the thread that handles
+   * it.
+   */
   private static final int OVERHEAD_KIB = 16;
 
   /** The maximum size of a response, unless its first element alone is larger. */
@@ -276,8 +279,8 @@ public final class PrivateDataHandler implements AutoCloseable {
   }
 
   /**
-   * Looks up data by transaction ID or by position. Peers that are missing a block's private data
-   * and do not know its transaction IDs request it by position.
+   * Looks up data by transaction ID or by the transaction's position in its block. A peer uses the
+   * position if it is missing a block's private data and does not know the block's transaction IDs.
    */
   private List<PrivatePayload> find(ChannelId channel, PrivateDataDigest digest) {
     Optional<String> txId =
@@ -306,14 +309,15 @@ public final class PrivateDataHandler implements AutoCloseable {
    * Notifies the store of a channel's next block. Call this before appending the block to the
    * ledger, so that the block is delivered again if the process crashes in between.
    *
-   * <p>This removes the data that the block's transactions purge, whether or not they are valid. A
-   * node that does not validate transactions cannot tell the difference, and other peers' ledgers
-   * still hold the data that valid transactions left in place.
+   * <p>This method removes the data that the block's transactions purge, whether or not those
+   * transactions are valid. A node that does not validate transactions cannot tell valid ones from
+   * invalid ones. If an invalid transaction causes data to be removed here, the ledgers of other
+   * peers still hold that data.
    *
-   * <p>The store never blocks a ledger. If the store fails or takes longer than a second, the block
-   * is queued until the store recovers, and the problem is reported once. If too many blocks are
-   * queued, the store will remove all data in their channels, because some of it may have been
-   * purged.
+   * <p>The store never blocks a ledger. If the store fails or takes longer than a second, the
+   * problem is reported once, and blocks are queued until the store recovers. If too many blocks
+   * are queued, they are discarded, and the store later removes all data in the affected channels,
+   * because the discarded blocks may have purged some of that data.
    */
   public void committed(ChannelId channel, long number, Bytes block) {
     long begin = System.nanoTime();

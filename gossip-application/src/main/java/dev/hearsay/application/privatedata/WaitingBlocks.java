@@ -47,8 +47,8 @@ final class WaitingBlocks {
   }
 
   /**
-   * Adds a block. If it does not fit alongside the queued blocks, they are all replaced by one
-   * block per channel that expires all of that channel's data.
+   * Adds a block. If the queue then exceeds its memory limit, all queued blocks are replaced by one
+   * placeholder block per channel. Each placeholder expires all of its channel's data.
    */
   synchronized void add(WaitingBlock block) {
     blocks.add(block);
@@ -63,7 +63,8 @@ final class WaitingBlocks {
 
   /**
    * Passes all blocks to {@code action} in order. If the action fails, the block stays at the head
-   * of the queue, unless the action can never succeed.
+   * of the queue. The exception is an unsupported operation, which can never succeed, so the block
+   * is removed.
    */
   void forEach(Consumer<WaitingBlock> action) {
     taking.lock();

@@ -10,8 +10,9 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.time.Now;
 
 /**
- * An entry in a recording. The first entry describes the newly created node. It is followed by the
- * node's start, its steps with a {@link Checkpoint} at regular intervals, and an end marker.
+ * An entry in a recording. The first entry describes the newly created node. The following entries
+ * record the node's start and then each of its steps, with a {@link Checkpoint} at regular
+ * intervals. The last entry is an end marker.
  */
 @InternalApi
 public sealed interface Entry {

@@ -76,7 +76,8 @@ final class RecordCodec<T> {
   private int bufferBytes;
 
   /**
-   * Stores a class that is not a record as a value of another type.
+   * Converts instances of a class that is not a record to and from another type that can be
+   * encoded.
    *
    * @param store converts the original to the value that is encoded
    * @param restore converts the decoded value back; may throw any exception on failure
@@ -171,7 +172,8 @@ final class RecordCodec<T> {
     if (known != null) {
       return known;
     }
-    // A placeholder for recursive types, which looks up the final format when it is used.
+    // A recursive type refers to itself, so register a placeholder that looks up the final format
+    // when it is used.
     formats.put(
         use,
         new Format((out, value) -> formatOf(use).write(out, value), in -> formatOf(use).read(in)));

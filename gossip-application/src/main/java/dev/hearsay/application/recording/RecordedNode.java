@@ -95,8 +95,8 @@ final class RecordedNode implements DrivenNode {
   }
 
   /**
-   * Does nothing, because every step already updates the view so that a replay can be compared with
-   * it.
+   * Does nothing, because a recorded node already updates its view after every step. That update
+   * allows the state during a replay to be compared with the recorded state.
    */
   @Override
   public void show() {}

@@ -178,9 +178,10 @@ public final class Replay {
   }
 
   /**
-   * Runs a step and returns the class name of the exception that it throws, or an empty string. If
-   * the recorded step threw but this one keeps going, it runs out of recorded answers, which counts
-   * as not throwing.
+   * Runs a step and returns the class name of the exception that it throws, or an empty string if
+   * it throws none. If the recorded step threw an exception but the replayed step continues past
+   * that point, the replayed step runs out of recorded answers from its ports. That case is treated
+   * as if the step had not thrown.
    */
   private static String thrownBy(Runnable step, StepResult recorded) {
     try {

@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The adapters of a replayed node. They have no side effects and return the recorded answers.
- * Offloaded jobs do not run, because their results were recorded as inputs.
+ * The adapters of a replayed node. They have no side effects, and they answer each call as the real
+ * adapters did during the recording. Offloaded jobs do not run, because their results were recorded
+ * as inputs.
  */
 final class ReplayEnvironment {
 

@@ -30,12 +30,13 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Records the effects of a node's steps and the answers from its ports. It works the same way
- * during recording and replay, so the two runs can be compared.
+ * Records the effects of a node's steps and the answers from its ports. The observer works the same
+ * way during recording and replay, so the two runs can be compared.
  *
- * <p>Effects are transport calls, timers, offloaded jobs, events and replies to the application,
- * each with its parameters rendered as text. A byte string is represented by its length and hash
- * code, and a job by its lane. This class is confined to the thread that runs the node.
+ * <p>Effects are transport calls, timers, offloaded jobs, events and replies to the application.
+ * The parameters of each effect are rendered as text. A byte string is represented by its length
+ * and hash code, and a job by its offload lane. This class is confined to the thread that runs the
+ * node.
  */
 final class StepObserver {
 

@@ -51,8 +51,8 @@ final class TypeAdapters {
   private record StoredEnvelope(Bytes payload, Bytes signature, List<SecretEnvelope> secret) {}
 
   /**
-   * A verified message. If its secret was not verified, the author is restored as a reader of a
-   * channel.
+   * A verified message. If the message has no verified secret, it is restored as if its author had
+   * been verified only as a channel reader.
    */
   private record StoredMessage(SignedMessage signed, ValidatedIdentity author, boolean hasSecret) {}
 

@@ -14,8 +14,9 @@ public sealed interface ChainNews permits BlockNews, ChainNews.Withdrawn {
   ChannelId channel();
 
   /**
-   * A range of delivered blocks that belong to a fork. They do not continue the block that precedes
-   * them, which is delivered next. Different blocks with the same numbers will be delivered later.
+   * A range of delivered blocks that belong to a fork. The block that precedes the range is
+   * delivered next, and the blocks in the range do not continue its hash chain. Different blocks
+   * with the same numbers will be delivered later.
    *
    * @param from the start of the range, inclusive and unsigned
    * @param to the end of the range, exclusive and unsigned

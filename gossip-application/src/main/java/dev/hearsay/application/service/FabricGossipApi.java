@@ -37,8 +37,8 @@ public interface FabricGossipApi extends AutoCloseable {
 
   /**
    * Returns this node's latest signed StateInfo for a channel. The result is empty if the node is
-   * not in the channel, and briefly after it joins. It may not yet reflect the last call to {@link
-   * #updateLedgerHeight}.
+   * not in the channel or has only just joined it. The StateInfo may not yet reflect the last call
+   * to {@link #updateLedgerHeight}.
    */
   Optional<SignedMessage> selfChannelInfo(ChannelId channel);
 
@@ -102,16 +102,17 @@ public interface FabricGossipApi extends AutoCloseable {
 
   /**
    * Gossips a block or a leadership message in its channel on behalf of the application. A
-   * leadership message is signed with this node's key on the calling thread. The message is not
-   * verified, and this node's own subscribers do not receive it. A block may be published more than
+   * leadership message is signed with this node's key on the calling thread. The node does not
+   * verify the message or deliver it to its own subscribers. A block may be published more than
    * once, even after it has been added to the ledger.
    *
    * @return a stage that completes when the message is stored and the backlog of blocks to push is
-   *     small enough, so a caller that waits for it publishes no faster than the network can
-   *     forward. Peers that have accepted nothing for two seconds are excluded from the backlog.
-   *     The stage fails with {@link java.util.concurrent.RejectedExecutionException} if too many
-   *     calls are already waiting, and with {@link ForkedBlockException} if a block does not belong
-   *     to its channel's chain. In that case, the block is neither stored nor pushed.
+   *     small enough. A caller that waits for this stage therefore publishes no faster than the
+   *     network can forward blocks. The backlog excludes blocks that are queued for peers that have
+   *     accepted nothing for two seconds. The stage fails with {@link
+   *     java.util.concurrent.RejectedExecutionException} if too many calls are already waiting. It
+   *     fails with {@link ForkedBlockException} if a block does not belong to its channel's chain;
+   *     such a block is neither stored nor pushed.
    * @throws IllegalArgumentException if the tag does not match the content, the channel is missing,
    *     or applications may not gossip this type of content
    * @throws dev.hearsay.domain.port.SigningException if this node's key cannot be used
@@ -146,9 +147,10 @@ public interface FabricGossipApi extends AutoCloseable {
 
   /**
    * Joins a channel or updates its configuration. A configuration with a lower sequence number than
-   * the current one has no effect, but a channel that the node has left has no current
-   * configuration. The configuration is trusted. A newly joined channel has no ledger height until
-   * {@link #updateLedgerHeight} is called.
+   * the current one has no effect. This rule does not apply when the node rejoins a channel that it
+   * has left, because that channel no longer has a current configuration. The node trusts the given
+   * configuration. A newly joined channel has no ledger height until {@link #updateLedgerHeight} is
+   * called.
    *
    * @return a stage that completes when the configuration is in effect; it fails with {@link
    *     IllegalArgumentException} if the configuration cannot be used, for example because of a
@@ -157,9 +159,10 @@ public interface FabricGossipApi extends AutoCloseable {
   CompletionStage<Void> joinChan(ChannelConfig config);
 
   /**
-   * Leaves a channel and notifies its peers. The channel can be joined again. Otherwise, after two
-   * publish intervals, the node stops trusting organizations that are not in any of its other
-   * channels. Joins and leaves take effect in the order in which they were called.
+   * Leaves a channel and notifies its peers. The channel can be joined again. If it is not rejoined
+   * within two StateInfo publish intervals, the node stops trusting the channel's organizations,
+   * except those that also belong to one of the node's other channels. Joins and leaves take effect
+   * in the order in which they were called.
    */
   CompletionStage<Void> leaveChan(ChannelId channel);
 

@@ -5,8 +5,8 @@ import dev.hearsay.domain.id.ChannelId;
 
 /**
  * Thrown when a block is not published because it does not belong to its channel's chain. Either
- * this node has a different block with the same number, or the block does not match its neighbors.
- * This means that another publisher was active at the same time.
+ * this node has a different block with the same number, or the block's hashes do not match those of
+ * the adjacent blocks. Both cases mean that another publisher was active at the same time.
  */
 public final class ForkedBlockException extends RuntimeException {
 

@@ -21,13 +21,13 @@ import org.slf4j.LoggerFactory;
  * The API through which an application uses a running gossip node. Thread-safe.
  *
  * <p>The methods of Fabric's {@code gossipSvc} are inherited from {@link FabricGossipApi}. The
- * methods declared here are Hearsay's additions. A wrapper must also forward the default methods:
- * {@link #limitStoredBlocks} and {@link #queuedMessages} fail by default, and {@link #serveBlocks}
- * only logs a warning.
+ * methods declared here are Hearsay's additions. A class that wraps a service must also forward the
+ * default methods, because the default implementations of {@link #limitStoredBlocks} and {@link
+ * #queuedMessages} fail, and that of {@link #serveBlocks} only logs a warning.
  *
  * <p>Queries return the state after the node's last step and never block. Commands return a stage
- * that completes once their effect is visible to queries. Use {@link Await} to wait for it. A stage
- * fails with {@link IllegalStateException} if the node has stopped, and with {@link
+ * that completes once their effect is visible to queries. Use {@link Await} to wait for a stage. A
+ * stage fails with {@link IllegalStateException} if the node has stopped, and with {@link
  * UnknownChannelException} if the command refers to a channel that the node has not joined or has
  * left. Invalid arguments are rejected immediately with {@link IllegalArgumentException}.
  * Application code, such as predicates and consumers, never runs on the node's own thread.
@@ -35,9 +35,9 @@ import org.slf4j.LoggerFactory;
 public interface GossipService extends FabricGossipApi, AutoCloseable {
 
   /**
-   * Reports the height like {@link #updateLedgerHeight(long, ChannelId)}, for a ledger from an
-   * earlier run. The node has not seen the ledger's last block, but uses its hash to reject a next
-   * block that does not continue the chain.
+   * Reports the height like {@link #updateLedgerHeight(long, ChannelId)}, for a ledger that was
+   * written during an earlier run. The node has not seen that ledger's last block, so it needs the
+   * block's hash to check that the next block continues the chain.
    *
    * @param lastHash the hash of the last block as returned by {@link
    *     dev.hearsay.domain.port.MessageCryptoService#linkOf}, or empty if unknown
@@ -48,8 +48,8 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
 
   /**
    * Reports a new ledger height after each block or batch of blocks. This is cheaper than {@link
-   * #updateLedgerHeight(long, Bytes, ChannelId)} because the caller does not wait for it, so the
-   * node can handle it together with its next input, at most 50 ms later.
+   * #updateLedgerHeight(long, Bytes, ChannelId)}. Because the caller does not wait for a result,
+   * the node can handle the report together with its next input, at most 50 ms later.
    *
    * @param lastHash the hash of the last block, or empty if unknown
    */
@@ -148,8 +148,9 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   CompletionStage<Void> termination();
 
   /**
-   * Returns whether the node has failed. A running node reports a failure here before it cleans up,
-   * and even when the heap is exhausted, which is not true of {@link #termination()}.
+   * Returns whether the node has failed. Unlike {@link #termination()}, this method reports the
+   * failure of a running node before the node has cleaned up, and does so even when the heap is
+   * exhausted.
    */
   default boolean hasFailed() {
     return termination().toCompletableFuture().isCompletedExceptionally();

@@ -8,8 +8,8 @@ import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.port.Scheduler;
 
 /**
- * The adapters for a running node's loop. Timers and offloaded jobs return to the node that uses
- * them, so these two ports are supplied as factories.
+ * The adapters for a running node's loop. Expired timers and the results of offloaded jobs must be
+ * delivered to the node that requested them, so these two ports are supplied as factories.
  *
  * @param offload creates the offload that runs the node's slow work
  * @param timers creates the node's scheduler

@@ -20,8 +20,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Publishes the application's messages, checking, encoding and signing them on the caller's thread.
- * It limits the bytes in flight in case callers do not wait for the returned stages.
+ * Publishes the application's messages. Each message is checked, encoded and signed on the caller's
+ * thread. The number of bytes in flight is limited, because callers might not wait for the returned
+ * stages.
  */
 final class MessagePublisher {
 

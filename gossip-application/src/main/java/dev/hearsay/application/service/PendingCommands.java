@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 final class PendingCommands {
 
   /**
-   * Runs dependent stages, which may block. Using the common pool would require waking one of its
-   * threads.
+   * Runs dependent stages, which may block, on virtual threads. Using the common fork-join pool
+   * instead would require waking one of its threads.
    */
   private static final Executor DEPENDENTS =
       task -> Thread.ofVirtual().name("hearsay-reply").start(task);

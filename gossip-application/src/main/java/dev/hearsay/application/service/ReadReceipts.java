@@ -40,8 +40,8 @@ final class ReadReceipts {
   }
 
   /**
-   * Returns whether the total should be reported. If another reader adds to it concurrently, that
-   * reader reports it instead.
+   * Returns whether the total is large enough to be reported. If another reader adds to the total
+   * concurrently, that reader reports it instead.
    */
   private boolean isLargeEnough(Sum read) {
     return reaches(read.blocks(), blockStep) || reaches(read.others(), otherStep);

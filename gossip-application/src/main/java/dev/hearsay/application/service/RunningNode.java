@@ -53,12 +53,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node on its own thread, which uses the shared threads of a {@link NodeRuntime}. Start one with
- * {@link #start}.
+ * A node that runs on its own thread and uses the shared threads of a {@link NodeRuntime} for slow
+ * work. Start one with {@link #start}.
  *
- * <p>If a step or an offloaded job throws anything, including an {@link Error}, the node stops: it
- * logs the failure, closes its links, fails the pending commands, and completes {@link
- * #termination()} with the failure, even if the earlier actions throw. It never exits the JVM.
+ * <p>If a step or an offloaded job throws anything, including an {@link Error}, the node stops. It
+ * logs the failure, closes its links, and fails the pending commands. It then completes {@link
+ * #termination()} with the failure, even if one of those actions has thrown. The node never exits
+ * the JVM.
  */
 public final class RunningNode implements GossipService {
 
@@ -519,7 +520,8 @@ public final class RunningNode implements GossipService {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    // Queue this directly, because the usual path fails once the node is closed.
+    // Queue the stop command directly, because the command sender rejects all commands once the
+    // node is closed.
     put(new Input.Commanded(0, new Command.Stop()));
     try {
       thread.join(STOP_MILLIS);

@@ -12,9 +12,10 @@ import java.util.function.Predicate;
  * @param timeout the time that each peer has to acknowledge the message, including the time to
  *     connect
  * @param minAck the number of peers that must acknowledge the message. The send completes as soon
- *     as that many have. With 0, it waits for all responses and never fails.
- * @param maxPeers the maximum number of recipients, which are chosen at random; with 0, nothing is
- *     sent
+ *     as that many peers have done so. If this is 0, the send waits for all responses and never
+ *     fails.
+ * @param maxPeers the maximum number of recipients, which are chosen at random; if this is 0,
+ *     nothing is sent
  * @param filter selects the members that qualify; runs on the caller's thread
  * @param channel the channel whose peers qualify, or {@link ChannelId#NONE} for all live members
  */

@@ -11,16 +11,16 @@ import java.util.function.Consumer;
  * registering a consumer. Thread-safe; each message goes to one reader.
  *
  * <p>The queue is bounded by count and size (see {@code ServiceSettings}). Blocks are never
- * dropped. Instead, while too many are unread, their channel accepts only the lowest missing blocks
- * and blocks that are already being verified, until half of the queue has been read. The limit is
- * {@code ServiceSettings.unreadBlocks}. Other messages are dropped when the queue is full, and
- * counted as {@code SUBSCRIBER_FULL}. If the node leaves and rejoins a channel, the channel's
- * blocks are delivered again, except for those below the ledger height.
+ * dropped. Instead, when the unread blocks exceed {@code ServiceSettings.unreadBlocks}, their
+ * channel accepts only the lowest missing blocks and blocks that are already being verified. This
+ * restriction lasts until the backlog has fallen to half the limit. Other messages are dropped when
+ * the queue is full, and counted as {@code SUBSCRIBER_FULL}. If the node leaves and rejoins a
+ * channel, the channel's blocks are delivered again, except for those below the ledger height.
  *
- * <p>An abandoned subscription must not block its channel for other subscribers. If it holds too
- * many blocks and nothing has been read for {@code ServiceSettings.readerPatience}, the node closes
- * it. The queued messages can still be read, after which reading throws {@link
- * SubscriptionCutOffException}. Subscribe again to continue.
+ * <p>An abandoned subscription must not block its channel for other subscribers. The node therefore
+ * closes a subscription that holds too many blocks and has not been read for the duration of {@code
+ * ServiceSettings.readerPatience}. The queued messages can still be read, after which reading
+ * throws {@link SubscriptionCutOffException}. Subscribe again to continue.
  *
  * <p>The subscription ends when it is closed or when the node stops. Closing it discards unread
  * messages. If the node stops, the queued messages can still be read.
@@ -41,8 +41,9 @@ public interface Subscription<T> extends Iterable<T>, AutoCloseable {
   Optional<T> poll(Duration timeout) throws InterruptedException;
 
   /**
-   * Returns whether there is nothing more to read. Returns false if the node closed the
-   * subscription because it was not being read, as the next read still has an exception to throw.
+   * Returns whether there is nothing more to read. If the node closed the subscription because it
+   * was not being read, this method returns false, so that the reader reads again and receives the
+   * exception.
    */
   boolean hasEnded();
 

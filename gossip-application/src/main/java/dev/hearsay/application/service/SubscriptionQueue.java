@@ -126,7 +126,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
       long nanos = timeoutNanos;
       while (entries.isEmpty() && !ended && nanos > 0) {
         if (nanos == Long.MAX_VALUE) {
-          changed.await(); // Avoids a timer, which would cost more than the message.
+          changed.await(); // A timed wait would cost more than the message.
         } else {
           nanos = changed.awaitNanos(nanos);
         }

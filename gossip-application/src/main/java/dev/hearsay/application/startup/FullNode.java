@@ -70,9 +70,9 @@ public final class FullNode implements AutoCloseable {
   }
 
   /**
-   * Stops the node in the reverse order of its startup. The node first stops fetching blocks, and
-   * the ledgers store their last blocks. Gossip stops last, because committing a configuration
-   * block requires it.
+   * Stops the node in the reverse order of its startup. First the node stops fetching blocks, and
+   * then the ledgers store their last blocks. Gossip stops last, because a configuration block
+   * cannot be committed unless gossip is running.
    */
   @Override
   public void close() {

@@ -4,16 +4,18 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.InternalApi;
 
 /**
- * Which blocks a channel currently accepts, ordered from most to least permissive. Slow subscribers
- * use this to apply backpressure. Rejected blocks are fetched later.
+ * Specifies which blocks a channel currently accepts. The values are ordered from most to least
+ * permissive. Slow subscribers use this setting to apply backpressure. Rejected blocks are fetched
+ * later.
  */
 @InternalApi
 public enum BlockAdmission {
   /** All blocks are accepted. */
   ALL,
   /**
-   * Only the lowest blocks that are missing below already delivered blocks are accepted, because a
-   * subscriber that reads in order is waiting for them. {@link LookAhead} limits their number.
+   * Only the lowest missing blocks are accepted, and only if a higher block has already been
+   * delivered. A subscriber that reads in order is waiting for those missing blocks. {@link
+   * LookAhead} limits how many are accepted.
    */
   MISSING,
   /** No blocks are accepted. */

@@ -22,8 +22,8 @@ public sealed interface BlockEvent {
 
   /**
    * Previously delivered blocks turned out to belong to a fork, and other blocks with the same
-   * numbers will be delivered. None of the withdrawn blocks can have extended the ledger, because
-   * the block below them was missing until now.
+   * numbers will be delivered. The withdrawn blocks cannot have been appended to the ledger,
+   * because the block that precedes them was missing until now.
    */
   record Withdrawn(BlockRange range) implements OfRange {}
 }

@@ -37,7 +37,10 @@ import java.util.Optional;
  */
 final class BlockFetcher {
 
-  /** Pull waits this many push timeouts, which gives lazy push time to ask one or two peers. */
+  /**
+   * The number of push timeouts that must pass before a block is pulled. This gives lazy push time
+   * to ask one or two peers.
+   */
   private static final int PUSH_TIMEOUTS_BEFORE_PULL = 4;
 
   /** Receives the results of fetching. */
@@ -172,8 +175,9 @@ final class BlockFetcher {
   }
 
   /**
-   * Called when a new block is stored and marked as delivered. This frees its slot in the pull
-   * round for another request. The block may also have opened a gap or moved the lowest gap.
+   * Called when a new block is stored and marked as delivered. The block no longer counts toward
+   * the pull round's limit on outstanding requests. It may also have opened a gap or moved the
+   * lowest gap.
    */
   void stored(long number, int bytes, Now now) {
     lost.stored(number);
@@ -185,8 +189,8 @@ final class BlockFetcher {
   }
 
   /**
-   * Called after subscribers have received the block, when the gate knows whether they can accept
-   * more. Lazy push then requests the missing blocks below it.
+   * Called after subscribers have received a block. At that point, the gate knows whether they can
+   * accept more blocks, so lazy push can request the missing blocks with lower numbers.
    *
    * @return the peer, if any, that pushed the block while it was being requested from another peer
    */
@@ -195,8 +199,9 @@ final class BlockFetcher {
   }
 
   /**
-   * Advertises the newest block to other peers. Must be called after any forwarding of the block
-   * has started, because the peers might otherwise request it.
+   * Advertises the newest block to other peers. If the block is to be forwarded, call this only
+   * after forwarding has started. Otherwise, the peers might request a block that is about to be
+   * pushed to them.
    */
   void announce(Now now) {
     lazyPush.advertise(now);
@@ -217,8 +222,9 @@ final class BlockFetcher {
   }
 
   /**
-   * Called when a copy is rejected. If the copy itself was bad, another peer is asked immediately.
-   * If it only arrived too early or the node was overloaded, the block simply remains missing.
+   * Called when a copy of a block is rejected. If the copy was invalid, the block is immediately
+   * requested from another peer. If the copy was rejected only because it arrived too early or the
+   * node was overloaded, the block simply remains missing.
    */
   void rejected(Copy copy, Rejection reason, Now now) {
     if (reason == Rejection.OVERLOADED || reason == Rejection.EARLY_BLOCK) {
@@ -240,7 +246,10 @@ final class BlockFetcher {
     return lazyPush.hasOnlyPulled(number);
   }
 
-  /** Called when the push of an already fetched block finally arrives and is forwarded. */
+  /**
+   * Called when a peer pushes a block that this node has already fetched, and this node forwards
+   * the block.
+   */
   void pushedLate(long number) {
     lazyPush.pushedLate(number);
   }
@@ -330,7 +339,7 @@ final class BlockFetcher {
     }
   }
 
-  /** Tells pull which blocks are wanted, and receives the pulled blocks. */
+  /** Tells the pull mechanism which blocks are wanted, and receives the pulled blocks. */
   private final class PulledBlocks implements BlockPull.Receiver {
 
     @Override

@@ -34,8 +34,8 @@ final class BlockGate {
   }
 
   /**
-   * Returns the limit on how far ahead ranges are requested, and on how far ahead blocks are
-   * accepted while subscribers are lagging.
+   * Returns the look-ahead limit. It determines how far beyond the lowest missing block this node
+   * requests ranges and, while subscribers are lagging, accepts blocks.
    */
   LookAhead lookAhead() {
     return lookAhead;
@@ -57,7 +57,8 @@ final class BlockGate {
 
   /**
    * Admits a block to verification. A block that was reassembled from parts is admitted even if it
-   * is already known, because the result shows whether its source really distributed that block.
+   * is already known, because verifying it shows whether the source of the parts distributed a
+   * valid block.
    *
    * @return the reason if the block is rejected, or empty if it is admitted
    */

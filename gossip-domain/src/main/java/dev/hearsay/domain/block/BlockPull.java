@@ -28,11 +28,12 @@ import java.util.function.Predicate;
  * Adapts the {@link dev.hearsay.domain.pull.PullEngine} to pull recent blocks.
  *
  * <p>Each block in an update is checked separately, so a bad block does not affect the others. A
- * hello carries the height below which the sender is missing nothing, which lets Hearsay nodes
- * offer each other every useful block. Other peers are offered the newest eleven blocks.
+ * Hearsay node starts a pull with a {@code hello} message that carries the height below which the
+ * node has no missing blocks. Other Hearsay nodes can then offer it every block that it needs.
+ * Peers that do not send a height are offered the newest eleven blocks.
  *
- * <p>A large response can arrive after its round has ended, so requests are also recorded in {@link
- * BlockRequests}.
+ * <p>A large response can arrive after its pull round has ended, so requests are also recorded in
+ * {@link BlockRequests}.
  */
 final class BlockPull implements PullMediator {
 
@@ -180,7 +181,10 @@ final class BlockPull implements PullMediator {
     return isResponse;
   }
 
-  /** Accepts the blocks in an update that were requested from its sender at any time. */
+  /**
+   * Accepts each block in an update that this node has requested from the sender, no matter how
+   * long ago.
+   */
   void takeRequested(List<Envelope> blocks, ConnectionInfo from, Now now) {
     for (Envelope block : blocks) {
       open(block, from, now).ifPresent(item -> takeRequested(item, from, now));
@@ -202,7 +206,10 @@ final class BlockPull implements PullMediator {
     return BlockName.parse(name).orElseThrow();
   }
 
-  /** Records the peer's listing, unless it has the maximum length and so may be incomplete. */
+  /**
+   * Records the peer's list of blocks. A list of the maximum length is not recorded, because it may
+   * be incomplete.
+   */
   @Override
   public void onDigest(ConnectionInfo owner, List<Bytes> names, Now now) {
     if (names.size() < maxNames) {

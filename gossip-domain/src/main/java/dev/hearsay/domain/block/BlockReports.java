@@ -33,7 +33,10 @@ record BlockReports(ChannelId channel, GossipMetrics metrics, Rejections rejecti
         new GossipEvent.BlockDelivered(channel, number, route, from, block.length(), sinceArrival));
   }
 
-  /** Reports a block that does not belong to the chain and was not just received from a peer. */
+  /**
+   * Reports a block that does not belong to the chain, in cases other than a block that has just
+   * arrived from a peer.
+   */
   void forked(String source, String detail) {
     rejections.add(Rejection.WRONG_PREVIOUS_HASH, source, detail);
   }

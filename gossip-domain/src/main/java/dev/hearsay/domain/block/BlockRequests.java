@@ -16,9 +16,9 @@ import java.util.Map;
  *   <li>A block is not requested again while the response may still be in transit. The timeout is
  *       based on the expected size of the response and the speed of earlier responses. It is zero
  *       for small responses.
- *   <li>The size of the first large block cannot be predicted, so its timeouts are too short. The
- *       timeout therefore backs off when many peers in a row fail to answer a request for the same
- *       block.
+ *   <li>The size of the first large block cannot be predicted, so requests for that block time out
+ *       too early. To compensate, the timeout increases when many peers in a row fail to answer a
+ *       request for the same block.
  * </ul>
  */
 final class BlockRequests {
@@ -38,7 +38,7 @@ final class BlockRequests {
     private final long sentNanos;
 
     /**
-     * The number of consecutive peers, including this one, asked for one of the requested blocks.
+     * The number of peers, including this one, that have been asked in a row for the same block.
      */
     private int peersAsked = 1;
 

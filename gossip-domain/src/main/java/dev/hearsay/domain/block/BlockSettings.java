@@ -14,8 +14,9 @@ import java.util.function.Consumer;
  * @param gapPatience how long to wait for a missing block to be pushed before pulling it
  * @param store the limits on stored blocks
  * @param checks the limits on verification
- * @param rememberedNumbers the maximum number of runs of delivered blocks, separated by gaps, to
- *     track; beyond this limit, the lowest missing blocks are skipped
+ * @param rememberedNumbers the maximum number of runs to track, where a run is a sequence of
+ *     consecutive delivered blocks between gaps; beyond this limit, the lowest missing blocks are
+ *     skipped
  */
 public record BlockSettings(
     PullSettings pull, Duration gapPatience, Store store, Checks checks, int rememberedNumbers) {
@@ -96,16 +97,18 @@ public record BlockSettings(
   }
 
   /**
-   * Returns the minimum time to wait for blocks that were published before this node joined and
-   * that no peer has. For any other missing block, the node waits for as long as blocks are stored.
+   * Returns the minimum time to wait for blocks that no peer has, if those blocks were published
+   * before this node joined. For any other missing block, the wait equals the time to live of
+   * stored blocks.
    */
   public Duration lossPatience() {
     return pull.pullInterval().multipliedBy(PULL_INTERVALS_UNTIL_LOST);
   }
 
   /**
-   * Returns the default settings: Fabric's intervals, 200 ms between early rounds, 64 MiB of stored
-   * blocks with no limit on their count, and 100,000 tracked runs.
+   * Returns the default settings: Fabric's pull intervals, 200 ms between pull rounds that start
+   * ahead of schedule, 64 MiB of stored blocks with no limit on their count, and up to 100,000
+   * tracked runs of delivered blocks.
    */
   public static BlockSettings defaults() {
     return new Builder().build();

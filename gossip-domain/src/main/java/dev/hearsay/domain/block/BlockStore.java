@@ -20,16 +20,16 @@ import java.util.Optional;
  * count.
  *
  * <p>A peer that reports its height is offered the blocks it is missing, up to the number that fits
- * in one digest. If there are more, half of the digest lists the newest blocks and the other half
- * starts at a random position. The time to build a digest therefore does not depend on the number
- * of stored blocks. Peers that do not report a height, such as Fabric peers, are offered the newest
- * eleven blocks.
+ * in one digest message. If the peer is missing more than that, half of the message lists the
+ * newest blocks, and the other half lists older blocks starting at a random position. The time to
+ * build the message therefore does not depend on the number of stored blocks. Peers that do not
+ * report a height, such as Fabric peers, are offered the newest eleven blocks.
  */
 final class BlockStore {
 
   /**
-   * The number of blocks that a Fabric peer stores. If it receives more at one time, it keeps the
-   * excess until it exits (pitfalls §A.5).
+   * The number of blocks that a Fabric peer stores. If a Fabric peer receives more blocks than this
+   * at once, the extra blocks stay in its memory until its process exits (pitfalls §A.5).
    */
   private static final int MAX_OFFERED_TO_FABRIC = 11;
 
@@ -129,7 +129,10 @@ final class BlockStore {
     return window.bytes();
   }
 
-  /** Returns the store's resource usage. The age limit is twice the time to live. */
+  /**
+   * Returns the store's total size and the age of its oldest block, each with its limit. The limit
+   * reported for the age is twice the time to live of a block.
+   */
   List<ResourceUsage> fills(Now now) {
     return List.of(
         new ResourceUsage("bytes of cached blocks", window.bytes(), bounds.maxBytes()),

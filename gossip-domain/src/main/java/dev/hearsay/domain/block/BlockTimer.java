@@ -27,7 +27,7 @@ public sealed interface BlockTimer {
   /** Fires when a gap is old enough for its blocks to be pulled. */
   record GapDue() implements BlockTimer {}
 
-  /** Triggers a digest of the newest blocks if no new block has arrived for a while. */
+  /** Fires to advertise the newest blocks to peers if no new block has arrived for a while. */
   record DigestDue() implements BlockTimer {}
 
   /** Fires when the push of an expected block, or a lazy push response, may be overdue. */

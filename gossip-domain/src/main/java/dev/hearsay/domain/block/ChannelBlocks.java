@@ -228,8 +228,8 @@ public final class ChannelBlocks {
   /**
    * Handles a pushed block.
    *
-   * @param message a data message for this channel with a legal tag, sent by a peer whose
-   *     organization belongs to the channel
+   * @param message a data message for this channel. It must have a legal tag and come from a peer
+   *     whose organization belongs to the channel
    */
   public void receivePushed(ReceivedMessage message, Now now) {
     if (!stopped) {
@@ -253,8 +253,8 @@ public final class ChannelBlocks {
   }
 
   /**
-   * Forwards a pushed block that this node had already pulled, because its descendants in the
-   * prefix tree still depend on it.
+   * Forwards a pushed block even though this node has already pulled it, because this node's
+   * descendants in the prefix tree still depend on the push.
    */
   private void pushedAgain(long number, SignedMessage message, PkiId from, Now now) {
     if (fetcher.hasOnlyPulled(number)
@@ -265,8 +265,8 @@ public final class ChannelBlocks {
   }
 
   /**
-   * Forwards a block. If the sender is outside the prefix tree, this node becomes the block's root,
-   * as if it had published the block.
+   * Forwards a block. If the sender is outside the prefix tree, this node becomes the root of the
+   * tree for this block, as if it had published the block itself.
    */
   private void forward(SignedMessage block, long number, PkiId from, Now now) {
     List<Reachable> tree = peers.inTree();
@@ -458,8 +458,9 @@ public final class ChannelBlocks {
   }
 
   /**
-   * Withdraws a delivered block above the lowest gap that does not belong to the chain, along with
-   * all consecutive blocks after it, so that the correct blocks can be accepted.
+   * Withdraws a delivered block that turned out not to belong to the chain, along with all
+   * consecutive blocks after it, so that the correct blocks can be accepted. The block must be
+   * above the lowest gap.
    */
   private void withdrawFrom(long number, Now now) {
     BlockRange fork = new BlockRange(number, delivered.firstMissingFrom(number));
@@ -514,7 +515,8 @@ public final class ChannelBlocks {
   }
 
   /**
-   * Returns the size in bytes of the blocks waiting to be sent in parts, counted once per member.
+   * Returns the size in bytes of the blocks waiting to be sent in parts. A block is counted once
+   * for each member that is expected to need it.
    */
   public long unsplitBytes() {
     return parts.backlogBytes();

@@ -33,8 +33,8 @@ final class DeliveredBlocks {
   private final int maxRuns;
 
   /**
-   * Maps the first number of each run to its last. No run starts at the height or directly after
-   * another run.
+   * Maps the first number of each run to its last number. No run starts at {@code height} or
+   * directly after another run.
    */
   private final TreeMap<Long, Long> runs = new TreeMap<>(BlockNumbers.ORDER);
 

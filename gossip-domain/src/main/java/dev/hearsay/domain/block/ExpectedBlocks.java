@@ -42,7 +42,8 @@ final class ExpectedBlocks {
   private static final int MAX_ATTEMPTS = 4;
 
   /**
-   * The limit on concurrent requests. More would delay the blocks being pushed at the same time.
+   * The limit on concurrent requests. With more requests, the responses would delay blocks that are
+   * being pushed at the same time.
    */
   private static final int MAX_IN_FLIGHT = 4;
 
@@ -179,7 +180,8 @@ final class ExpectedBlocks {
   // ---- requests
 
   /**
-   * Returns the requests that are due, as a list of block numbers per peer in ascending order.
+   * Returns the requests that are due, as a map from each peer to the block numbers to request from
+   * it, in ascending order.
    *
    * @param fallbackPeer a function that chooses a peer outside the given set
    */

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * that they can be recognized if they are published again.
  *
  * <p>If two blocks conflict at the edge of a gap, the block that extends the ledger wins (see
- * {@link #displacesNext}). A forked block that arrives early therefore cannot lock out the correct
- * blocks.
+ * {@link #displacesNext}). A block from a fork therefore cannot lock out the correct blocks by
+ * arriving first.
  */
 final class HashChain {
 

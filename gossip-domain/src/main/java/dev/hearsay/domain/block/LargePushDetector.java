@@ -15,9 +15,9 @@ import java.util.Set;
  * do.
  *
  * <p>News of a large block spreads in milliseconds, but the block itself takes seconds per hop, and
- * transports do not report partially received messages. This class therefore measures how long
- * after a block would have been fetched its push arrives, and waits that long. There is no delay
- * while pushed blocks are small.
+ * transports do not report partially received messages. This class therefore measures the time from
+ * the moment a block would normally be fetched until the block arrives by push. It delays the
+ * fetching of later blocks by that time. There is no delay while pushed blocks are small.
  */
 final class LargePushDetector {
 

@@ -31,8 +31,8 @@ import java.util.Set;
 
 /**
  * Detects and fetches blocks that the {@link dev.hearsay.domain.routing.PrefixTree} failed to
- * deliver. It reacts a few milliseconds after a push is overdue, whereas pull takes more than 100
- * ms.
+ * deliver. Lazy push reacts a few milliseconds after a push is overdue, whereas pull takes more
+ * than 100 ms.
  *
  * <ol>
  *   <li><b>Advertise.</b> A node that receives a block sends a digest of its newest blocks to three
@@ -43,8 +43,9 @@ import java.util.Set;
  *       arrives first. See {@link ExpectedBlocks}.
  * </ol>
  *
- * <p>Lazy push reuses the pull messages, but without the initial hello. The messages have a nonce
- * of 0 and are sent only to nodes in the tree. The name "lazy push" comes from Plumtree.
+ * <p>Lazy push reuses the messages of the pull protocol, but omits the initial {@code hello}
+ * message. The messages have a nonce of 0 and are sent only to nodes in the tree. The name "lazy
+ * push" comes from the Plumtree broadcast protocol.
  *
  * <p>This class does nothing unless both this node and at least one peer participate in the tree.
  */
@@ -114,7 +115,10 @@ final class LazyPush {
     this.expected = new ExpectedBlocks(delivered, pending, gate, pushTimeout, inTransit);
   }
 
-  /** Returns how long a push usually takes to arrive after the first evidence of its block. */
+  /**
+   * Returns how long a block usually takes to arrive by push after this node learns that the block
+   * exists.
+   */
   Duration pushTimeout() {
     return pushTimeout.get();
   }
@@ -131,17 +135,20 @@ final class LazyPush {
     return onlyPulled.contains(number);
   }
 
-  /** Called when a peer pushes a block that was already pulled, which is now being forwarded. */
+  /**
+   * Called when a peer pushes a block that this node has already pulled, and this node forwards the
+   * block.
+   */
   void pushedLate(long number) {
     onlyPulled.remove(number);
   }
 
   /**
    * Records a new block, which proves that all earlier blocks exist. The block is {@linkplain
-   * #advertise advertised} separately, once it is being forwarded.
+   * #advertise advertised} separately, after forwarding has started.
    *
-   * @return the peer, if any, that pushed the block while it was being pulled, in which case the
-   *     block must be forwarded
+   * @return the peer that pushed the block while it was being pulled, or empty if no peer did. If a
+   *     peer is returned, the block must be forwarded
    */
   Optional<PkiId> held(long number, BlockRoute route, Now now) {
     if (peers.inTree().isEmpty()) {
@@ -182,9 +189,9 @@ final class LazyPush {
   // ---- advertising
 
   /**
-   * Advertises a new block. A digest is sent immediately for the first block after a pause, and
-   * again when the next pause begins. No digests are needed in between, because each block proves
-   * that the earlier blocks exist.
+   * Advertises a new block. A digest is sent immediately for the first block of a burst, and
+   * another is sent when the burst ends. No digests are needed in between, because each block
+   * proves that the earlier blocks exist.
    */
   void advertise(Now now) {
     if (peers.inTree().isEmpty()) {
@@ -204,7 +211,10 @@ final class LazyPush {
     timers.schedule(rest, new BlockTimer.DigestDue());
   }
 
-  /** Checks whether a pause has begun and, if so, advertises any blocks not yet advertised. */
+  /**
+   * Checks whether the burst of blocks has ended and, if so, advertises any blocks that have not
+   * been advertised yet.
+   */
   void digestDue(Now now) {
     isIdle = now.hasPassed(PAUSE, heldNanos);
     if (!isIdle) {
@@ -302,8 +312,8 @@ final class LazyPush {
   }
 
   /**
-   * Answers a request. If this node has none of the blocks, it sends an empty update so that the
-   * peer does not wait for as long as a large block would take.
+   * Answers a request. If this node has none of the blocks, it sends an empty update. Without a
+   * response, the peer would keep waiting in case a large block was in transit.
    */
   private void answer(DataRequest question, ConnectionInfo from, Now now) {
     if (question.digests().stream().anyMatch(name -> pull.item(name).isPresent())) {

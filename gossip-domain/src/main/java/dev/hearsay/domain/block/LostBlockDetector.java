@@ -24,14 +24,15 @@ import java.util.stream.Collectors;
  * <p>The decision is based only on responses from peers, so a disconnected node never skips blocks.
  *
  * <ul>
- *   <li>Blocks below the first block that this node received were published before it joined. They
- *       are skipped after {@link BlockSettings#lossPatience} if no peer has them. To establish
- *       this, every live peer in the local organization, and every other peer that claims to have
- *       them, must have either listed its blocks or answered a range request without them. The node
- *       keeps waiting if a peer that may have the blocks has left and could return, or has pushed a
- *       newer block but is not yet known to be in the channel.
- *   <li>Any other missing blocks are skipped once they have been the lowest gap for as long as
- *       blocks are stored, even if peers claim to have them.
+ *   <li>Blocks below the first block that this node received were published before the node joined.
+ *       They are skipped after {@link BlockSettings#lossPatience} if no peer has them. To establish
+ *       this, the node needs a response from every live peer in the local organization and from
+ *       every other peer that claims to have the blocks. Each response must be either a list of the
+ *       peer's blocks or a range response that omits the missing blocks. The node keeps waiting if
+ *       a peer that may have the blocks has left and could return. It also keeps waiting if a peer
+ *       has pushed a newer block but is not yet known to be in the channel.
+ *   <li>Any other missing blocks are skipped once their gap has been the lowest gap for the time to
+ *       live of stored blocks, even if peers claim to have them.
  * </ul>
  */
 final class LostBlockDetector {
@@ -56,7 +57,10 @@ final class LostBlockDetector {
 
   private long firstDelivered;
 
-  /** Whether a gap is being watched. The next two fields hold its height and when it appeared. */
+  /**
+   * Whether a gap is being watched. The next two fields hold the gap's first block number and the
+   * time when the gap appeared.
+   */
   private boolean watching;
 
   private long stuckAt;
@@ -105,7 +109,8 @@ final class LostBlockDetector {
   }
 
   /**
-   * Determines which blocks are lost. Called periodically and after each listing.
+   * Determines which blocks are lost. Called periodically, and whenever a peer sends a complete
+   * list of its blocks.
    *
    * @return the number below which all missing blocks are lost, or the delivered height if none are
    */

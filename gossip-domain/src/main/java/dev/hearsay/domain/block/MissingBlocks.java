@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which blocks are missing and when to fetch them. It tracks the heights that peers claim
- * and the heights that are overdue. See {@link dev.hearsay.domain.block} for a diagram of all
- * heights.
+ * and the height below which missing blocks are overdue. See {@link dev.hearsay.domain.block} for a
+ * diagram of all heights.
  *
  * <p>A gap below a delivered block proves that a block is missing, whereas a height published by a
  * peer is only a claim. In both cases, pushes may still be in transit, so a block becomes overdue
  * only if it is neither delivered nor being verified after a wait of at least {@code gapPatience}.
- * A claim may be false, so it triggers a regular pull round. A proof triggers an urgent round, once
- * per gap.
+ * A claim may be false, so it triggers only a regular pull round. A gap triggers an urgent round,
+ * but only once.
  */
 final class MissingBlocks {
 
   /**
-   * The gap length at which a node is far behind. It is much more than the number of blocks by
-   * which push or pull can lag among Fabric peers.
+   * The gap length at which a node counts as far behind. Ordinary push and pull delays among Fabric
+   * peers cause much shorter gaps.
    */
   static final int FAR = 100;
 
@@ -68,8 +68,8 @@ final class MissingBlocks {
   private long overdue;
 
   /**
-   * The greatest proven height whose waiting period has ended. Gaps below it have already had their
-   * urgent round.
+   * The greatest proven height whose waiting period has ended. Gaps below it have already triggered
+   * an urgent pull round.
    */
   private long overdueProven;
 
@@ -108,7 +108,8 @@ final class MissingBlocks {
 
   /**
    * Records a ledger height published by a peer in another organization. This does not trigger a
-   * pull, because such a peer offers nothing to this node by pull, but it does serve ranges.
+   * pull, because such a peer offers no blocks to this node by pull. The peer does answer range
+   * requests, however.
    */
   void heightClaimedByOtherOrg(long height) {
     claimedByOtherOrg = higher(claimedByOtherOrg, height);
@@ -177,8 +178,8 @@ final class MissingBlocks {
   }
 
   /**
-   * Returns the height below which ranges are requested. Claims from other organizations need no
-   * waiting period, because their peers do not push blocks to this node.
+   * Returns the height below which ranges are requested. Heights claimed in other organizations
+   * need no waiting period, because peers in those organizations do not push blocks to this node.
    */
   private long overdueOrClaimedByOtherOrg() {
     return higher(overdue, claimedByOtherOrg);

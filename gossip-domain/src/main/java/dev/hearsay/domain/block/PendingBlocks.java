@@ -24,9 +24,9 @@ import java.util.Optional;
  * be forged. Identical copies are verified only once. There are limits on the count of distinct
  * block numbers, on the copies per number, and on the total size.
  *
- * <p>A peer cannot exhaust the capacity by pushing forged blocks. It may have only one pushed copy
- * per block number pending, and may use no more than its fair share. Requested blocks can use any
- * capacity that remains.
+ * <p>A peer cannot exhaust the verification capacity by pushing forged blocks. Each peer is limited
+ * to one pending pushed copy per block number, and to its fair share of the capacity. Requested
+ * blocks can use any capacity that remains.
  */
 final class PendingBlocks {
 

@@ -4,12 +4,12 @@ package dev.hearsay.domain.block;
 import java.time.Duration;
 
 /**
- * How long a node waits for a block that is known to exist to be pushed before requesting it.
+ * How long a node waits for a push before it requests a block that is known to exist.
  *
- * <p>The timeout is a {@link DelayEstimate} of the time between the first evidence of a block and
- * its push, and starts at 50 ms. {@link LargePushDetector} extends the wait while pushed blocks are
- * large. A push that arrives after the response to a request is ignored, because it indicates a
- * slow sender rather than a slow network.
+ * <p>The timeout is a {@link DelayEstimate} of the time from learning that a block exists to
+ * receiving the block by push. It starts at 50 ms. {@link LargePushDetector} extends the wait while
+ * pushed blocks are large. If a push arrives after the block has already been fetched, its delay is
+ * left out of the estimate, because it indicates a slow sender rather than a slow network.
  */
 final class PushTimeout {
 
@@ -21,8 +21,9 @@ final class PushTimeout {
   private final DelayEstimate delayNanos = new DelayEstimate(INITIAL_NANOS);
 
   /**
-   * Records the delay between the first evidence of a block and its push, or zero if the push came
-   * first. Delays of 500 ms or more are ignored, because they only show that the sender was paused.
+   * Records the delay from learning that a block exists to receiving the block by push. The delay
+   * is zero if the push came first. Delays of 500 ms or more are ignored, because they only show
+   * that the sender was paused.
    */
   void learn(Duration delay) {
     long nanos = delay.toNanos();

@@ -27,9 +27,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Reads the blocks that a peer requests from memory or from the application's ledger, provided that
- * the peer is allowed to read the channel. This class is stateless and is called outside the node
- * loop.
+ * Reads requested blocks from memory or from the application's ledger, provided that the requesting
+ * peer is allowed to read the channel. This class is stateless and is called outside the node loop.
  */
 final class RangeReader {
 

@@ -33,9 +33,9 @@ import java.util.Optional;
  * peer is asked for a different range, one range at a time. {@link TransferPeers} chooses the peers
  * and ranges. If no peer can be asked, the transfer waits. It does not end until the gap is closed.
  *
- * <p>Only one request is sent at first. Once a block from its response is delivered, more requests
- * follow, as long as they are not too far ahead of the lowest missing block, which a ledger is
- * waiting for.
+ * <p>Only one request is sent at first. Once a block from the response is delivered, more requests
+ * follow. They never reach too far beyond the lowest missing block, because a ledger cannot append
+ * later blocks until that block arrives.
  *
  * <p>A request times out after three seconds, or later if its blocks are large. A late response is
  * still accepted. The blocks are verified like any others.
@@ -111,7 +111,10 @@ final class StateTransfer {
 
   // ---- requests
 
-  /** Starts requesting a gap if it has not moved since the previous call. Called periodically. */
+  /**
+   * Starts requesting the blocks of the lowest gap if the gap has not moved since the previous
+   * call. Called periodically.
+   */
   void checkGap(Now now) {
     peers.forgetAllWithout(delivered.height());
     long begin = wantedFrom(delivered.height()).map(BlockRange::from).orElse(-1L);
@@ -133,8 +136,8 @@ final class StateTransfer {
   }
 
   /**
-   * Returns whether state transfer is delivering the missing blocks, so no other fetching is
-   * needed.
+   * Returns whether state transfer is delivering the missing blocks, in which case no other
+   * fetching is needed.
    */
   boolean isDelivering() {
     return active && isServed && !requests.isEmpty();
@@ -287,8 +290,8 @@ final class StateTransfer {
   }
 
   /**
-   * Returns whether a block that just arrived is still wanted, being neither delivered nor in
-   * verification.
+   * Returns whether a block that just arrived is still wanted, meaning that it was not delivered
+   * and is not being verified.
    */
   private boolean wasRefused(long number) {
     return wantedFrom(number).filter(range -> range.from() == number).isPresent();

@@ -29,15 +29,16 @@ import java.util.function.Supplier;
 /**
  * Serves range requests for all of a node's channels.
  *
- * <p>Every request from a reader of the channel receives a response, even an empty one, because the
- * peer would otherwise wait for three seconds. As in Fabric, requests from any other peer are
- * rejected without a response. A request is also left unanswered if its first block is still being
- * sent to the peer, because an empty response would imply that this node does not have the block.
+ * <p>A peer that is allowed to read the channel receives a response even if there are no blocks to
+ * return, because it would otherwise wait for three seconds. As in Fabric, requests from any other
+ * peer are rejected without a response. A request is also left unanswered if its first block is
+ * still being sent to the peer, because an empty response would imply that this node does not have
+ * the block.
  *
  * <p>A {@link RangeReader} reads the blocks outside the node loop. Only a few requests are served
- * at a time, and only one per peer. The rest are queued, and receive an empty response if the queue
- * is full. While slow peers cause a large backlog of unsent data, each response contains only one
- * block.
+ * at a time, and only one per peer. The remaining requests are queued. If the queue is full, a new
+ * request receives an empty response. While slow peers cause a large backlog of unsent data, each
+ * response contains only one block.
  *
  * <p>Owned by the node loop.
  */

@@ -16,10 +16,11 @@ import java.time.Duration;
  * ledger starts, and whether requests to it are paused.
  *
  * <p>A peer ignores ranges that exceed its configured limit, and answers late if its blocks are
- * large. The span is therefore halved after a timeout, and doubled after two good responses. If a
- * doubled span fails, many more responses are required before the next attempt, because each
- * failure costs a timeout. If a request for a single block times out, the peer is paused, for
- * longer each time.
+ * large. The span of a request (its last block number minus its first) is therefore halved after a
+ * timeout, and doubled after two good responses. If a request with a doubled span times out, many
+ * more good responses are required before the span is doubled again, because each failed attempt
+ * costs a timeout. If a request for a single block times out, requests to the peer are paused, and
+ * the pause grows each time.
  */
 final class TransferPeer {
 

@@ -25,11 +25,12 @@ import java.util.stream.Stream;
  *
  * <p>Any peer in the channel can be asked if it claims to have the block and has no outstanding
  * request. Peers with the fewest consecutive timeouts are preferred, then peers in the local
- * organization, then peers that have answered before. A peer whose ledger starts at a later block
- * is not used while another peer has all blocks.
+ * organization, then peers that have answered before. A peer whose ledger starts partway through
+ * the chain is not used as long as another peer has all blocks.
  *
- * <p>If every peer responds that it does not have the lowest missing block, their ledgers must
- * start at a later block. A binary search with single-block requests then finds where they start.
+ * <p>If every peer responds that it does not have the lowest missing block, the peers' ledgers must
+ * all start after that block. A binary search with single-block requests then finds the first block
+ * that is available.
  */
 final class TransferPeers {
 
@@ -98,7 +99,8 @@ final class TransferPeers {
   }
 
   /**
-   * Returns the best peers to ask among those that may have blocks of the gap below {@code end}.
+   * Returns the best peers to ask, among those that may have a block that is in the gap and below
+   * {@code end}.
    */
   private List<Reachable> best(BlockRange gap, long end, Now now) {
     List<Reachable> own = available(peers.ofOwnOrgAbove(gap.from()), end, now);
@@ -117,7 +119,8 @@ final class TransferPeers {
   }
 
   /**
-   * Returns the peers that are not known to be missing any blocks, or all peers if there are none.
+   * Returns the peers that are not known to be missing any blocks, or the whole group if there are
+   * no such peers.
    */
   private List<Reachable> withAllBlocks(List<Reachable> group, Now now) {
     List<Reachable> complete =
@@ -146,8 +149,8 @@ final class TransferPeers {
   }
 
   /**
-   * Returns whether any peer claims to have blocks of the gap below {@code end} and is not known to
-   * be missing them.
+   * Returns whether any peer may have a block that is in the gap and below {@code end}, meaning
+   * that the peer claims to have the block and is not known to be missing it.
    */
   boolean mayHaveBelow(long end, BlockRange gap, Now now) {
     return above(gap.from()).stream().anyMatch(peer -> mayHaveBelow(end, peer, now));

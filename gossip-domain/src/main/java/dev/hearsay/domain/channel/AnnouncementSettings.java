@@ -6,15 +6,16 @@ import java.time.Duration;
 
 /**
  * Settings that control when a node publishes its ledger height early, before the publish interval
- * ends. Fabric always waits for the interval, so a node that missed the last block of a burst would
- * not notice for up to four seconds.
+ * ends. Fabric always waits for the interval to end, so a peer that misses the last block of a
+ * burst may not notice for up to four seconds.
  *
  * @param minDelay the minimum time without a new block before the height is published. The delay is
  *     randomized so that nodes do not all publish at the same time
  * @param maxDelay the maximum time without a new block before the height is published
  * @param gap the minimum time between two early StateInfos
- * @param redundancy the number of other peers that must have published at least the same height for
- *     this node to wait for the regular interval instead
+ * @param redundancy the number of peers that makes early publication unnecessary. If this many
+ *     other peers have published the same height or a greater one, this node waits for the regular
+ *     interval
  */
 public record AnnouncementSettings(
     Duration minDelay, Duration maxDelay, Duration gap, int redundancy) {

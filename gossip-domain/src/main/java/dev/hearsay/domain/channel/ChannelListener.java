@@ -32,9 +32,9 @@ public interface ChannelListener {
   void configured(ChannelConfig config, Now now);
 
   /**
-   * Called when this node has left a channel and peers have had time to notice. The channel's
-   * organizations no longer need to be trusted on its behalf. Not called if the node has rejoined
-   * the channel in the meantime.
+   * Called when this node has left a channel and peers have had time to notice. From then on, this
+   * channel no longer requires the node to trust its organizations. Not called if the node has
+   * rejoined the channel in the meantime.
    */
   void released(ChannelId channel, Now now);
 

@@ -58,8 +58,9 @@ final class ChannelPeers implements BlockPeers {
   }
 
   /**
-   * Invalidates the cached lists. Heartbeats do not change the membership version, so stale lists
-   * would otherwise keep old heartbeats, and the messages that carried them, in memory.
+   * Invalidates the cached lists. A new heartbeat does not change the membership version, so it
+   * does not cause the lists to be rebuilt. Without this call, the lists would keep old heartbeats
+   * in memory, along with the messages that carried them.
    */
   void refresh() {
     lists = null;

@@ -59,8 +59,8 @@ public record ChannelSettings(
   }
 
   /**
-   * Returns how long this node keeps publishing that it has left a channel. This allows for slow
-   * signing and for retries.
+   * Returns how long this node keeps publishing that it has left a channel. The period is long
+   * enough to allow for slow signing and for retries.
    */
   public Duration farewellTime() {
     return publishStateInfoInterval.multipliedBy(2);

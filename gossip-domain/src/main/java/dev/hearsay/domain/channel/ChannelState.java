@@ -31,12 +31,13 @@ import java.util.Optional;
 /**
  * Holds all of a node's channels, and dispatches each message or command to the right channel.
  *
- * <p>The name comes from Fabric. The state of a single channel is in {@code GossipChannel}, and is
- * exposed to other packages as a {@link ChannelView}.
+ * <p>The class name comes from Fabric. The state of a single channel is in {@code GossipChannel},
+ * and is exposed to other packages as a {@link ChannelView}.
  *
  * <p>Owned by the node loop. A channel is retained after the node leaves it, so that peers can
- * learn of the departure. Rejoining starts with a greater incarnation and a height of 1. This class
- * limits the number of channels, and each channel enforces its own limits.
+ * learn of the departure. If the node rejoins a channel, it starts with a greater incarnation and a
+ * ledger height of 1. This class limits the number of channels, and each channel enforces its own
+ * limits.
  */
 @InternalApi
 public final class ChannelState implements ChannelAudience.Lookup {
@@ -351,7 +352,8 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /**
-   * Returns the size in bytes of the blocks waiting to be sent in parts, counted once per member.
+   * Returns the size in bytes of the blocks waiting to be sent in parts. A block is counted once
+   * for each member that is expected to need it.
    */
   public long unsplitBytes() {
     return directory.all().stream().mapToLong(GossipChannel::unsplitBytes).sum();

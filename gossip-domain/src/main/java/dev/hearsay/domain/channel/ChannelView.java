@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable snapshot of a channel's state after a step of the node. The same instance is reused
- * until something changes.
+ * An immutable snapshot of a channel's state, taken after the node has processed an input. The same
+ * instance is reused until something changes.
  */
 public final class ChannelView {
 

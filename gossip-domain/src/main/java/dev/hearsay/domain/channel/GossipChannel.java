@@ -255,11 +255,13 @@ final class GossipChannel implements ChannelAudience {
   /**
    * Admits a message that pulls or offers blocks, or reports its rejection and returns false. The
    * sender must be in the local organization and be allowed to read the channel. {@link
-   * StateInfoAdmission} verified the latter when it accepted the sender's StateInfo.
+   * StateInfoAdmission} already verified the read permission when it accepted the sender's
+   * StateInfo.
    *
    * <p>In contrast, ranges of blocks are served to readers from any organization, even before their
-   * StateInfo is known. For these requests, {@link dev.hearsay.domain.block.StateTransferResponder}
-   * evaluates the Readers policy against the requester's handshake.
+   * StateInfo is known. For range requests, {@link dev.hearsay.domain.block.StateTransferResponder}
+   * evaluates the Readers policy against the identity that the requester presented in its
+   * handshake.
    */
   private boolean admitPull(ReceivedMessage message) {
     ValidatedIdentity peer = message.from().peer();
@@ -293,7 +295,8 @@ final class GossipChannel implements ChannelAudience {
 
   void timer(ChannelTimer.OfChannel timer, Now now) {
     boolean isOutdated = timer.joining() != session.number();
-    // The StateInfo that announces this node's departure may still be published after the release.
+    // The StateInfo that announces this node's departure may still be published after the channel
+    // is released.
     if (isOutdated || (isReleased() && timer.kind() != ChannelTimer.Kind.PUBLISH_STATE_INFO)) {
       return;
     }

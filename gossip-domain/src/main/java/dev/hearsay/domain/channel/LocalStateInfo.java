@@ -21,19 +21,20 @@ import org.jspecify.annotations.Nullable;
  * left.
  *
  * <p>Changes are numbered, and this class tracks which change was last signed and which was last
- * published. A change made while an older one is being signed is therefore never mistaken for
- * published.
+ * published. If a change is made while an older one is being signed, the newer change is therefore
+ * never treated as published by mistake.
  *
- * <p>The incarnation is the wall-clock time at which the node joined. If the clock was set back
- * since a previous session, peers know a greater incarnation and reject this node's StateInfos. As
- * soon as a peer reveals that incarnation, this node switches to a greater one. The sequence number
- * is also based on the wall clock, but never decreases.
+ * <p>The incarnation is the wall-clock time at which the node joined. If the clock has been set
+ * back since a previous session, peers still remember that session's greater incarnation and reject
+ * this node's StateInfos. As soon as this node learns that incarnation from a peer, it switches to
+ * an even greater one. The sequence number is also based on the wall clock, but never decreases.
  */
 final class LocalStateInfo {
 
   /**
-   * How many times the incarnation may be raised without a pause. Needing more means that another
-   * node has the same identity, and the two would outbid each other forever.
+   * How many times the incarnation may be raised before further raises are rate-limited. If more
+   * are needed, another node must be using the same identity. Without a limit, the two nodes would
+   * keep raising their incarnations in turn forever.
    */
   private static final int MAX_RAISES = 8;
 
@@ -119,8 +120,8 @@ final class LocalStateInfo {
   }
 
   /**
-   * Raises the incarnation above a previous session's, and returns whether it did. Frequent raises
-   * are refused.
+   * Raises the incarnation above that of a previous session, and returns whether it was raised. The
+   * incarnation is left unchanged if it has been raised too often.
    */
   boolean raiseIncarnation(PeerTime earlier, Now now) {
     long next = earlier.incarnation() + 1;

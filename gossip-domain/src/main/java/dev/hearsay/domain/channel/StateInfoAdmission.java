@@ -150,8 +150,8 @@ final class StateInfoAdmission {
 
   /**
    * Rejects a StateInfo if its author is unknown, is not in the channel, or belongs to an
-   * organization that has used up its share of the store. Called again after verification, because
-   * identities, organizations and the store may have changed.
+   * organization that has used up its share of the store. Called both before and after
+   * verification, because the identities, the organizations, and the store may change in between.
    *
    * @param author the author's identity, or empty if it is unknown
    * @return whether the StateInfo was rejected
@@ -171,9 +171,9 @@ final class StateInfoAdmission {
   }
 
   /**
-   * Handles a StateInfo that carries this node's PKI-ID. If it is newer than the local StateInfo,
-   * it comes from a previous session. The exception is when another live node has the same
-   * identity, in which case that node's StateInfo takes precedence.
+   * Handles a received StateInfo that carries this node's PKI-ID. If it is newer than the local
+   * StateInfo, it normally comes from a previous session. However, if another live node has the
+   * same identity, that node's StateInfo takes precedence.
    */
   private void admitOwn(
       SignedMessage message, StateInfo info, PkiId from, boolean pushed, Now now) {
@@ -248,8 +248,8 @@ final class StateInfoAdmission {
   }
 
   /**
-   * Returns whether a peer in the local organization claims to have blocks. A height of 1 is not a
-   * claim, because every peer publishes it right after joining.
+   * Returns whether a peer in the local organization claims to have blocks. A height of 1 does not
+   * count as a claim, because every peer publishes that height right after joining.
    */
   private boolean claimsBlocks(StateInfoEntry entry) {
     return node.isOwn(entry.org())

@@ -21,8 +21,9 @@ import dev.hearsay.domain.message.SignedMessage;
 record StateInfoEntry(SignedMessage message, StateInfo info, OrgId org) {
 
   /**
-   * The nonce that marks the StateInfo of a node that participates in the prefix tree. A StateInfo
-   * has no other use for a nonce, so all other nodes send 0, and Fabric peers ignore the value.
+   * The nonce with which a node marks its StateInfo to show that it participates in the prefix
+   * tree. A StateInfo has no other use for a nonce, so all other nodes send 0, and Fabric peers
+   * ignore the value.
    */
   static final long IN_TREE = 1;
 

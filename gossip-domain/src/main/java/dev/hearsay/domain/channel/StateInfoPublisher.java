@@ -21,10 +21,10 @@ import java.util.Set;
  *
  * <p>New chaincodes are published immediately. A new ledger height is published at the end of the
  * publish interval, or earlier if the height has been stable for a short random time. Early
- * publishing matters because a node that missed the last block of a burst can find out only from
- * the heights of its peers. However, this node waits for the interval if enough peers have
- * published the same height in the meantime. Only peers in the local organization are counted,
- * because blocks are pulled only from them.
+ * publishing matters because a node that missed the last block of a burst can detect the loss only
+ * from the heights of its peers. However, this node waits until the end of the interval if enough
+ * peers have published the same height in the meantime. Only peers in the local organization are
+ * counted, because blocks are pulled only from them.
  *
  * <p>A change stays unpublished as long as no member is alive or the signing key is unusable.
  */
@@ -149,8 +149,9 @@ final class StateInfoPublisher {
 
   /**
    * Schedules the first publication shortly after the first member is discovered. The delay lets
-   * the heartbeat, which carries this node's identity, arrive first. Peers reject a StateInfo from
-   * an unknown author, and Fabric also logs a warning.
+   * this node's heartbeat, which carries its identity, reach the member before the StateInfo does.
+   * Otherwise, the member would reject the StateInfo because its author is unknown, and a Fabric
+   * peer would also log a warning.
    */
   void onMembersChanged() {
     if (!own.wasPublished() && !introductionScheduled && !isAlone()) {

@@ -18,9 +18,10 @@ import java.time.Duration;
  * Periodically asks a few random members of the channel's organizations for the StateInfos that
  * they know.
  *
- * <p>A snapshot contains no nonce, so it is accepted if its sender was asked recently, at most once
- * per request. An extra round starts early if more members are alive than in the previous round, so
- * that a new node does not have to wait for the interval.
+ * <p>The response, called a snapshot, contains no nonce that could match it to a request. A
+ * snapshot is therefore accepted if its sender was asked recently, and only one is accepted per
+ * request. An extra round of requests starts early if more members are alive than in the previous
+ * round, so that a new node does not have to wait for the next regular round.
  */
 final class StateInfoRequests {
 

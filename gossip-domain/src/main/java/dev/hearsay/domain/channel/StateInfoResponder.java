@@ -25,15 +25,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests for one channel's StateInfos.
+ * Answers requests for one channel's StateInfos. Each response is a snapshot of the stored
+ * StateInfos.
  *
- * <p>All other organizations are allowed to see the same StateInfos, so only two snapshots are
- * needed: one for the local organization and one for the rest. Each snapshot is encoded once and
- * cached until a StateInfo or a member changes. If the store is too large for one snapshot, the
- * newest entries are sent.
+ * <p>All organizations other than the local one are allowed to see the same StateInfos, so only two
+ * snapshots are needed: one for the local organization and one for the rest. Each snapshot is
+ * encoded once and cached until a StateInfo or a member changes. If the store is too large for one
+ * snapshot, the newest entries are sent.
  *
- * <p>A request may carry a fingerprint of the StateInfos that its sender knows. If it matches the
- * local fingerprint, an empty snapshot is sent. Responses are rate-limited per peer.
+ * <p>A request may carry a fingerprint of the StateInfos that its sender knows. If that fingerprint
+ * matches the local one, an empty snapshot is sent. Responses are rate-limited per peer.
  */
 final class StateInfoResponder {
 

@@ -18,9 +18,10 @@ import java.util.SequencedSet;
  * Reverifies the stored StateInfos after the channel's configuration changes.
  *
  * <p>The caller immediately removes the StateInfos of organizations that are no longer in the
- * channel. The rest are verified a few at a time and stay in the store unless they fail, so the
- * channel keeps working. A StateInfo that is replaced in the meantime needs no further check,
- * because its replacement was verified against the new configuration.
+ * channel. The remaining StateInfos are verified a few at a time. They stay in the store unless
+ * they fail verification, so the channel keeps working. A StateInfo that is replaced in the
+ * meantime needs no further check, because its replacement was verified against the new
+ * configuration.
  */
 final class StateInfoRevalidation {
 

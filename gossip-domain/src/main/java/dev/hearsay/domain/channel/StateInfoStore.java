@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the newest StateInfo of each peer in one channel.
  *
- * <p>Entries do not expire, but are removed along with their authors. A newer entry replaces an
- * older one atomically, so the peer remains eligible throughout. The store is limited in count and
- * size, and every organization except the local one must leave as much space free as it uses. This
- * node's StateInfo is stored separately and is exempt from the limits.
+ * <p>Entries do not expire, but an entry is removed when its author is removed. A newer entry
+ * replaces an older one atomically, so the peer remains eligible throughout. The store is limited
+ * in count and size. An organization other than the local one may add an entry only if at least as
+ * much of the store remains free as that organization uses. This node's StateInfo is stored
+ * separately and is exempt from the limits.
  */
 final class StateInfoStore {
 
@@ -189,8 +190,8 @@ final class StateInfoStore {
   }
 
   /**
-   * Returns a version number that changes when a peer starts, stops or changes its participation,
-   * but not when only its height changes.
+   * Returns a version number that changes when a peer joins or leaves the channel or the prefix
+   * tree, but not when only the peer's height changes.
    */
   long participation() {
     return participation;

@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Handles StateInfos for channels that this node has not joined. They are relayed within the local
- * organization so that they reach the members of those channels.
+ * Handles StateInfos for channels that this node has not joined. The StateInfos are relayed within
+ * the local organization so that they reach the members of those channels.
  *
  * <p>These StateInfos are accepted only from peers in the local organization. The signature is
  * verified, but the author's right to read the channel is not, because this node does not know the
@@ -113,8 +113,8 @@ final class UnjoinedChannels {
   }
 
   /**
-   * Returns whether a StateInfo leaves enough room for other authors. This is checked again after
-   * verification.
+   * Returns whether adding this StateInfo would leave enough room in the store for other authors.
+   * The check is repeated after verification.
    */
   private boolean isWithinShare(SignedMessage message) {
     Key key = keyOf(message);

@@ -14,8 +14,7 @@ import java.util.List;
  * @param sequence an unsigned number that increases with every configuration
  * @param applicationOrgs the organizations that share the ledger
  * @param ordererOrgs the organizations that order transactions into blocks
- * @param rules the policies that determine which members may read the channel and which sign its
- *     blocks
+ * @param rules the policies that determine who may read the channel and who may sign its blocks
  */
 public record ChannelConfig(
     ChannelId channel,

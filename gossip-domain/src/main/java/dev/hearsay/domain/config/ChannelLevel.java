@@ -5,6 +5,9 @@ package dev.hearsay.domain.config;
 public enum ChannelLevel {
   /** Members have ECDSA keys, and block signatures include the signer's full identity. */
   V1_4_3,
-  /** Members may have Ed25519 keys, and block signatures may identify consenters by number. */
+  /**
+   * Members may have Ed25519 keys, and a block signature may identify the signing orderer by a
+   * number instead of by its full identity.
+   */
   V3_0
 }

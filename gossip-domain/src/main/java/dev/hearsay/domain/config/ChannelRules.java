@@ -17,8 +17,8 @@ import java.util.List;
  *
  * @param policies the policies of the channel's root group
  * @param level the features that the channel's capabilities enable
- * @param consenters the orderers that block signatures identify by number; empty if the channel has
- *     none
+ * @param consenters the orderers whose block signatures contain a number instead of a full
+ *     identity; empty if the channel has no such orderers
  */
 public record ChannelRules(PolicyGroup policies, ChannelLevel level, List<Consenter> consenters) {
 
@@ -55,8 +55,8 @@ public record ChannelRules(PolicyGroup policies, ChannelLevel level, List<Consen
   }
 
   /**
-   * Returns a group with one subgroup per organization, in which any member of that organization
-   * satisfies {@code policy}.
+   * Returns a group with one subgroup per organization. In each subgroup, the policy named {@code
+   * policy} is satisfied by any member of that organization.
    */
   private static PolicyGroup members(String policy, List<Organization> organizations) {
     PolicyGroup group = PolicyGroup.EMPTY;

@@ -17,7 +17,10 @@ import java.util.List;
 public record ConfigElement(
     String name, String group, long version, String modPolicy, List<String> members, Data data) {
 
-  /** Format-specific data. The domain only compares it, so implementations must define equality. */
+  /**
+   * Data that is specific to the block format. The domain does nothing with this data except
+   * compare it, so implementations must define {@code equals}.
+   */
   public interface Data {}
 
   /** Copies and sorts the members. */

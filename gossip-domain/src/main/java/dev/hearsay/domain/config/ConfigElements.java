@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * An immutable set of elements, indexed by name, that makes up a configuration or an update's read
- * set or write set (configuration updates §3).
+ * An immutable set of configuration elements, indexed by name. It represents either a complete
+ * configuration or the read set or write set of an update (configuration updates §3).
  */
 public final class ConfigElements {
 
@@ -20,7 +20,10 @@ public final class ConfigElements {
 
   private static final int MAX_NAME_LENGTH = 249;
 
-  /** If this value exists, a missing modification policy defaults to {@link #ADMINS}. */
+  /**
+   * The name of the orderer capabilities element. If a configuration has this element, a missing
+   * modification policy defaults to {@link #ADMINS}.
+   */
   private static final String ORDERER_CAPABILITIES =
       ConfigElement.valueName(ROOT + "/Orderer", "Capabilities");
 

@@ -4,7 +4,10 @@ package dev.hearsay.domain.configupdate;
 import dev.hearsay.domain.config.ChannelConfig;
 import java.util.Optional;
 
-/** The result of validating a new configuration. Every reason is a single line of text. */
+/**
+ * The result of validating a new configuration. If a result includes a reason, the reason is a
+ * single line of text.
+ */
 public sealed interface ConfigDecision {
 
   /**

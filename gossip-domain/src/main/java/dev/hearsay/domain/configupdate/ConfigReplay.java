@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The replay of an update against the configuration that it changes (configuration updates §3).
- * Every element with a new version must be authorized by that configuration's policies.
+ * The replay of an update against the current configuration (configuration updates §3). The
+ * policies of the current configuration must authorize every element whose version the update
+ * changes.
  */
 final class ConfigReplay {
 

@@ -78,9 +78,10 @@ public final class ConfigUpdateValidator {
   }
 
   /**
-   * Validates a later configuration when some of the blocks since the current configuration are
-   * missing. If the missing blocks include other configurations, the later configuration only has
-   * to be newer and usable.
+   * Validates a later configuration when some of the blocks between it and the current
+   * configuration are missing. If the missing blocks include other configurations, the update
+   * cannot be replayed, so the later configuration is only required to be usable and newer than the
+   * current one.
    *
    * @param current the block that contains the current configuration
    * @param later a later block
@@ -102,8 +103,8 @@ public final class ConfigUpdateValidator {
     try {
       return transaction.sequence() == before.sequence() + 1;
     } catch (InvalidConfigException malformed) {
-      // The transaction is rejected or ignored either way. Returning true gives the same result as
-      // if there were no gap.
+      // A malformed transaction is rejected or ignored regardless of the value returned here.
+      // Returning true gives the same result as if there were no gap.
       return true;
     }
   }

@@ -11,8 +11,9 @@ import dev.hearsay.domain.port.MessageCodec;
 import java.util.List;
 
 /**
- * A helper that finds the blocks in an outgoing push, pull response or state transfer response.
- * Decoding does not copy the blocks, and is only needed for messages that have to wait.
+ * A helper that finds the blocks in an outgoing push, pull response or state transfer response by
+ * decoding the message. Decoding does not copy the blocks, and is needed only for messages that
+ * cannot be sent immediately.
  */
 final class CarriedBlocks {
 
@@ -34,7 +35,8 @@ final class CarriedBlocks {
           range.payloads().stream()
               .map(block -> new BlockId(block.number(), message.channel()))
               .toList();
-      // An update with a nonzero outer nonce carries a block part rather than whole blocks.
+      // If the enclosing message has a nonzero nonce, the update carries a part of a large block
+      // rather than whole blocks.
       case Content.DataUpdate pulled when message.nonce() == 0 ->
           pulled.data().stream().flatMap(block -> in(block).stream()).toList();
       default -> List.of();

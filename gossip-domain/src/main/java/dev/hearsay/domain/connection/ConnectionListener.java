@@ -29,8 +29,8 @@ public interface ConnectionListener {
   void presumedDead(PkiId peer, Now now);
 
   /**
-   * Reports that a different identity from the same organization answered at the endpoint of {@code
-   * expected} and has replaced that peer.
+   * Reports that the peer {@code expected} has been replaced: a peer with a different identity from
+   * the same organization answered at its endpoint.
    */
   void identitySwitched(PkiId expected, ValidatedIdentity actual, Now now);
 

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * The limits and timeouts for connections. Where Fabric has an equivalent setting, its name is
- * given in parentheses.
+ * The limits and timeouts for connections. Where Fabric has an equivalent setting, the Fabric name
+ * is given in parentheses.
  *
  * @param handshakeTimeout how long a peer may take to send its handshake ({@code connTimeout})
  * @param grace how long duplicate links may coexist when two peers dial each other, and how long a
@@ -61,17 +61,18 @@ public record ConnectionSettings(
    * The limits on links.
    *
    * @param total the number of links at which the node stops accepting inbound links. The node can
-   *     still dial, so that unknown peers cannot isolate it
+   *     still dial at this limit, so unknown peers cannot isolate it by using up all of its links
    * @param pendingHandshakes the maximum number of inbound links whose peer is not authenticated
    *     yet
    * @param inboundPerPeer the maximum number of links that one peer may open; if it opens more, its
    *     oldest link is closed
    * @param handshakeBytes the maximum size of a handshake
-   * @param window the maximum number of messages that a link may deliver before earlier ones have
-   *     been handled
-   * @param largeMessageBytes the message size above which a link's window is reset to 1
+   * @param window the maximum size of a link's receive window, which is the number of messages that
+   *     the link may deliver before earlier ones have been handled
+   * @param largeMessageBytes the message size above which a link's receive window is reset to 1
    * @param readAheadBytes the total bytes that all links may deliver before earlier messages have
-   *     been handled, not counting one message per link. Windows shrink to stay within this limit
+   *     been handled. One message per link is exempt. Receive windows shrink to stay within this
+   *     limit
    */
   public record Links(
       int total,
@@ -120,7 +121,7 @@ public record ConnectionSettings(
       return values.build();
     }
 
-    /** A mutable builder for link limits, whose fields are declared with the default values. */
+    /** A mutable builder for link limits. Its field initializers define the default values. */
     public static final class Builder {
       public int total = 2_000;
       public int pendingHandshakes = 100;
@@ -225,7 +226,7 @@ public record ConnectionSettings(
       return values.build();
     }
 
-    /** A mutable builder for dial limits, whose fields are declared with the default values. */
+    /** A mutable builder for dial limits. Its field initializers define the default values. */
     public static final class Builder {
       public int concurrent = 16;
       public int waiting = 1_000;
@@ -289,7 +290,7 @@ public record ConnectionSettings(
   }
 
   /**
-   * A mutable builder for connection settings, whose fields are declared with the default values.
+   * A mutable builder for connection settings. Its field initializers define the default values.
    */
   public static final class Builder {
     public Duration handshakeTimeout = Duration.ofSeconds(2);

@@ -20,7 +20,10 @@ public sealed interface ConnectionTimer {
   /** The deadline for a link to go down after this node has closed its side. */
   record CloseTimeout(LinkId link) implements ConnectionTimer {}
 
-  /** The deadline for closing one of two links that the peers dialed simultaneously. */
+  /**
+   * The deadline for closing one of the two links that result when two peers dial each other
+   * simultaneously.
+   */
   record DuplicateLinkTimeout(PkiId peer) implements ConnectionTimer {}
 
   /**

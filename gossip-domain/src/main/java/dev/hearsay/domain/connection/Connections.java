@@ -90,7 +90,10 @@ public final class Connections {
     sender.send(target, message, now);
   }
 
-  /** Sends an already encoded message to a peer, in the same way as an unsigned message. */
+  /**
+   * Sends an already encoded message to a peer. Apart from the encoding, this works like the
+   * overload that takes an unsigned message.
+   */
   public void send(PeerAddress target, Envelope envelope, Lane lane, Now now) {
     sender.send(target, envelope, lane, now);
   }
@@ -235,7 +238,8 @@ public final class Connections {
   }
 
   /**
-   * Returns the total bytes of queued blocks and of messages that are currently saturating a link.
+   * Returns the total size in bytes of all queued blocks, plus the size of each message that has
+   * made a link unwritable and is still being sent.
    */
   public long unsentBytes() {
     return backlog(Lane.BLOCKS) + context.links().all().stream().mapToLong(Link::unsentBytes).sum();

@@ -20,10 +20,10 @@ import java.util.Optional;
  * after failures.
  *
  * <p>Queued messages survive the first few failures. After {@code attemptsBeforeDead} consecutive
- * failures, they are dropped and the peer is presumed dead. New messages are also dropped until the
- * backoff ends, after which the next message triggers a dial. A peer that answered one of the dials
- * and then closed the link is not presumed dead, because a peer that merely has too many links is
- * still alive. Any open link to the peer resets the failure count, regardless of which side dialed.
+ * failures, the messages are dropped and the peer is presumed dead. New messages are also dropped
+ * until the backoff ends. After that, the next message triggers a dial. A peer that answered one of
+ * the dials and then closed the link is not presumed dead, because it may merely have too many
+ * links. Any open link to the peer resets the failure count, regardless of which side dialed.
  */
 final class Dialer {
 
@@ -204,8 +204,9 @@ final class Dialer {
 
   /**
    * Handles the closing of the last open link to a peer. The peer is redialed if messages are
-   * queued for it or if the link was lost. A link that is repeatedly lost soon after opening is
-   * replaced only on demand, because the peer may be closing it on purpose.
+   * queued for it or if the link was lost. If links to the peer are repeatedly lost soon after
+   * opening, the peer may be closing them on purpose, so it is redialed only when there is a
+   * message to send.
    *
    * @param lost whether the link broke without either side closing it
    * @param age how long the link was open
@@ -256,8 +257,8 @@ final class Dialer {
   }
 
   /**
-   * Exponential backoff with jitter. The jitter prevents the peers of a node that went down from
-   * all redialing it simultaneously.
+   * Exponential backoff with jitter. When a node goes down, the jitter keeps its peers from all
+   * redialing it at the same time.
    */
   static final class BackOff {
 
@@ -274,9 +275,9 @@ final class Dialer {
     }
 
     /**
-     * Returns the delay after the given number of consecutive failures, which is at least 1. The
-     * delay doubles with each failure, up to the maximum backoff, and is then reduced at random by
-     * up to half.
+     * Returns the delay after the given number of consecutive failures. That number must be at
+     * least 1. The delay doubles with each failure until it reaches the maximum backoff. A random
+     * amount of up to half the delay is then subtracted.
      */
     Duration afterFailures(int failures) {
       long full = firstMillis;

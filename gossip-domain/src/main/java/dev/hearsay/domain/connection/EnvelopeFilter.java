@@ -16,8 +16,10 @@ import dev.hearsay.domain.port.MessageCodec;
 import java.util.List;
 
 /**
- * A filter that keeps internal endpoints within the local organization. It strips the secrets that
- * contain them from everything sent to a peer in another organization, regardless of who sends it.
+ * A filter that keeps internal endpoints within the local organization. An internal endpoint is
+ * carried in a separately signed part of an envelope, called the secret. The filter strips the
+ * secrets from everything sent to a peer in another organization, regardless of which component
+ * sends it.
  *
  * <p>Secrets are attached to heartbeats, which are sent both on their own and inside membership
  * requests and responses.
@@ -53,8 +55,9 @@ final class EnvelopeFilter {
   }
 
   /**
-   * Filters an already encoded message. Unsigned membership messages are decoded here so that they
-   * can be filtered; only applications pass them in already encoded.
+   * Filters an already encoded message. An unsigned membership message is decoded first, so that
+   * the secrets nested in it can be removed. Only applications supply membership messages in
+   * encoded form.
    */
   QueuedMessage apply(Envelope encoded, Lane lane, PkiId receiver) {
     if (lane == Lane.MEMBERSHIP
@@ -67,9 +70,9 @@ final class EnvelopeFilter {
   }
 
   /**
-   * Returns whether a peer belongs to another organization. This follows from the peer's identity,
-   * so it can be determined before there is a link. A peer with an unknown identity is treated as
-   * foreign.
+   * Returns whether a peer belongs to another organization. The organization is taken from the
+   * peer's stored identity, so it can be determined before there is a link. A peer with an unknown
+   * identity is treated as belonging to another organization.
    */
   private boolean isForeign(PkiId peer) {
     return context.orgOf(peer).filter(context.self().org()::equals).isEmpty();

@@ -170,9 +170,9 @@ final class Handshakes {
   }
 
   /**
-   * Handles a verification result. If trust has changed since the verification began, the message
-   * is verified again. The stored identity is not used the second time, because it may be the one
-   * that is no longer trusted.
+   * Handles a verification result. If an identity or a CA has stopped being trusted since the
+   * verification began, the message is verified again. The second verification does not rely on the
+   * stored identity, because that identity may no longer be trusted.
    */
   void verified(Link link, HandshakeResult result, Now now) {
     if (link.state() instanceof Link.State.VerifyingHandshake(var info, var first, long version)) {
@@ -197,8 +197,8 @@ final class Handshakes {
 
   /**
    * Opens or closes the link once this node's handshake has been sent. A rejected peer also
-   * receives the handshake, so that it learns who rejected it. A rejected link waits for the
-   * handshake to be sent for at most the handshake timeout.
+   * receives the handshake, so that it learns who rejected it. If the handshake is not sent within
+   * the handshake timeout, a rejected link is closed anyway.
    */
   private void decided(Link link, LinkInfo info, HandshakeResult result, Now now) {
     if (link.isHandshakeSent() || link.isDown()) {

@@ -54,8 +54,8 @@ final class Link {
      * The peer's handshake is being verified.
      *
      * @param first the handshake
-     * @param trustVersion the trust version when verification began; see {@link
-     *     Handshakes#invalidatePending}
+     * @param trustVersion the value, when verification began, of the counter that tracks changes in
+     *     which identities are trusted; see {@link Handshakes#invalidatePending}
      */
     record VerifyingHandshake(LinkInfo info, SignedMessage first, long trustVersion)
         implements State {}
@@ -132,8 +132,8 @@ final class Link {
   }
 
   /**
-   * Returns the transport's information about the link during the handshake, and empty at any other
-   * time.
+   * Returns the transport's information about the link while the handshake is in progress. Returns
+   * empty at any other time.
    */
   Optional<LinkInfo> handshakeInfo() {
     return switch (state) {
@@ -145,8 +145,8 @@ final class Link {
   }
 
   /**
-   * Returns the dialed endpoint or the remote host, which identifies the peer in rejections until
-   * its identity is known.
+   * Returns the dialed endpoint or the remote host. Rejection reports use this address to refer to
+   * the peer until the peer's identity is known.
    */
   String address() {
     return purpose instanceof Purpose.Dial dial
@@ -184,8 +184,8 @@ final class Link {
   }
 
   /**
-   * Records that the transport has accepted a message and will not accept another until most of it
-   * has been sent.
+   * Records that the transport has accepted a message and will not accept another until most of the
+   * first message has been sent.
    *
    * @param blocks the blocks in the message
    */

@@ -39,8 +39,8 @@ final class LinkCloser {
   // ---- Links that never opened ----
 
   /**
-   * Aborts a link because of something the peer sent. The peer is told the reason but not the
-   * detail.
+   * Aborts a link because of something the peer sent. The peer is told {@code reason}, but {@code
+   * detail} is only reported locally.
    */
   void reject(Link link, Rejection reason, String detail, Now now) {
     context.countRejection(reason, link.address(), detail);
@@ -120,7 +120,9 @@ final class LinkCloser {
     context.comm().finish(link.id());
   }
 
-  /** Aborts a link that this node has closed if the peer has not closed its side in time. */
+  /**
+   * Aborts a link whose peer has not closed its side in time after this node closed the local side.
+   */
   void closeTimeout(Link link, Now now) {
     if (link.state() instanceof Link.State.Closing
         || link.state() instanceof Link.State.Discarded) {
@@ -147,8 +149,8 @@ final class LinkCloser {
         link.down();
         reject(link, rejected.reason(), rejected.detail(), now);
       }
-      // The peer may close the link right after sending its handshake, which is enough to identify
-      // it.
+      // The peer may close the link right after sending its handshake. The handshake alone is
+      // enough to identify the peer.
       case Link.State.VerifyingHandshake ignored when identify -> link.down();
       case Link.State.HandshakeDecided ignored when identify -> link.down();
       case Link.State.Dialling ignored -> failed(link, false, cause, detail, now);

@@ -83,8 +83,8 @@ final class LinkOpener {
   }
 
   /**
-   * Completes an outbound connection. The peer at the dialed endpoint may have a new identity,
-   * which is accepted in place of the expected one if it belongs to the same organization.
+   * Completes an outbound connection. The peer at the dialed endpoint may have a new identity. The
+   * new identity is accepted in place of the expected one if both belong to the same organization.
    */
   private void connected(
       Link link, Purpose.Connect dial, LinkInfo info, Accepted accepted, Now now) {
@@ -136,8 +136,8 @@ final class LinkOpener {
   // ---- Duplicate links ----
 
   /**
-   * Closes the oldest inbound link of a peer that has too many. That link is the most likely to be
-   * dead, because the peer has opened others since.
+   * Closes the oldest inbound link of a peer that has too many inbound links. The oldest link is
+   * the most likely to be dead, because the peer has since opened others.
    */
   private void limitLinks(Peer peer, Now now) {
     List<Link> inbound = peer.openInboundLinks();

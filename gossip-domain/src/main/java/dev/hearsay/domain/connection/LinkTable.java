@@ -15,9 +15,9 @@ import java.util.Set;
 /**
  * This node's links, indexed by link ID, and its peers, indexed by PKI-ID.
  *
- * <p>A peer is kept as long as it has a link, a dial or queued messages. After failed dials, it is
- * also kept until the maximum backoff has elapsed. The number of peers is therefore bounded by the
- * number of links, dials and recently unreachable members.
+ * <p>A peer is kept as long as it has a link, a dial or queued messages. A peer whose dials have
+ * failed is also kept until the maximum backoff has elapsed. The number of peers is therefore
+ * bounded by the number of links, dials and recently unreachable members.
  */
 final class LinkTable {
 

@@ -56,7 +56,10 @@ final class MessageSender {
     return send(target, filter.encode(message, target.peer()), now);
   }
 
-  /** Sends an already encoded message to a peer, in the same way as an unsigned message. */
+  /**
+   * Sends an already encoded message to a peer. Apart from the encoding, this works like the
+   * overload that takes an unsigned message.
+   */
   Optional<Rejection> send(PeerAddress target, Envelope encoded, Lane lane, Now now) {
     return send(target, filter.apply(encoded, lane, target.peer()), now);
   }
@@ -90,7 +93,10 @@ final class MessageSender {
     respond(to, filter.encode(message, to.peer().pkiId()));
   }
 
-  /** Sends an already encoded response, in the same way as an unsigned response. */
+  /**
+   * Sends an already encoded response. Apart from the encoding, this works like the overload that
+   * takes an unsigned message.
+   */
   void respond(ConnectionInfo to, Envelope encoded, Lane lane) {
     respond(to, filter.apply(encoded, lane, to.peer().pkiId()));
   }

@@ -45,9 +45,9 @@ public interface Messenger {
 
   /**
    * Returns whether a block is already on its way from this node to a peer, in which case another
-   * copy would only add to congestion. This is true if the block is queued for the peer, is being
-   * written to the peer, or is waiting on a congested uplink to be sent to a member that will
-   * forward it.
+   * copy would only add to congestion. A block is on its way if it is queued for the peer or is
+   * being written to the peer. It also counts as on its way if this node's uplink is congested and
+   * the block is queued for another member that will forward it.
    */
   boolean isSending(PkiId peer, BlockId block);
 

@@ -67,7 +67,9 @@ final class Peer {
     return sendQueues;
   }
 
-  /** Returns whether the peer can be removed without losing anything but its dial history. */
+  /**
+   * Returns whether this entry can be removed without losing anything but the peer's dial history.
+   */
   boolean isIdle() {
     return open.isEmpty()
         && own == null

@@ -4,8 +4,8 @@ package dev.hearsay.domain.connection;
 import dev.hearsay.domain.id.PkiId;
 
 /**
- * A peer that messages can be sent to. Its address is created only when a message is actually sent,
- * rather than for every candidate peer.
+ * A peer that messages can be sent to. This interface avoids creating an address object for every
+ * candidate recipient: the address is created only when a message is actually sent.
  */
 public interface Reachable {
 

@@ -32,7 +32,8 @@ final class ReceiveWindow {
   }
 
   /**
-   * Records that a message was handled. The next messages are assumed to be at least half as large.
+   * Records that a message was handled. When memory is reserved for the next messages, they are
+   * assumed to be at least half as large as this one.
    */
   void handled(int bytes) {
     expectedBytes = Math.max(MIN_BYTES, Math.max(bytes, expectedBytes / 2));
@@ -41,8 +42,8 @@ final class ReceiveWindow {
 
   /**
    * Returns how many more messages to request from the transport, and counts them as requested.
-   * Returns 0 while more than half of the window is still outstanding, because each request has a
-   * cost in the transport.
+   * Returns 0 while more than half of the window is still outstanding. This batches the requests,
+   * because each call to the transport has some overhead.
    */
   int refill() {
     budget.release(reserved);
@@ -61,9 +62,10 @@ final class ReceiveWindow {
   }
 
   /**
-   * The total bytes that a node's links may deliver before earlier messages have been handled, not
-   * counting one message per link. Each link reserves bytes based on the size of its recent
-   * messages, so a peer whose messages suddenly grow can exceed the budget by one window.
+   * The total bytes that a node's links may deliver before earlier messages have been handled. One
+   * message per link is exempt. Each link reserves bytes based on the size of its recent messages.
+   * If a peer's messages suddenly grow, the budget can therefore be exceeded by up to one receive
+   * window of messages.
    */
   static final class Budget {
 

@@ -65,11 +65,11 @@ public final class Rejections {
   }
 
   /**
-   * Returns a verification callback that counts a failure as a rejection and passes a verified
-   * value to {@code onPassed}.
+   * Returns a callback for the result of a verification. If the verification failed, the callback
+   * counts a rejection. Otherwise, it passes the verified value to {@code onPassed}.
    *
    * @param from the peer that sent the message
-   * @param what a prefix for the detail of a failure; may be empty
+   * @param what a prefix for the description of a failure; may be empty
    */
   public <V> BiConsumer<VerificationResult<V>, Now> unlessFailed(
       PkiId from, String what, BiConsumer<V, Now> onPassed) {

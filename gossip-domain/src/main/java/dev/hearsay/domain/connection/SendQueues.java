@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  * The messages that are waiting to be written to one peer. There is one queue per lane, and the
  * lanes are drained in priority order.
  *
- * <p>Each queue has its own message and byte limits, so blocks never displace heartbeats. The block
- * queues of all peers combined may hold as much as {@value #MAX_FULL_QUEUES} full queues. An empty
- * queue accepts a message of any size. A full queue drops its oldest messages, because newer
- * messages supersede them. The block queue is the exception and rejects the new message instead,
- * because blocks are needed in order and missing blocks are pulled later.
+ * <p>Each queue has its own message and byte limits, so blocks never displace heartbeats. Together,
+ * the block queues of all peers are limited to {@value #MAX_FULL_QUEUES} times the byte limit of a
+ * single block queue. An empty queue accepts a message of any size. A full queue drops its oldest
+ * messages, because newer messages supersede them. The block queue is the exception: it rejects the
+ * new message instead, because blocks are needed in order and missing blocks are pulled later.
  *
- * <p>Responses that contain blocks have their own queue, which is drained before pushed blocks. The
- * peer's ledger is waiting for the blocks it requested, and cannot use newer blocks until they
- * arrive.
+ * <p>Responses that contain blocks have their own queue, which is drained before the queue of
+ * pushed blocks. They take priority because the peer cannot add newer blocks to its ledger until
+ * the requested blocks have arrived.
  *
  * <p>Every dropped message is counted.
  */
@@ -121,8 +121,8 @@ final class SendQueues {
   }
 
   /**
-   * Returns whether both this peer's queue of pushed blocks and all block queues combined are less
-   * than half full.
+   * Returns whether this peer's queue of pushed blocks is less than half full and the block queues
+   * of all peers together are also less than half full.
    */
   boolean hasRoomForBlocks() {
     Queue queue = queues.get(Slot.PUSHED_BLOCKS);
@@ -139,9 +139,9 @@ final class SendQueues {
   }
 
   /**
-   * Returns whether pushes are queued for this peer while the given block is queued for any peer.
-   * In that case, the bottleneck is the uplink rather than one slow peer, and the block is still
-   * being pushed.
+   * Returns whether the queue of pushed blocks for this peer is not empty and the given block is
+   * still queued for at least one peer. In that case, the bottleneck is this node's uplink rather
+   * than one slow peer, and the push of the given block is still in progress.
    */
   boolean isCongestedWith(BlockId block) {
     Queue pushes = queues.get(Slot.PUSHED_BLOCKS);
@@ -198,7 +198,7 @@ final class SendQueues {
   /** Returns the number of messages in the longest queue. */
   int longest() {
     if (isEmpty()) {
-      return 0; // This is the common case, and a node may have hundreds of peers.
+      return 0; // Skip the scan in this common case, because a node may have hundreds of peers.
     }
     int longest = 0;
     for (Queue queue : queues.values()) {

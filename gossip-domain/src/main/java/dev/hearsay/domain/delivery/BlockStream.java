@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * switches to another orderer if the current one fails, sends an invalid block, or sends nothing
  * while other orderers or peers have more blocks.
  *
- * <p>The stream's only position is the ledger height, which also advances when blocks arrive from
- * other peers.
+ * <p>The stream does not keep a position of its own. It uses the ledger height, which also advances
+ * when blocks arrive from other peers.
  *
  * <p>Confined to one thread.
  */
@@ -38,7 +38,8 @@ public final class BlockStream {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * How long a dynamic leader keeps trying before it gives up, if other peers are receiving blocks.
+   * How long a dynamic (elected) leader keeps trying to reach an orderer if other peers are
+   * receiving blocks in the meantime.
    */
   private static final Duration GIVE_UP_IF_BEHIND = Duration.ofSeconds(30);
 
@@ -78,12 +79,15 @@ public final class BlockStream {
   private String problem = "";
 
   /**
-   * Whether to also request the last stored block, as proof that the orderer is reachable. An
-   * orderer sends that block immediately, whereas a proxy that cannot reach the orderer does not.
+   * Whether to request the last stored block again, as proof that the orderer is reachable. An
+   * orderer sends that block immediately. A proxy that accepts the connection but cannot reach the
+   * orderer does not.
    */
   private boolean isProofNeeded;
 
-  /** The number of consecutive orderers that were abandoned for lagging, with no block received. */
+  /**
+   * The number of orderers that have been abandoned for lagging since the last block was received.
+   */
   private int fruitlessSwitches;
 
   /** The orderer that is currently sending blocks. */
@@ -286,8 +290,8 @@ public final class BlockStream {
   }
 
   /**
-   * Returns the lag timeout. It grows once all orderers have been tried, because the heights that
-   * peers claim may then be wrong.
+   * Returns how long an orderer may lag before it is abandoned. The timeout grows once all orderers
+   * have been tried without success, because that suggests that peers are claiming wrong heights.
    */
   private Duration lagTimeout() {
     int doublings = Math.clamp(fruitlessSwitches - orderers.orderers().size(), 0, MAX_DOUBLINGS);
@@ -326,7 +330,8 @@ public final class BlockStream {
 
   /**
    * Returns whether the orderer sent all available blocks and the connection stayed open for a
-   * while. Proxies close idle connections, often before the first keepalive.
+   * while. Losing such a connection is not a failure, because proxies close idle connections, often
+   * before the first keepalive is sent.
    */
   private boolean hasServed(Source ended, Now now) {
     return now.hasPassed(MIN_CONNECTION_LIFETIME, ended.openedNanos)
@@ -368,7 +373,9 @@ public final class BlockStream {
     }
   }
 
-  /** Switches orderers if the last block contained a configuration that removed the current one. */
+  /**
+   * Switches orderers if the last block contained a configuration that removed the current orderer.
+   */
   private void leaveIfRemoved(Now now) {
     readOrderers();
     if (source == null) {

@@ -14,8 +14,8 @@ import java.util.Map;
 
 /**
  * Detects whether a silent orderer is withholding blocks, by asking all other orderers for the
- * header of the next block. One reachable, honest orderer is enough, because the orderers sign
- * headers jointly.
+ * header of the next block. A response from one honest orderer is enough, because each header
+ * carries the signatures of several orderers and so proves that the block exists.
  */
 final class CensorshipMonitor {
 

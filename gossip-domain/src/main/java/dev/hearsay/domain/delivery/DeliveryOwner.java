@@ -9,8 +9,8 @@ import dev.hearsay.domain.port.DeliveryEnd;
 import java.util.Optional;
 
 /**
- * The ledger for which a {@link BlockStream} fetches blocks. It may also receive blocks from other
- * peers.
+ * The ledger for which a {@link BlockStream} fetches blocks. The ledger may also receive blocks
+ * from other peers.
  *
  * <p>Implemented by {@code ChannelDelivery}.
  */
@@ -52,8 +52,8 @@ public interface DeliveryOwner {
    * the same one.
    *
    * @param detail a one-line description for the log
-   * @param isNew whether the cause differs from this orderer's previous failure, if any, since its
-   *     last block
+   * @param isNew true if this is the orderer's first failure since it last sent a block, or if the
+   *     cause differs from that of its previous failure
    */
   void ended(Orderer orderer, DeliveryEnd cause, String detail, boolean isNew);
 

@@ -15,7 +15,7 @@ final class DeliveryWindow {
 
   private int permitted;
 
-  /** The expected size of the next block. It is deliberately large before the first block. */
+  /** The expected size of the next block. The initial value is deliberately large. */
   private int expectedBytes = MAX_BYTES / 4;
 
   /** Records the arrival of a block. */

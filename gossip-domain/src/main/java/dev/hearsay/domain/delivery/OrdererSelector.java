@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses which orderer to ask next, preferring those with the fewest failures since they last
  * served this node. After a failure, an orderer is not retried for a period that depends on the
- * cause. As a result, failures that another orderer can compensate for do not delay the node, and
- * failures that affect all orderers do not put extra load on them.
+ * cause. As a result, the node switches without delay if another orderer is working, and does not
+ * flood the orderers with retries if all of them are failing.
  */
 final class OrdererSelector {
 

@@ -23,19 +23,19 @@ import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.Optional;
 
 /**
- * The handler that processes heartbeats (alive messages) from other nodes, from their arrival to
- * the update of the membership table.
+ * The handler that processes heartbeats (alive messages) from other nodes, starting when they
+ * arrive and ending when the membership table is updated.
  *
- * <p>A heartbeat can arrive in a push, in a membership request as the sender's introduction, or in
- * the lists of a membership response. Each heartbeat goes through three steps:
+ * <p>A heartbeat can arrive in a push, in a membership request (where it introduces the sender), or
+ * in the member lists of a membership response. Each heartbeat goes through three steps:
  *
  * <ol>
  *   <li><b>Admission</b> rejects stale and malformed heartbeats. Most heartbeats arrive several
  *       times, so this step precedes the expensive signature check.
  *   <li><b>Verification</b> of the signature runs outside the node loop.
- *   <li><b>Application</b> checks freshness again, because a newer heartbeat may have arrived in
- *       the meantime. It then updates the table, forwards a pushed heartbeat, and responds to a
- *       request.
+ *   <li><b>Applying</b> the heartbeat starts with another freshness check, because a newer
+ *       heartbeat may have arrived in the meantime. The handler then updates the table. It also
+ *       forwards the heartbeat if it was pushed, or sends a response if it came in a request.
  * </ol>
  */
 final class AliveHandler {
@@ -69,8 +69,8 @@ final class AliveHandler {
     record ListedAlive(PkiId from) implements Origin {}
 
     /**
-     * The heartbeat was in a response's list of dead members. It can only add a previously unknown
-     * member.
+     * The heartbeat was in a response's list of dead members. Such a heartbeat can add a previously
+     * unknown member, but cannot change a known one.
      */
     record ListedDead(PkiId from) implements Origin {}
   }
@@ -262,9 +262,9 @@ final class AliveHandler {
   }
 
   /**
-   * Returns whether an endpoint is short enough and free of control characters. It does not have to
-   * be dialable, because Fabric peers do not check that and forward such messages too (discovery
-   * §5.1).
+   * Returns whether an endpoint is short enough and free of control characters. The endpoint does
+   * not have to be dialable, because Fabric peers do not check for that and will forward heartbeats
+   * with endpoints that cannot be dialed (discovery §5.1).
    */
   private static boolean isPrintable(Endpoint endpoint) {
     return endpoint.text().length() <= MemberEntry.MAX_ENDPOINT_LENGTH
@@ -337,10 +337,11 @@ final class AliveHandler {
   }
 
   /**
-   * Returns whether the author is this node's previous identity, from before it received a new
-   * certificate. For a while after the restart, peers keep reporting that identity with this node's
-   * endpoint, which would cause the node to dial itself. A different member that merely claims this
-   * endpoint is accepted as soon as it contacts this node directly.
+   * Returns whether the author is the identity that this node had before it restarted with a new
+   * certificate. For a while after the restart, peers keep reporting the old identity at this
+   * node's endpoint. Accepting those reports would cause the node to dial itself. A different
+   * member that merely claims this node's endpoint is accepted as soon as it contacts this node
+   * directly.
    */
   private boolean isFormerSelf(MemberEntry.Update update, Origin origin) {
     return node.policy().isOwn(update.org())
@@ -351,8 +352,9 @@ final class AliveHandler {
   }
 
   /**
-   * Returns whether an update has this node's endpoint. A copy that traveled through another
-   * organization has only the external endpoint.
+   * Returns whether an update has this node's endpoint. If the heartbeat was forwarded through
+   * another organization, its internal endpoint has been stripped, so only the external endpoint
+   * can be compared.
    */
   private boolean isOwnEndpoint(MemberEntry.Update update) {
     Endpoint external = node.self().externalEndpoint();
@@ -385,8 +387,9 @@ final class AliveHandler {
             .find(origin.from())
             .filter(known -> known.hasHigherIncarnationThan(update))
             .isPresent();
-    // Without a fingerprint, the response lists all members, including the requester's own newer
-    // heartbeat.
+    // If the requester's incarnation is outdated, ignore the fingerprint in the request. The
+    // response then lists all members, including the heartbeat from the requester's higher
+    // incarnation.
     Origin.Requested answered =
         isOutdated ? new Origin.Requested(origin.requester(), origin.nonce(), Bytes.EMPTY) : origin;
     answer(answered, update.externalEndpoint(), wasAlive, now);

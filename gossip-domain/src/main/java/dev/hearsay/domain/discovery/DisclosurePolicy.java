@@ -49,8 +49,8 @@ public record DisclosurePolicy(OrgId own) {
   }
 
   /**
-   * Returns whether this node and a peer may each disclose a member to the other, regardless of
-   * which of them knows it.
+   * Returns whether this node and a peer would both be allowed to disclose a member to each other.
+   * The result does not depend on which of the two actually knows the member.
    */
   boolean isShared(OrgId peer, OrgId member, boolean visible) {
     return mayListMember(peer, member, visible)
@@ -58,7 +58,7 @@ public record DisclosurePolicy(OrgId own) {
   }
 
   /**
-   * Returns whether a member's heartbeat may be pushed to a peer, whose organization may be
+   * Returns whether a member's heartbeat may be pushed to a peer. The peer's organization may be
    * unknown.
    */
   public boolean mayPushHeartbeat(@Nullable OrgId told, OrgId member, boolean visible) {
@@ -66,8 +66,8 @@ public record DisclosurePolicy(OrgId own) {
   }
 
   /**
-   * Returns whether a member's heartbeats may also be pushed to hidden peers. Hidden peers do not
-   * learn about other organizations.
+   * Returns whether a member's heartbeats may also be pushed to hidden peers, which are peers
+   * without an external endpoint. Hidden peers do not learn about other organizations.
    */
   public boolean mayPushToHidden(OrgId member) {
     return isOwn(member);

@@ -20,12 +20,12 @@ import java.util.Optional;
  * One node's view of the network's membership: which peers are alive and which are dead.
  *
  * <p>Discovery sends and receives heartbeats, asks peers for the members they know, and connects to
- * bootstrap and anchor peers. It is aware of organizations, because they determine which peers may
- * learn about each other, but not of channels.
+ * bootstrap and anchor peers. It knows nothing about channels. It does know about organizations,
+ * because they determine which peers may learn about each other.
  *
  * <p>Confined to the node loop, which delivers every message, result and timer. All tables are
- * bounded by {@link DiscoveryLimits}. Nodes do not reach agreement on who is alive, and any node
- * may be a few heartbeats behind the others.
+ * bounded by {@link DiscoveryLimits}. Nodes do not run a consensus protocol to decide who is alive,
+ * and any node's view may be a few heartbeats behind those of the others.
  */
 @InternalApi
 public final class Discovery implements MembershipView {
@@ -50,9 +50,10 @@ public final class Discovery implements MembershipView {
   /**
    * Creates an instance that knows no peers. Nothing happens until {@link #start} is called.
    *
-   * @param created the creation time, whose wall-clock value becomes the incarnation. The
-   *     incarnation should be higher than in any earlier run with this identity. If it is not, the
-   *     node raises it above the earlier incarnation as soon as a peer reveals that one
+   * @param created the creation time, whose wall-clock value becomes the incarnation number. This
+   *     number should be higher than in any earlier run with this identity. If it is not, the node
+   *     raises its incarnation number as soon as a peer reports the higher number from the earlier
+   *     run
    * @throws IllegalArgumentException if the metadata exceeds the size limit
    */
   public Discovery(DiscoveryNode node, Now created) {
@@ -104,9 +105,9 @@ public final class Discovery implements MembershipView {
   }
 
   /**
-   * Connects to a bootstrap or anchor peer, retrying until it succeeds. Has no effect if an attempt
-   * to reach that endpoint is in progress or the peer there is alive. Members at this endpoint
-   * never expire from the membership table.
+   * Connects to a bootstrap or anchor peer, retrying until the connection succeeds. Has no effect
+   * if an attempt to reach the seed's endpoint is in progress or the peer at that endpoint is
+   * alive. Members at that endpoint never expire from the membership table.
    *
    * @throws IllegalStateException if called before {@link #start}
    */
@@ -240,8 +241,8 @@ public final class Discovery implements MembershipView {
   }
 
   /**
-   * Handles a failed attempt to identify an endpoint, where either no peer answered or the peer had
-   * no valid identity.
+   * Handles a failed attempt to identify the peer at an endpoint. Either no peer answered, or the
+   * peer had no valid identity.
    */
   public void identifyFailed(Endpoint endpoint, Rejection reason, String detail, Now now) {
     if (isRunning()) {

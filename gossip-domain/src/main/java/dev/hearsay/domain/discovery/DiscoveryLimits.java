@@ -11,14 +11,15 @@ import java.util.function.Consumer;
  * @param maxMembersPerOrg the maximum number of members per organization, counting both live and
  *     dead members
  * @param maxReportedDead the maximum number of dead members that are known only from other peers'
- *     reports, and are therefore probed
+ *     reports; this node probes each of these members
  * @param maxTombstones the maximum number of removed members whose last heartbeat is kept
  * @param maxResponseElements the maximum number of elements in a membership response, whether sent
  *     or received
  * @param maxResponseBytes the maximum total size of the elements in an outgoing membership response
  * @param maxQuestions the maximum number of requests waiting for a response
  * @param maxWaiting the maximum number of callers waiting for this node's next heartbeat to be
- *     signed; periodic heartbeats, sync rounds and requests to seeds may exceed this limit
+ *     signed; periodic heartbeats, rounds of membership requests and requests to seeds are exempt
+ *     from this limit
  * @param maxProbes the maximum number of concurrent probes of dead members
  * @param maxAliveBytes the maximum size of a heartbeat, including its signature and secret
  * @param maxMetadataBytes the maximum size of the metadata in a heartbeat
@@ -81,7 +82,7 @@ public record DiscoveryLimits(
     return values.build();
   }
 
-  /** A mutable builder for discovery limits, whose fields are declared with the default values. */
+  /** A mutable builder for discovery limits. Its field initializers define the default values. */
   public static final class Builder {
     public int maxMembersPerOrg = 10_000;
     public int maxReportedDead = 1_000;

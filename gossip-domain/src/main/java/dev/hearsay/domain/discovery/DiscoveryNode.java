@@ -11,7 +11,7 @@ import dev.hearsay.domain.trust.MessageVerificationQueue;
 import dev.hearsay.domain.trust.SigningQueue;
 
 /**
- * The local node's description, settings and services, as {@link Discovery} needs them.
+ * The local node's description, settings and services that {@link Discovery} needs.
  *
  * @param self the description of this node
  * @param services the node's services, which deliver timers back to {@link Discovery#timer}
@@ -20,7 +20,8 @@ import dev.hearsay.domain.trust.SigningQueue;
  * @param signatures the queue that signs this node's heartbeats
  * @param listener the listener for changes that other components need to know about immediately
  * @param policy the rules for which peers may learn about which members
- * @param heartbeatNonce the outer nonce of this node's heartbeats, which advertises features
+ * @param heartbeatNonce the value for the nonce field of this node's heartbeat messages. The node
+ *     uses this field to advertise the features that it supports
  */
 @InternalApi
 public record DiscoveryNode(

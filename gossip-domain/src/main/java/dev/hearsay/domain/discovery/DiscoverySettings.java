@@ -13,13 +13,14 @@ import java.util.function.Consumer;
  *     dead; checked ten times per timeout period
  * @param reconnectInterval the interval between rounds of probing dead members, and the maximum
  *     interval between attempts to reach a seed
- * @param maxConnectionAttempts the number of failed attempts to reach a seed after which failure
- *     reports include the attempt count; the node keeps trying
+ * @param maxConnectionAttempts the number of failed attempts to reach a seed before failure reports
+ *     start to include the attempt count. The node keeps trying even after this many attempts
  * @param msgExpirationFactor the number of expiration timeouts after which a dead member is removed
- * @param publishCertPeriod how long after startup heartbeats include this node's identity
+ * @param publishCertPeriod how long this node includes its identity in its heartbeats after it
+ *     starts
  * @param pullInterval the interval between rounds of membership requests
- * @param pullPeerNum the number of members queried in each round, in addition to those queried
- *     about silent members
+ * @param pullPeerNum the number of random members queried in each round. Additional members are
+ *     queried when some member's heartbeats are overdue
  * @param responseTimeout how long a seed may take to respond to a membership request
  * @param limits the count and size limits
  */
@@ -59,8 +60,8 @@ public record DiscoverySettings(
 
   /**
    * Returns how long a node may batch heartbeats from known members before pushing them: 5% of
-   * {@link #aliveTimeInterval}. A heartbeat reaches all members within about five hops, so it still
-   * arrives long before the next one is sent.
+   * {@link #aliveTimeInterval}. A heartbeat reaches all members within about five hops, so even
+   * with this delay at every hop, it arrives long before the next heartbeat is sent.
    */
   public Duration heartbeatBatchDelay() {
     return aliveTimeInterval.dividedBy(HEARTBEAT_BATCHES_PER_INTERVAL);
@@ -127,8 +128,8 @@ public record DiscoverySettings(
   }
 
   /**
-   * Returns how long a member is kept after its last heartbeat. Its tombstone is then kept for the
-   * same length of time.
+   * Returns how long a member is kept after its last heartbeat. Once the member is removed, that
+   * heartbeat is kept as a tombstone for the same length of time.
    */
   public Duration memoryOfSilent() {
     return aliveExpirationTimeout.multipliedBy(msgExpirationFactor);
@@ -139,9 +140,7 @@ public record DiscoverySettings(
     return memoryOfSilent().dividedBy(100);
   }
 
-  /**
-   * A mutable builder for discovery settings, whose fields are declared with the default values.
-   */
+  /** A mutable builder for discovery settings. Its field initializers define the default values. */
   public static final class Builder {
     public Duration aliveTimeInterval = Duration.ofSeconds(5);
     public Duration aliveExpirationTimeout = Duration.ofSeconds(25);

@@ -22,18 +22,18 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The source of this node's heartbeats. It pushes one to random peers every {@code
- * aliveTimeInterval}, and also creates the heartbeats that membership requests and responses need.
+ * The source of this node's heartbeats. It pushes a heartbeat to random peers every {@code
+ * aliveTimeInterval}, and also creates the heartbeats for membership requests and responses.
  *
- * <p>A heartbeat's timestamp consists of the incarnation, which is the wall-clock time at startup,
- * and a sequence number that increases with each message. Peers that have seen a higher incarnation
- * reject this node's heartbeats. {@link OtherIncarnation} decides when this node should raise its
- * incarnation in response.
+ * <p>A heartbeat's timestamp has two parts: the incarnation, which is the wall-clock time at
+ * startup, and a sequence number that increases with each message. Peers that have seen a higher
+ * incarnation for this identity reject this node's heartbeats. {@link OtherIncarnation} decides
+ * when this node should raise its incarnation in response.
  *
- * <p>At most one heartbeat is being signed at a time, and all callers that need one in the meantime
- * share it. If signing fails, the waiting callers receive nothing, and the next periodic heartbeat
- * tries again. An overdue signature is reported at every heartbeat interval, because a signing call
- * that hangs reports no error of its own.
+ * <p>Only one heartbeat is signed at a time, and all callers that need a heartbeat while it is
+ * being signed receive that same one. If signing fails, the waiting callers receive nothing, and
+ * signing is retried for the next periodic heartbeat. An overdue signature is reported at every
+ * heartbeat interval, because a signing call that hangs reports no error of its own.
  */
 final class HeartbeatPublisher {
 
@@ -126,8 +126,8 @@ final class HeartbeatPublisher {
 
   /**
    * Schedules two extra heartbeats when the first member is discovered, so that the network forms
-   * without waiting for a full interval. A single extra heartbeat would miss a few peers, which
-   * would then reject later messages.
+   * without waiting for a full interval. A single extra heartbeat would miss a few peers, and those
+   * peers would reject this node's later messages because they would not know the node yet.
    */
   void onMemberAlive() {
     if (!earlyHeartbeatScheduled && !hasLivePeers) {
@@ -212,8 +212,8 @@ final class HeartbeatPublisher {
   }
 
   /**
-   * Returns the identity to include in a heartbeat. Peers need it to verify the first heartbeats,
-   * and have it stored after that.
+   * Returns the identity to include in a heartbeat. Peers need the identity to verify this node's
+   * first heartbeats. Later heartbeats omit it, because peers have stored it by then.
    */
   private PeerIdentity identityAt(Now now) {
     boolean isPublished = now.hasPassed(settings.publishCertPeriod(), startNanos);

@@ -37,8 +37,8 @@ record MemberEntry(
    *
    * @param internalEndpoint the endpoint from the secret, or {@link Endpoint#NONE} if there is no
    *     secret or its endpoint is not dialable
-   * @param envelope the heartbeat's envelope. If the author belongs to another organization, the
-   *     secret is removed, because it should not have been sent
+   * @param envelope the heartbeat's envelope. If the author belongs to another organization, any
+   *     secret is removed, because a secret should never leave its author's organization
    */
   record Update(
       PkiId author,

@@ -16,14 +16,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The component that decides when a member is alive, dead or forgotten. It owns the {@link
- * MembershipTable}.
+ * The component that decides when a member is alive, dead or forgotten (removed from the table). It
+ * owns the {@link MembershipTable}.
  *
  * <p>A member is alive from its first verified heartbeat until it has been silent for longer than
  * {@code aliveExpirationTimeout} or becomes unreachable. Only a newer heartbeat from the member
- * revives it. A member is forgotten after it has been silent for {@code msgExpirationFactor}
- * timeouts, or for half that time if this node has never seen it alive. Without the shorter limit,
- * nodes would keep reporting dead members to each other forever.
+ * revives it. A member is forgotten after it has been silent for {@code msgExpirationFactor} times
+ * that timeout. A member that this node has never seen alive is forgotten after half that time.
+ * Without the shorter limit, nodes would keep relearning dead members from each other's reports and
+ * would never forget them.
  */
 final class MemberLifecycle {
 
@@ -158,8 +159,9 @@ final class MemberLifecycle {
   }
 
   /**
-   * Evicts a dead member to make room for a live one. A dead member at a seed endpoint is evicted
-   * last, and only if a live member now has that endpoint, because any peer can claim an endpoint.
+   * Evicts a dead member to make room for a live one. Dead members at a seed's endpoint are evicted
+   * last, and only if a live member now has the same endpoint. They cannot be exempt from eviction
+   * altogether, because any peer can claim to be at a seed's endpoint.
    */
   private boolean displaceDeadMember(MemberEntry.Update update, Now now) {
     Optional<MemberEntry> displaced =
@@ -175,9 +177,10 @@ final class MemberLifecycle {
   }
 
   /**
-   * Returns the newest heartbeat of {@code author} and marks it as forwarded, provided that {@code
-   * copy} is a copy of it and it has not been forwarded yet. The stored heartbeat is returned
-   * because it has been verified, whatever secret the copy carries.
+   * Returns the newest heartbeat of {@code author} and marks it as forwarded, provided that it
+   * matches {@code copy} and has not been forwarded yet. The stored heartbeat is returned instead
+   * of {@code copy}, because the stored one has been verified, whereas {@code copy} may carry an
+   * unverified secret.
    */
   Optional<Envelope> takeForRelay(PkiId author, Envelope copy) {
     Optional<MemberEntry> known =
@@ -190,8 +193,8 @@ final class MemberLifecycle {
 
   /**
    * Declares members dead if they have sent no heartbeat within {@code aliveExpirationTimeout}. The
-   * check is skipped after a process pause, because their heartbeats may still be waiting to be
-   * read.
+   * check is skipped if this process was just paused, because heartbeats that arrived during the
+   * pause may still be waiting to be read.
    */
   void expireSilentMembers(Now now) {
     boolean wasPaused = checkPauses.isOverdue(now);
@@ -219,9 +222,9 @@ final class MemberLifecycle {
   // ---- Forgetting members ----
 
   /**
-   * Forgets members that have been silent for too long. Members at seed endpoints are kept, and
-   * their identities are marked as used, because a member is also forgotten when its identity is
-   * removed. The sweep is skipped after a process pause.
+   * Forgets members that have been silent for too long. Members at seed endpoints are kept. Their
+   * identities are marked as used, because an unused identity is eventually removed, and its member
+   * is then forgotten too. The sweep is skipped if this process was just paused.
    */
   void forgetExpiredMembers(Now now) {
     boolean wasPaused = sweepPauses.isOverdue(now);

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The fingerprints of the live members that both this node and a peer in a given organization are
- * allowed to know. If a membership request carries a matching fingerprint, the response can omit
- * the list of live members.
+ * The fingerprints (hashes) of the live membership, one per organization. Each covers the live
+ * members that both this node and a peer in that organization are allowed to know. If a membership
+ * request carries a matching fingerprint, the response can omit the list of live members.
  *
- * <p>Both nodes are included in the set. Fingerprints are cached until the set of live members
- * changes.
+ * <p>The set of members includes both this node and the peer. Fingerprints are cached until the set
+ * of live members changes.
  */
 final class MembershipFingerprints {
 

@@ -32,7 +32,10 @@ import java.util.function.BiConsumer;
  */
 final class MembershipResponder {
 
-  /** A peer sends one request per pull interval, and slightly more right after it starts. */
+  /**
+   * The rate limit for responses to one peer. A peer normally sends one request per pull interval,
+   * and slightly more right after it starts.
+   */
   private static final int ANSWERS_PER_PULL_INTERVAL = 4;
 
   private static final int BURST = 4;
@@ -61,15 +64,16 @@ final class MembershipResponder {
   }
 
   /**
-   * Responds to a peer, or disconnects it if it is not allowed to learn about this node.
+   * Responds to a peer, or disconnects the peer if it is not allowed to learn about this node.
    *
-   * <p>If this node did not consider the peer alive, the response contains a freshly signed
-   * heartbeat. The peer may have declared this node dead, and only a newer heartbeat can change
-   * that. Otherwise, a recent heartbeat is enough.
+   * <p>If this node considered the peer alive, the response can reuse a recent heartbeat.
+   * Otherwise, the response contains a freshly signed heartbeat, because the peer may have declared
+   * this node dead, and only a newer heartbeat can change that.
    *
-   * <p>The response also contains the requester's own newest known heartbeat, even if the requester
-   * has been forgotten. If the requester's clock was set back, this is how it learns why this node
-   * rejects its heartbeats.
+   * <p>The response also contains the newest heartbeat that this node has from the requester, even
+   * if the requester has been removed from the membership table. A requester whose clock was set
+   * back can tell from this heartbeat that an earlier run had a higher incarnation, and that this
+   * is why its heartbeats are rejected.
    *
    * @param external the external endpoint that the requester claims
    * @param knownMembers the fingerprint in the request; empty if there was none

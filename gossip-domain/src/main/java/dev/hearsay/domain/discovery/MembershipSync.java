@@ -23,12 +23,13 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * The component that asks a few random members every {@code pullInterval} which members they know,
- * and accepts their responses. This discovers members whose heartbeats did not reach this node.
+ * The component that periodically asks other peers which members they know, and accepts their
+ * responses. It asks a few random peers every {@code pullInterval}. In this way, the node discovers
+ * members whose heartbeats did not reach it.
  *
  * <p>A response is accepted only once, only from the peer that was asked, and only with the
- * request's nonce. Requests expire after a while. When there are too many, the oldest are dropped
- * first.
+ * request's nonce. Requests expire after a while. When too many requests are outstanding, the
+ * oldest are dropped first.
  */
 final class MembershipSync {
 
@@ -72,8 +73,8 @@ final class MembershipSync {
   }
 
   /**
-   * Schedules an early round when a new member is alive, because its peers may know additional
-   * members.
+   * Schedules an early round when a member is newly marked alive, because that member's peers may
+   * know additional members.
    */
   void onMemberAlive() {
     if (!earlyRoundScheduled) {
@@ -109,8 +110,8 @@ final class MembershipSync {
                 .choose(table.alive(), settings.pullPeerNum(), this::mayAsk));
     peers.addAll(aboutSilent);
     for (MemberEntry peer : peers) {
-      // A peer whose members match the fingerprint sends back no heartbeats. While a member is
-      // silent, those heartbeats are useful, so the fingerprint is omitted.
+      // A peer with a matching fingerprint omits the heartbeats of live members from its response.
+      // While any member is silent, this node needs those heartbeats, so it sends no fingerprint.
       List<Bytes> known =
           aboutSilent.isEmpty() ? List.of(fingerprints.sharedWith(peer.org())) : List.of();
       send(peer.member().address(), ownAlive, known, now);
@@ -122,8 +123,9 @@ final class MembershipSync {
    * Two peers are chosen from each affected organization: the one heard from least recently, which
    * may be dead, and the one heard from most recently.
    *
-   * <p>Heartbeats from a small organization have few paths to other organizations, so this node may
-   * miss several in a row even though nothing is wrong.
+   * <p>Asking is necessary because heartbeats from a small organization have few paths to other
+   * organizations. This node may therefore miss several heartbeats in a row even though nothing is
+   * wrong.
    */
   private Set<MemberEntry> peersToAskAboutSilentMembers(Now now) {
     Duration tolerated = settings.aliveExpirationTimeout().dividedBy(2);

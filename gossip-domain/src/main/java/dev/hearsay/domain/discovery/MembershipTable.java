@@ -121,8 +121,9 @@ final class MembershipTable {
   }
 
   /**
-   * Returns the live members, each as of its last change that incremented {@link #rosterVersion}.
-   * The same list is returned until that version increases.
+   * Returns the live members. Each entry is refreshed only by a change that increments {@link
+   * #rosterVersion}, so it may not reflect the member's newest heartbeat. The same list is returned
+   * until that version increases.
    */
   List<NetworkMember> roster() {
     return roster.members();
@@ -145,8 +146,8 @@ final class MembershipTable {
   }
 
   /**
-   * Returns whether the author's organization has room for the update once it replaces the author's
-   * previous heartbeat.
+   * Returns whether the author's organization would stay within its byte limit if the update
+   * replaced the author's previous heartbeat.
    */
   boolean hasRoomFor(MemberEntry.Update update) {
     int replaced = find(update.author()).map(known -> known.envelope().weight()).orElse(0);
@@ -328,8 +329,8 @@ final class MembershipTable {
   // ---- Seeds ----
 
   /**
-   * Exempts the members at this endpoint from expiry. Only configuration adds endpoints to this
-   * set.
+   * Exempts the members at this endpoint from expiry. Call this only for endpoints that come from
+   * the node's settings or a channel's configuration.
    */
   void addSeedEndpoint(Endpoint endpoint) {
     seedEndpoints.add(endpoint);

@@ -20,7 +20,7 @@ public interface MembershipView {
 
   /**
    * Returns the same members as {@link #alive()} in the same order, for use in peer selection. The
-   * same list is returned as long as {@link #version()} is unchanged, so its metadata and
+   * same list is returned as long as {@link #version()} is unchanged, so the members' metadata and
    * heartbeats may be out of date.
    */
   default List<NetworkMember> roster() {
@@ -39,16 +39,16 @@ public interface MembershipView {
   }
 
   /**
-   * Returns a counter that increases at least whenever a member is marked alive, is declared dead,
-   * is removed, gains or loses its external endpoint, or changes the endpoint at which it is
-   * reached.
+   * Returns a counter that increases whenever a member is marked alive, is declared dead, is
+   * removed, gains or loses its external endpoint, or changes the endpoint at which it is reached.
+   * The counter may also increase at other times.
    */
   long version();
 
   /**
    * Returns whether members have seen a higher incarnation of this node, and therefore reject its
-   * heartbeats. This means that another process with the same identity is running, or was running
-   * until recently.
+   * heartbeats. If so, another process with the same identity is running, or was running until
+   * recently.
    */
   default boolean isSelfOutdated() {
     return false;

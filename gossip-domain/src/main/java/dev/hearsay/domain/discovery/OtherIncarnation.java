@@ -16,18 +16,19 @@ import org.jspecify.annotations.Nullable;
  * Such a heartbeat comes from an earlier run, or from another node that was started with the same
  * identity.
  *
- * <p>Peers accept only the highest incarnation of an identity, which belongs to the process whose
- * clock showed the latest time at startup. If that is another process, this node raises its own
- * incarnation above it, but only once the other process is no longer alive. Otherwise, the two
- * nodes would outbid each other forever. This node learns about both cases from its peers, because
- * a membership response includes the requester's newest known heartbeat.
+ * <p>Peers accept only the highest incarnation of an identity. The highest incarnation belongs to
+ * the process whose clock showed the latest time at startup. If another process has it, this node
+ * switches to an even higher incarnation, but only once the other process is no longer alive. If
+ * this node did not wait, the two processes would outbid each other forever. This node learns about
+ * the other process from its peers, because a membership response includes the newest heartbeat
+ * that the responder has for the requester's identity.
  */
 final class OtherIncarnation {
 
   /**
-   * The maximum number of times this node trusts its peers that another incarnation has stopped. An
-   * earlier run has only one final incarnation, so if more keep appearing, another node is running
-   * at the same endpoint.
+   * The maximum number of times this node raises its incarnation on the assumption that the other
+   * process has stopped. An earlier run leaves behind only one final incarnation, so if higher
+   * incarnations keep appearing, another node must be running at the same endpoint.
    */
   private static final int MAX_TRUSTED = 8;
 
@@ -62,7 +63,7 @@ final class OtherIncarnation {
   /**
    * Handles a newer heartbeat from another incarnation.
    *
-   * @param isDead whether a peer listed it as the last heartbeat of a dead member
+   * @param isDead whether a peer listed this heartbeat as the last one from a dead member
    * @return a one-line description for the log
    */
   String update(VerifiedMessage message, AliveMessage alive, boolean isDead, Now now) {
@@ -97,7 +98,8 @@ final class OtherIncarnation {
   }
 
   /**
-   * Returns the endpoint in a heartbeat that differs from this node's endpoint, if there is one.
+   * Returns the endpoint that a heartbeat contains if it differs from this node's endpoint, and
+   * empty otherwise.
    */
   private Optional<Endpoint> findOtherEndpoint(VerifiedMessage message, AliveMessage alive) {
     Endpoint external = alive.membership().externalEndpoint();

@@ -5,7 +5,8 @@ import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 
 /**
- * A detector that infers that the whole process was paused when a periodic check runs far too late.
+ * A detector for pauses of the whole process. It infers a pause when a periodic check runs far too
+ * late.
  *
  * <p>Messages that arrived during the pause may still be unread, so a member's silence proves
  * nothing until the next check.
@@ -29,7 +30,7 @@ final class PauseDetector {
     return started && now.since(lastNanos).compareTo(tolerated) > 0;
   }
 
-  /** Records that the periodic check is running, which ends a pause. */
+  /** Records that the periodic check is running. Any pause is considered over at this point. */
   void recordCheck(Now now) {
     if (!started || isOverdue(now)) {
       resumedNanos = now.elapsedNanos();

@@ -9,9 +9,10 @@ import java.util.List;
 /**
  * The live members, sorted by PKI-ID.
  *
- * <p>Each change copies the list and applies that one difference. While a network is forming,
- * nearly every message changes the list and then reads it. In a large network, collecting and
- * sorting all members each time would dominate the running time.
+ * <p>Each change is applied to a copy of the sorted list, so the list never has to be rebuilt. This
+ * matters while a network is forming, when nearly every message causes the list to be changed and
+ * then read. In a large network, collecting and sorting all members each time would dominate the
+ * running time.
  */
 final class Roster {
 

@@ -34,8 +34,8 @@ final class SeedConnector {
   private static final int DOUBLINGS = 5;
 
   /**
-   * A retry delay is divided by this number to get the maximum jitter, which keeps nodes that
-   * failed together from retrying together.
+   * A retry delay is divided by this number to get the maximum jitter. The jitter keeps nodes whose
+   * attempts failed at the same time from retrying at the same time.
    */
   private static final int JITTER_FRACTION = 10;
 

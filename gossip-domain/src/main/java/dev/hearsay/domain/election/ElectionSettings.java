@@ -9,10 +9,10 @@ import java.time.Duration;
  *
  * @param startupGracePeriod the maximum time that a candidate waits at startup to discover its
  *     peers
- * @param membershipSampleInterval how often a starting candidate checks whether its number of peers
- *     has changed
- * @param leaderAliveThreshold how long a follower waits for a declaration from the leader, which
- *     sends two within this time
+ * @param membershipSampleInterval how often a starting candidate checks whether the number of peers
+ *     it knows has changed
+ * @param leaderAliveThreshold how long a follower waits for a leadership declaration. The leader
+ *     sends two declarations within this time
  * @param leaderElectionDuration how long a candidate waits to hear from others after proposing
  *     itself
  */

@@ -14,9 +14,14 @@ public record ElectionTimer(Kind kind, long number) {
 
   /** The period that ends when the timer fires. */
   public enum Kind {
-    /** The wait in the current state. */
+    /**
+     * The wait in the election's current state, such as a follower's wait for a leadership
+     * declaration.
+     */
     WAIT,
-    /** The period during which a candidate that has yielded does not propose itself. */
+    /**
+     * The period during which a node that has given up leadership does not propose itself again.
+     */
     YIELDING
   }
 }

@@ -16,11 +16,11 @@ import java.time.Duration;
  *
  * <p>A candidate that has not heard from a leader proposes itself and waits. It becomes the leader
  * unless it hears from an existing leader or from a candidate with a lower PKI-ID. A leader
- * declares itself periodically, and steps down if it hears from a leader with a lower PKI-ID. As a
- * result, peers that can reach each other converge on a single leader.
+ * periodically sends a declaration that it is the leader, and steps down if it hears from a leader
+ * with a lower PKI-ID. As a result, peers that can reach each other converge on a single leader.
  *
- * <p>Unlike a Fabric peer, a candidate ignores a leader that does not forward blocks, so a second
- * leader is elected alongside it.
+ * <p>Unlike a Fabric peer, a Hearsay node ignores a leader that does not forward blocks. In that
+ * case, a second leader is elected alongside the first.
  *
  * <p>This class is not thread-safe.
  */
@@ -28,7 +28,7 @@ import java.time.Duration;
 public final class LeaderElection {
 
   /**
-   * How long a leader that has yielded stays out of elections, as a multiple of {@code
+   * How long a node that has given up leadership stays out of elections, as a multiple of {@code
    * leaderAliveThreshold}.
    */
   private static final int YIELD_THRESHOLDS = 6;

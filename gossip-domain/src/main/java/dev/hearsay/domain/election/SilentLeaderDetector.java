@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A detector for leaders that do not forward their blocks, such as Fabric leaders with BFT
- * ordering. A leader is considered silent if new blocks have appeared since it was first heard
- * from, but no peer has pushed any of them to this node.
+ * A detector for leaders that do not forward their blocks, such as a Fabric peer that is the leader
+ * in a channel with BFT ordering. A leader is considered silent if new blocks have appeared since
+ * this node first heard from the leader, but no peer has pushed any of those blocks to this node.
  */
 final class SilentLeaderDetector {
 
@@ -21,8 +21,8 @@ final class SilentLeaderDetector {
   private static final int BLOCKS = 10;
 
   /**
-   * For each leader, the greatest known height when that leader was first heard from after the last
-   * push.
+   * The greatest known ledger height at the time of each leader's first declaration. A pushed block
+   * resets the map, so only declarations since the last push count.
    */
   private final Map<PkiId, Long> heard = new HashMap<>();
 
@@ -46,8 +46,9 @@ final class SilentLeaderDetector {
   }
 
   /**
-   * Records the end of a follower's wait. If the node is still missing blocks that its peers had
-   * after the previous wait, it is catching up and cannot use pushed blocks, so detection starts
+   * Records that this node, as a follower, has finished a period of waiting for a leadership
+   * declaration. If the node still lacks blocks that its peers already had at the end of the
+   * previous period, it is catching up and cannot use pushed blocks. In that case, detection starts
    * over.
    */
   void onWaitEnded(BlockProgress now) {

@@ -82,7 +82,10 @@ public final class BatchingEmitter<M> {
     return dropped;
   }
 
-  /** Handles the alarm by emitting the pending messages if the latency has elapsed. */
+  /**
+   * Handles the timer that was scheduled through the {@code alarm} callback. Emits the pending
+   * messages if the configured latency has passed since the last batch.
+   */
   public void due(Now now) {
     alarmSet = false;
     if (!buffer.isEmpty() && isQuiet(now)) {

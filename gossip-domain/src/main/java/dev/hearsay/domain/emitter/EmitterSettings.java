@@ -10,11 +10,11 @@ import java.time.Duration;
  * @param iterations how many times each message is emitted, each time to newly chosen peers; 0
  *     disables push
  * @param burstSize the number of messages at which a batch is emitted immediately
- * @param latency the minimum time between batches smaller than the burst size, which is also the
- *     longest that a message waits
+ * @param latency the minimum time between batches smaller than the burst size. This is also the
+ *     longest time that a message waits
  * @param maxPending the maximum number of pending messages; the oldest are dropped first
- * @param maxPendingBytes the maximum total size of the pending messages, which a single message may
- *     exceed; the oldest are dropped first
+ * @param maxPendingBytes the maximum total size of the pending messages; the oldest are dropped
+ *     first. A single message that exceeds this limit is still accepted
  */
 public record EmitterSettings(
     int iterations, int burstSize, Duration latency, int maxPending, long maxPendingBytes) {
@@ -36,8 +36,8 @@ public record EmitterSettings(
   }
 
   /**
-   * Returns the defaults: Fabric's values of one iteration, a burst size of 10 and a latency of 10
-   * ms, with pending messages limited to 1,000 and 64 MiB.
+   * Returns the defaults. As in Fabric, there is one iteration, the burst size is 10, and the
+   * latency is 10 ms. At most 1,000 messages with a total size of 64 MiB can be pending.
    */
   public static EmitterSettings defaults() {
     return of(1, 10, Duration.ofMillis(10), 1_000);
@@ -59,7 +59,8 @@ public record EmitterSettings(
 
   /**
    * Returns a copy of these settings for messages that are not urgent. Messages are collected for
-   * {@code delay} if that is longer than the latency, in batches of up to ten times the burst size.
+   * {@code delay} or the current latency, whichever is longer. A batch can hold up to ten times the
+   * current burst size.
    */
   public EmitterSettings patient(Duration delay) {
     return new EmitterSettings(

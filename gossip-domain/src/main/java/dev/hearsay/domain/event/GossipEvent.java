@@ -62,8 +62,8 @@ public sealed interface GossipEvent {
   }
 
   /**
-   * A message was dropped from a queue. {@link Rejected} reports the same drop with its source and
-   * detail.
+   * A message was dropped from a queue. A separate {@link Rejected} event reports the same drop,
+   * together with the source and a description.
    */
   record Dropped(Queue queue, Rejection reason) implements GossipEvent {}
 
@@ -153,7 +153,7 @@ public sealed interface GossipEvent {
   enum PurgeCause {
     /** The identity's certificate expired. */
     EXPIRED,
-    /** The identity was unused for longer than the usage threshold. */
+    /** The identity went unused for longer than the {@code usageThreshold} setting allows. */
     UNUSED,
     /** The identity is no longer valid. */
     SUSPECTED,
@@ -177,11 +177,14 @@ public sealed interface GossipEvent {
     PUBLISHED,
     /** A peer pushed the block. */
     PUSHED,
-    /** This node requested the block through pull, lazy push or state transfer. */
+    /**
+     * This node requested the block through pull, through state transfer, or after a peer announced
+     * the block (lazy push).
+     */
     PULLED
   }
 
-  /** A channel applied a configuration, either on joining or as an update. */
+  /** This node applied a channel's configuration, either on joining the channel or as an update. */
   record ChannelConfigured(ChannelId channel, long sequence) implements GossipEvent {}
 
   /**
@@ -232,8 +235,8 @@ public sealed interface GossipEvent {
   record BlockPushed(ChannelId channel, long number, int copies) implements GossipEvent {}
 
   /**
-   * The node skipped missing blocks, because no live peer has them anymore or they are too far
-   * behind.
+   * The node skipped missing blocks, either because no live peer has them anymore or because they
+   * are too far behind the newest blocks.
    *
    * @param below the block number below which all missing blocks are skipped
    * @param count the number of blocks that were never delivered
@@ -251,8 +254,8 @@ public sealed interface GossipEvent {
   record SubscriberFailed(String detail) implements GossipEvent {}
 
   /**
-   * The node closed a subscription that had too many unread blocks, so that the subscription's
-   * channels can accept blocks again.
+   * The node closed a subscription that had too many unread blocks. Closing it allows the node to
+   * accept blocks again in the subscription's channels.
    *
    * @param patience the timeout; nothing was read from the subscription for at least this long
    */
@@ -275,13 +278,13 @@ public sealed interface GossipEvent {
     COMMIT_BLOCK,
     /** Private data was purged. */
     PURGE,
-    /** One element was sent to the peers that are authorized to receive it. */
+    /** One element of private data was sent to the peers that are authorized to receive it. */
     SEND,
     /** One round of reconciliation was completed. */
     RECONCILIATION,
-    /** One element was pulled. */
+    /** One element of private data was pulled from a peer. */
     PULL,
-    /** Elements were read for a requester. */
+    /** Elements of private data were read for a peer that requested them. */
     RETRIEVE
   }
 

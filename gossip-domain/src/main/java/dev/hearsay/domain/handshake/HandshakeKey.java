@@ -4,8 +4,9 @@ package dev.hearsay.domain.handshake;
 import dev.hearsay.domain.id.Bytes;
 
 /**
- * A key that identifies one of this node's outgoing handshakes. A handshake contains no challenge,
- * so it is signed once per key and reused on every link with that key.
+ * A lookup key that identifies one of this node's outgoing handshakes. A handshake contains no
+ * challenge from the peer, so the node signs it only once and reuses it on every link that has the
+ * same lookup key.
  *
  * @param tlsHash the SHA-256 hash of the TLS certificate that this node presents on the link; empty
  *     without TLS

@@ -113,8 +113,9 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /**
-   * Returns an equal value that does not retain a larger backing array. A backing array that is at
-   * most 1/16 larger than the value is kept, to avoid copying a block out of its message.
+   * Returns an equal value that does not retain a larger backing array. As an exception, the
+   * backing array is kept if it is at most 1/16 larger than the value. This avoids copying a block
+   * that makes up nearly all of its message.
    */
   public Bytes compact() {
     return array.length - length <= length / 16 ? this : wrap(toArray());
@@ -178,7 +179,8 @@ public final class Bytes implements Comparable<Bytes> {
 
   /**
    * Compares the cached hash codes, if both have been computed, as a shortcut before comparing the
-   * bytes. Each field is read only once, because another thread may be about to write it.
+   * bytes. Each {@code hash} field is read only once, because another thread may set it between two
+   * reads.
    */
   private boolean mayHaveHashOf(Bytes that) {
     int own = hash;

@@ -16,7 +16,10 @@ public record ChannelId(Bytes name) implements Comparable<ChannelId> {
   /** The absence of a channel, used in messages that do not belong to one. */
   public static final ChannelId NONE = new ChannelId(Bytes.EMPTY);
 
-  /** Makes a compact copy of the name, because channel names outlive their messages. */
+  /**
+   * Makes a compact copy of the name, because a channel name outlives the message in which it
+   * arrived.
+   */
   public ChannelId {
     name = name.compact();
   }
@@ -58,8 +61,8 @@ public record ChannelId(Bytes name) implements Comparable<ChannelId> {
   }
 
   /**
-   * Returns the name, truncated if it is far too long to be valid, because a peer could send a name
-   * that is many megabytes long.
+   * Returns the name. A name that is far too long to be valid is truncated, because a peer could
+   * send one that is many megabytes long.
    */
   @Override
   public String toString() {

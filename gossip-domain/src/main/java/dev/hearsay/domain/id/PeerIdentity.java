@@ -15,17 +15,20 @@ public record PeerIdentity(Bytes serialized) {
   public static final PeerIdentity NONE = new PeerIdentity(Bytes.EMPTY);
 
   /**
-   * The maximum identity size that the default limits allow. A typical identity is 900 bytes, and
-   * an identity with the largest SLH-DSA certificate is 68 KB.
+   * The maximum identity size that the default limits allow. A typical identity is 900 bytes, but
+   * one with the largest certificate for SLH-DSA, a post-quantum signature algorithm, is 68 KB.
    */
   public static final int MAX_BYTES = 96 << 10;
 
-  /** The maximum signature size that the default limits allow. SLH-DSA needs 49,856 bytes. */
+  /**
+   * The maximum signature size that the default limits allow. The post-quantum algorithm SLH-DSA
+   * needs up to 49,856 bytes.
+   */
   public static final int MAX_SIGNATURE_BYTES = 50 << 10;
 
   /**
-   * The default size limit for a signed message that contains an identity, such as a handshake. It
-   * leaves 14 KiB for other fields.
+   * The default size limit for a signed message that contains an identity, such as a handshake. The
+   * limit allows for the largest identity, the largest signature, and 14 KiB of other fields.
    */
   public static final int MAX_MESSAGE_BYTES = MAX_BYTES + MAX_SIGNATURE_BYTES + (14 << 10);
 

@@ -22,12 +22,14 @@ public final class PkiId implements Comparable<PkiId> {
   private final Bytes value;
 
   /**
-   * The string form, computed lazily and cached because rejections often mention the same peers.
+   * The string form. It is computed lazily and then cached, because the same peers often appear in
+   * many rejection reports.
    */
   private @Nullable String text;
 
   /**
-   * Creates a PKI-ID from its bytes. Makes a compact copy, because PKI-IDs outlive their messages.
+   * Creates a PKI-ID from its bytes. Makes a compact copy, because a PKI-ID outlives the message in
+   * which it arrived.
    */
   public PkiId(Bytes value) {
     this.value = value.compact();
@@ -49,8 +51,9 @@ public final class PkiId implements Comparable<PkiId> {
   }
 
   /**
-   * Compares PKI-IDs by their bytes. The lower PKI-ID wins in leader election and when two peers
-   * connect to each other simultaneously.
+   * Compares PKI-IDs by their bytes. The peer with the lower PKI-ID wins a leader election.
+   * Similarly, when two peers dial each other simultaneously, they keep the link dialed by the peer
+   * with the lower PKI-ID.
    */
   @Override
   public int compareTo(PkiId other) {

@@ -34,15 +34,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The component that exchanges peer identities through pull.
+ * The component that exchanges peer identities using the pull protocol.
  *
  * <p>Each peer signs one message that contains its identity, and all other peers forward that
  * message's original bytes. A node offers its own message and the messages it has pulled.
  * Identities learned from handshakes or heartbeats are stored only in the {@link IdentityMapper},
- * because there is no identity message to forward for them.
+ * because they arrive without a signed identity message that could be forwarded.
  *
- * <p>Each message in an update is checked individually, so an invalid message does not affect the
- * others. Expired identities are rejected. Confined to the node loop.
+ * <p>Each message in a pull response is checked individually, so an invalid message does not affect
+ * the others. Expired identities are rejected. This class is confined to the node loop.
  */
 @InternalApi
 public final class CertStore {
@@ -152,8 +152,9 @@ public final class CertStore {
   }
 
   /**
-   * Requests an early pull round after a message was rejected because its author's identity is
-   * unknown. The round starts soon, unless recent rounds have failed to find the identity.
+   * Requests an early pull round to fetch a peer's identity. Called after a message from that peer
+   * was rejected because the identity is unknown. The round starts soon, unless recent rounds have
+   * failed to find the identity.
    */
   public void requestSoon(PkiId peer, Now now) {
     if (isWanted(peer, now)) {
@@ -162,9 +163,9 @@ public final class CertStore {
   }
 
   /**
-   * Works like {@link #requestSoon}, but includes the peer that sent the message in the round. That
-   * peer is allowed to disclose the identity, whereas a random member of a third organization is
-   * not.
+   * Works like {@link #requestSoon}, but makes the round prefer the peer that forwarded the
+   * rejected message. That peer is allowed to disclose the author's identity. A randomly chosen
+   * peer may belong to a third organization, in which case it is not allowed to do so.
    */
   public void requestFrom(PkiId provider, PkiId peer, Now now) {
     if (isWanted(peer, now)) {
@@ -225,7 +226,10 @@ public final class CertStore {
           : peers().stream().filter(member -> providers.has(member.pkiId())).toList();
     }
 
-    /** Stops preferring a peer once it has offered everything it has. */
+    /**
+     * Stops treating a peer as a preferred source once it has listed all the identities that it can
+     * offer.
+     */
     @Override
     public void onDigest(ConnectionInfo owner, List<Bytes> names, Now now) {
       providers.remove(owner.peer().pkiId());
@@ -296,8 +300,8 @@ public final class CertStore {
     }
 
     /**
-     * Returns the fingerprint to send in a hello. A peer with the same fingerprint has nothing new
-     * to offer.
+     * Returns the fingerprint of the identities that this node offers to a peer, to be sent in the
+     * message that starts a pull. A peer with the same fingerprint has nothing new to offer.
      */
     @Override
     public Bytes hint(PkiId peer, Now now) {

@@ -31,8 +31,8 @@ public record CertStoreSettings(
   }
 
   /**
-   * Returns the defaults: Fabric's intervals, and at most 10,000 identity messages of up to 160 KiB
-   * each and 64 MiB in total.
+   * Returns the defaults, which use Fabric's intervals and allow at most 10,000 identity messages.
+   * The size limits are 160 KiB per message and 64 MiB in total.
    */
   public static CertStoreSettings defaults() {
     return withPull(PullSettings.defaults());

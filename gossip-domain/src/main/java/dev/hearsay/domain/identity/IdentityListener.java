@@ -15,8 +15,9 @@ import dev.hearsay.domain.time.Now;
 public interface IdentityListener {
 
   /**
-   * Reports that an identity was removed, so the pull store, membership and connections must forget
-   * the peer too. An implementation may call back into the mapper.
+   * Reports that an identity was removed. The store of identity messages, the membership table and
+   * the connection layer must then forget the peer too. An implementation may call back into the
+   * identity mapper.
    */
   void purged(PkiId peer, PurgeCause cause, Now now);
 }

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 @InternalApi
 public final class IdentityMapper implements IdentityStore {
 
-  /** How long after a certificate expires Fabric removes the identity. */
+  /** The delay between a certificate's expiry and the removal of its identity, as in Fabric. */
   private static final Duration AFTER_EXPIRY = Duration.ofMillis(1);
 
   private final IdentitySettings settings;
@@ -122,9 +122,9 @@ public final class IdentityMapper implements IdentityStore {
   }
 
   /**
-   * Removes unused identities, then returns the remaining ones that match the filter and marks them
-   * as used. The caller should revalidate them outside the node loop and pass the results to {@link
-   * #revalidated}.
+   * Returns the identities that match the filter and marks them as used. Unused identities are
+   * removed first. The caller should revalidate the returned identities outside the node loop and
+   * pass the results to {@link #revalidated}.
    */
   public List<ValidatedIdentity> identitiesToRevalidate(
       Predicate<ValidatedIdentity> filter, Now now) {

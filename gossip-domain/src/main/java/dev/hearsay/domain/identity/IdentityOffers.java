@@ -33,7 +33,8 @@ final class IdentityOffers {
   record Offer(List<Bytes> names, Bytes fingerprint, Instant from, Instant until) {
 
     /**
-     * Returns whether the offer is still valid, allowing for the wall clock having been set back.
+     * Returns whether the offer is still valid. It becomes invalid when one of its identities
+     * expires, or when the wall clock is set back to a time before the offer was created.
      */
     private boolean holds(Instant wall) {
       return !wall.isBefore(from) && !wall.isAfter(until);

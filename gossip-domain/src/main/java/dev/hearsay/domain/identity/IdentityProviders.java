@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * The peers that can provide an unknown identity, because they recently forwarded a message from
- * its owner.
+ * The peers that can provide an identity that this node lacks. A peer qualifies if it recently
+ * forwarded a message whose author has that identity. Pull rounds prefer these peers.
  *
- * <p>A peer is kept for two pull intervals, so that a peer that turns out not to have the identity
- * is not preferred for long.
+ * <p>A peer is kept for only two pull intervals, so that it is not preferred for long if it turns
+ * out not to have the identity.
  */
 final class IdentityProviders {
 
@@ -20,7 +20,7 @@ final class IdentityProviders {
 
   private final Duration retention;
 
-  /** The last time each peer sent such a message, oldest first. */
+  /** The last time each peer forwarded a message from an unknown author, oldest first. */
   private final Map<PkiId, Long> sentNanos = BoundedCollections.map(MAX_PROVIDERS);
 
   IdentityProviders(Duration pullInterval) {

@@ -36,8 +36,8 @@ public record IdentitySettings(
   }
 
   /**
-   * Returns the defaults: Fabric's usage threshold of one hour, and at most 10,000 identities of up
-   * to 96 KiB each and 64 MiB in total.
+   * Returns the defaults, which use Fabric's usage threshold of one hour and allow at most 10,000
+   * identities. The size limits are 96 KiB per identity and 64 MiB in total.
    */
   public static IdentitySettings defaults() {
     return new IdentitySettings(
@@ -45,8 +45,8 @@ public record IdentitySettings(
   }
 
   /**
-   * Returns the interval between sweeps for unused and expired identities, which is 10% of the
-   * usage threshold.
+   * Returns the interval between sweeps for unused and expired identities. The interval is 10% of
+   * the usage threshold.
    */
   public Duration sweepInterval() {
     return usageThreshold.dividedBy(SWEEPS_PER_THRESHOLD);

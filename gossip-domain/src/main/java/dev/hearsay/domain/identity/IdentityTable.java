@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A table of identities and their last-use times, with an index by expiry.
  *
- * <p>Identities are used for nearly every message, but are rarely searched by last use. Each use is
- * therefore only recorded, and the entries are not kept sorted by it.
+ * <p>Nearly every message uses an identity, but the table is rarely searched by time of last use.
+ * The table therefore records each use without keeping the entries sorted by that time.
  */
 final class IdentityTable {
 

@@ -17,8 +17,8 @@ import java.util.List;
  * <p>To add a content type, add a field to {@code message.proto} and to the decoder in the {@code
  * proto} module. The compiler then flags every {@code switch} that must handle the new type. You
  * must check the following by hand: {@link TagRules#isExempt}, {@link MessageComparator}, the
- * routing rules in {@code domain.routing}, and the lists in {@code application.service} of the
- * types that applications can publish and subscribe to.
+ * routing rules in {@code domain.routing}, and the lists in {@code application.service} that
+ * specify which types applications can publish and subscribe to.
  */
 public sealed interface Content {
 
@@ -29,8 +29,8 @@ public sealed interface Content {
    *
    * @param membership the author and its external endpoint
    * @param time the timestamp that orders the author's heartbeats
-   * @param identity the author's identity for a short time after it starts, and otherwise {@link
-   *     PeerIdentity#NONE}
+   * @param identity the author's identity if the author started only a short time ago, and
+   *     otherwise {@link PeerIdentity#NONE}
    */
   record AliveMessage(Member membership, PeerTime time, PeerIdentity identity) implements Content {
 
@@ -55,7 +55,7 @@ public sealed interface Content {
    *
    * @param selfInformation the sender's signed heartbeat
    * @param known the {@link dev.hearsay.domain.id.Fingerprint} of the members that the sender
-   *     knows; empty if the sender omits it, as Fabric does
+   *     knows; empty if the sender omits it, as Fabric peers do
    */
   record MembershipRequest(Envelope selfInformation, List<Bytes> known) implements Content {
     public MembershipRequest {
@@ -123,7 +123,7 @@ public sealed interface Content {
   record GossipHello(long nonce, Bytes metadata, PullType type) implements Pull {}
 
   /**
-   * The response to a hello, which lists the digests of the available items.
+   * The response to a {@code GossipHello}. It lists the digests of the available items.
    *
    * @param digests the digests as raw bytes, which are not always text
    */
@@ -167,8 +167,8 @@ public sealed interface Content {
   /**
    * A block and its number.
    *
-   * @param number the block number claimed by the sender, which verification compares with the
-   *     header
+   * @param number the block number claimed by the sender; during verification, it is compared with
+   *     the number in the block's header
    * @param block the serialized block
    * @param privateData the serialized private data; only present in state transfer responses
    */

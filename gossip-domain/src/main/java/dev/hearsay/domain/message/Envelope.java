@@ -22,8 +22,8 @@ public final class Envelope {
   private int hash;
 
   /**
-   * This envelope without its secret. Created lazily and cached, because the same copy is sent to
-   * many peers.
+   * This envelope without its secret. The copy is created lazily and then cached, because it is
+   * sent to many peers.
    */
   private @Nullable Envelope cachedWithoutSecret;
 

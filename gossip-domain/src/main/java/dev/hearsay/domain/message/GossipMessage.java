@@ -7,9 +7,10 @@ import dev.hearsay.domain.id.ChannelId;
  * A decoded message.
  *
  * @param nonce the number that correlates a request with its response or acknowledgment. A
- *     StateInfo request needs no nonce, and uses this field for the fingerprint of the StateInfo
- *     messages that the sender already has. Otherwise 0
- * @param channel the message's channel, or {@link ChannelId#NONE} if it does not specify one
+ *     StateInfo request needs no such number, so it uses this field for the fingerprint of the
+ *     StateInfo messages that the sender already has. The value is 0 if the field is unused
+ * @param channel the message's channel, or {@link ChannelId#NONE} if the message does not specify
+ *     one
  * @param tag the tag that determines which peers may receive the message
  * @param content the content
  */

@@ -32,13 +32,18 @@ public enum Rejection {
   TOO_MANY_ELEMENTS,
   /** The endpoint is too long, contains control characters, or cannot be dialed. */
   MALFORMED_ENDPOINT,
-  /** An element of a compound message has the wrong type. */
+  /**
+   * A message that is nested in another message, such as an element of a response, has the wrong
+   * type.
+   */
   UNEXPECTED_ELEMENT,
   /** The heartbeat is not newer than the one already stored. */
   STALE_ALIVE,
   /** Another node is using this node's PKI-ID. */
   OWN_PKI_ID,
-  /** Information that should describe the sender was signed by a different peer. */
+  /**
+   * A membership request contains the heartbeat of a different peer instead of the sender's own.
+   */
   SENDER_MISMATCH,
   /** The author's identity is unknown, so the message cannot be verified. */
   UNKNOWN_IDENTITY,
@@ -54,7 +59,7 @@ public enum Rejection {
   OLD_BLOCK,
   /**
    * The block cannot be verified until the ledger has the configuration that the block depends on.
-   * It is pulled again at that point.
+   * Once the ledger has that configuration, the block is pulled again.
    */
   EARLY_BLOCK,
   /** The StateInfo message is not newer than the one already stored. */
@@ -63,7 +68,10 @@ public enum Rejection {
   STALE_LEADERSHIP,
   /** The sender's or author's organization is not in the channel. */
   NOT_IN_CHANNEL,
-  /** A message that is restricted to one organization came from a member of another. */
+  /**
+   * A message that must stay within one organization came from a member of a different
+   * organization.
+   */
   NOT_OWN_ORGANIZATION,
   /** The channel MAC does not match the author and the channel. */
   BAD_CHANNEL_MAC,
@@ -104,15 +112,19 @@ public enum Rejection {
   BAD_COLLECTION,
   /** The block has an invalid hash, number, channel or signature. */
   BAD_BLOCK,
-  /** A block part is malformed, or does not match the manifest that the block's source signed. */
+  /**
+   * A part of a large block is malformed, or does not match the signed manifest in which the
+   * block's source describes the parts.
+   */
   BAD_PART,
   /**
-   * A source announced a block, but its parts stopped arriving. The whole block is fetched instead.
+   * A peer announced that it would send a large block in parts, but the parts stopped arriving. The
+   * whole block is fetched instead.
    */
   INCOMPLETE_BLOCK,
   /**
-   * Members did not receive most of the parts that a peer was supposed to forward. That peer is not
-   * assigned a share for a while.
+   * A peer was supposed to forward some parts of a large block, but most of them did not reach the
+   * other members. That peer is not asked to forward parts for a while.
    */
   PARTS_NOT_RELAYED,
   /** The block does not chain to the previous block, so it belongs to a fork of the channel. */
@@ -126,8 +138,8 @@ public enum Rejection {
   /** The handshake did not arrive in time. */
   HANDSHAKE_TIMEOUT,
   /**
-   * The handshake refers to a different TLS certificate from the one in use. Either the handshake
-   * was replayed or the connection is being relayed.
+   * The gossip handshake refers to a TLS certificate other than the one used on this connection.
+   * Either the handshake was replayed or an intermediary is relaying the connection.
    */
   TLS_BINDING_MISMATCH,
   /** The remote side presented no TLS certificate. */
@@ -151,7 +163,10 @@ public enum Rejection {
   TOO_MANY_LINKS,
   /** A bootstrap or anchor peer does not belong to the expected organization. */
   WRONG_ORGANIZATION,
-  /** The disclosure policy does not allow a response. The connection is closed. */
+  /**
+   * The disclosure policy does not allow this node to answer the peer's membership request. The
+   * connection is closed.
+   */
   NOT_DISCLOSABLE,
   /** The message arrived on a stream that this node has closed. */
   LINK_ENDED,

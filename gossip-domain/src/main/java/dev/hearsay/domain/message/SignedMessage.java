@@ -20,7 +20,8 @@ public record SignedMessage(Envelope envelope, GossipMessage message) {
 
   /**
    * Returns the memory that the message occupies in a queue or store: its bytes plus its decoded
-   * list elements. A list of empty elements is small on the wire but not on the heap.
+   * list elements. The elements are counted because a list of empty elements is small on the wire
+   * but large on the heap.
    */
   public int weight() {
     return (int) Math.min(Integer.MAX_VALUE, envelope.weight() + ELEMENT_BYTES * elements());

@@ -10,11 +10,11 @@ public final class SigningRules {
   /** The way in which a message's authenticity is checked. */
   public enum Proof {
     /**
-     * The author signs the message. It is verified with the identity that it contains, if any, and
-     * otherwise with the stored identity.
+     * The author signs the message. The signature is verified with the identity in the message, if
+     * there is one, and otherwise with the author's stored identity.
      */
     AUTHOR,
-    /** The author signs the message. It is verified with the identity that it contains. */
+    /** The author signs the message. The signature is verified with the identity in the message. */
     CARRIED_IDENTITY,
     /**
      * The message is unsigned. The messages inside it are signed, and are verified individually.

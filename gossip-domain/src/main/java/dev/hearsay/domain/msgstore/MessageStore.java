@@ -156,8 +156,8 @@ public final class MessageStore<K, M> {
   }
 
   /**
-   * Returns whether a message fits alongside the live messages if it replaces the one with {@code
-   * key}.
+   * Returns whether a new message would fit alongside the live messages, assuming that it replaces
+   * any message stored under {@code key}.
    */
   private boolean couldFit(K key, Entry<M> fresh) {
     Entry<M> stored = live.get(key);

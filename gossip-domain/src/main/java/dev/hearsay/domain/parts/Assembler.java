@@ -26,8 +26,8 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
- * The receiving side of the protocol. It holds a {@link PartialBlock} for each announced block that
- * this node needs.
+ * The receiving side of the protocol that distributes large blocks in parts. It holds a {@link
+ * PartialBlock} for each announced block that this node needs.
  *
  * <pre>
  *   announced ─┬→ open ─┬─ all parts arrived ───────────┬→ finished (acknowledged)
@@ -37,9 +37,10 @@ import java.util.stream.Stream;
  *              └→ not needed (acknowledged)
  * </pre>
  *
- * <p>A node relays only blocks that it also assembles. If such a block does not turn out to be
- * valid, the source's {@link Reputation} suffers. If the parts exceed the memory limit, the newest
- * block of the source that uses the most memory is evicted, so one source cannot crowd out another.
+ * <p>A node relays parts only for blocks that it also assembles. If such a block is never completed
+ * or turns out to be invalid, the source's {@link Reputation} suffers. If the parts exceed the
+ * memory limit, this class finds the source that uses the most memory and evicts that source's
+ * newest block. One source therefore cannot crowd out another.
  */
 final class Assembler {
 
@@ -58,14 +59,14 @@ final class Assembler {
       new FairShares<>(MAX_OPEN, MAX_OPEN_PER_SOURCE, MAX_ANNOUNCEMENT_BYTES);
 
   /**
-   * Finished blocks, kept in order to forward parts that are dealt again and to recognize late
-   * parts.
+   * Finished blocks. They are kept so that this node can recognize late parts, and can still
+   * forward parts that the source reassigns to it.
    */
   private final Map<Manifest, PartialBlock> finished = BoundedCollections.map(MAX_FINISHED);
 
   /**
-   * Recently completed blocks. If this node is also their source, it keeps yielding while they are
-   * being verified.
+   * Recently completed blocks. If this node has queued the same block for sending, it keeps
+   * deferring to the other source while the completed block is being verified.
    */
   private final Map<Long, PartialBlock> completed = BoundedCollections.map(MAX_FINISHED);
 
@@ -206,7 +207,10 @@ final class Assembler {
     return next != null && next.getValue().hasStarted();
   }
 
-  /** Abandons an expired block. The source is not blamed if it yielded to another source. */
+  /**
+   * Abandons an expired block. The block's source is not blamed if it left the sending to another
+   * source of the same block.
+   */
   private void abandon(PartialBlock partial, Now now) {
     Manifest manifest = partial.manifest();
     close(partial);

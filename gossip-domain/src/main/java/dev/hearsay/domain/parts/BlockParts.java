@@ -28,8 +28,9 @@ import java.util.stream.Collectors;
  * Sends and receives a channel's large blocks in parts.
  *
  * <p>This class does not verify blocks, and does not guarantee that a block arrives. Its {@link
- * Owner} verifies assembled blocks and fetches abandoned ones. Owned by the node loop. Block
- * numbers are unsigned.
+ * Owner} verifies assembled blocks and fetches abandoned ones.
+ *
+ * <p>Owned by the node loop. Block numbers are unsigned.
  */
 public final class BlockParts {
 
@@ -108,7 +109,8 @@ public final class BlockParts {
   }
 
   /**
-   * Returns whether a message belongs to this protocol, even though it looks like a pull message.
+   * Returns whether a message belongs to the protocol for block parts. Such messages have the same
+   * format as pull messages.
    */
   public static boolean isPartMessage(GossipMessage message) {
     return PartCodec.isPartMessage(message);
@@ -118,8 +120,8 @@ public final class BlockParts {
 
   /**
    * Splits a valid block that enters the prefix tree at this node, provided that the block is large
-   * and at least half of the tree accepts parts. With fewer such members, the tree has to carry the
-   * whole block anyway.
+   * and at least half of the tree's members accept parts. If fewer members accept parts, the tree
+   * has to carry the whole block anyway.
    *
    * @param from the peer outside the tree that pushed the block, or {@link PkiId#NONE} if this node
    *     published it
@@ -148,7 +150,8 @@ public final class BlockParts {
   // ---- inputs
 
   /**
-   * Handles a pull message from an eligible member if it belongs to this protocol.
+   * Handles a pull message from an eligible member, provided that the message belongs to the
+   * protocol for block parts.
    *
    * @return false if it is a regular pull message
    */
@@ -230,7 +233,10 @@ public final class BlockParts {
         : Collections.emptySet();
   }
 
-  /** Returns the size in bytes of the blocks waiting to be dealt, counted once per member. */
+  /**
+   * Returns the size in bytes of the blocks waiting to be sent in parts. A block is counted once
+   * for each member that is expected to need it.
+   */
   public long backlogBytes() {
     return dealer.backlogBytes();
   }

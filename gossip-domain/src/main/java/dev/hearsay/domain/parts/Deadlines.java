@@ -8,15 +8,16 @@ import java.time.Duration;
 /**
  * Decides when the missing parts of a block are late, and when to give up on the block.
  *
- * <p>Bandwidth is neither configured nor measured. Instead, the relays are compared with each
- * other. The baseline is the time from the first part until half of the shares are complete. After
- * that, the remaining shares are late if:
+ * <p>Bandwidth is neither configured nor measured. Instead, the relays, each of which forwards one
+ * share of the parts, are compared with each other. The baseline is the time from the arrival of
+ * the first part until half of the shares are complete. After that, the remaining shares are late
+ * if:
  *
  * <ul>
  *   <li>no part arrives for 40% of the baseline, which indicates a dead or malicious relay; or
- *   <li>they are still incomplete after 70% of the baseline, which indicates a slow relay. This
- *       allowance is doubled during a stream of blocks, because links drift further apart and
- *       unnecessary repairs cost throughput.
+ *   <li>they are still incomplete after another 70% of the baseline, which indicates a slow relay.
+ *       This allowance is doubled during a continuous stream of blocks, because slower links then
+ *       fall further behind faster ones, and resending parts unnecessarily reduces throughput.
  * </ul>
  *
  * <p>Until there is a baseline, parts are late after {@link Layout#longestGap}.
@@ -27,8 +28,8 @@ final class Deadlines {
   private static final long MIN_BASELINE_NANOS = Duration.ofMillis(250).toNanos();
 
   /**
-   * The minimum baseline during a stream. Small blocks overlap when nodes are short of CPU time,
-   * and repairs would make that worse.
+   * The minimum baseline during a continuous stream of blocks. The transfers of small blocks
+   * overlap when nodes are short of CPU time, and resending parts would add to the load.
    */
   private static final long MIN_STREAM_BASELINE_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -77,8 +78,9 @@ final class Deadlines {
 
   /**
    * Extends the deadlines, because this block may be queued behind an earlier block from the same
-   * source. The exception is when the earlier block is being repaired. A failed relay delays all
-   * blocks in flight, and their repairs should not wait for each other.
+   * source. However, if the missing parts of the earlier block have already been requested, the
+   * request for this block's parts is not postponed. A failed relay delays all blocks in flight,
+   * and one block's repair should not wait for another's.
    */
   void partOfEarlierBlockArrived(Deadlines earlier, int bytes, Now now) {
     postponeGivingUp(bytes, now);
@@ -89,8 +91,8 @@ final class Deadlines {
   }
 
   /**
-   * Postpones expiry by only the time that the part would take on a slow link, so that a trickle of
-   * parts cannot keep a block open.
+   * Postpones the block's expiry, but only by the time that the part would take on a slow link. A
+   * trickle of parts therefore cannot keep a block open.
    */
   private void postponeGivingUp(int bytes, Now now) {
     giveUpNanos = Math.min(giveUpNanos + SlowLink.timeFor(bytes).toNanos(), latestGiveUpNanos(now));

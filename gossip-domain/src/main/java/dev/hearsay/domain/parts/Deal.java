@@ -22,18 +22,19 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * One block that this node is dealing. It sends each relay its share and repairs missing parts.
+ * One block that this node is dealing, that is, distributing in parts. This class sends each relay
+ * its share of the parts and resends missing parts.
  *
  * <p>If a relay fails, every member is missing that relay's share, and answering each member would
- * cost the source almost another full copy of the block. A missing part is therefore dealt again,
- * to a different relay. It is sent directly to a member only if that did not help, or if most
- * members already have the block.
+ * cost the source almost another full copy of the block. A missing part is therefore sent to a
+ * different relay, which forwards it. The source sends the part directly to a member only if using
+ * another relay did not help, or if most members already have the block.
  */
 final class Deal {
 
   /**
-   * The minimum gap between a member's requests. Requests that arrive closer together were held up
-   * in a queue, and are ignored.
+   * The minimum gap between a member's requests. If a request arrives sooner than this, the
+   * requests must have been held up in a queue, so it is ignored.
    */
   private static final Duration MIN_REQUEST_GAP = Duration.ofMillis(50);
 
@@ -186,8 +187,8 @@ final class Deal {
   }
 
   /**
-   * Queues a part for direct delivery. A member receives at most one extra copy of the block this
-   * way.
+   * Queues a part to be sent directly to a member. The parts that a member receives this way add up
+   * to at most one extra copy of the block.
    */
   private void sendDirectly(int index, Recipient to) {
     if (to.sentDirectly < layout.parts()) {
@@ -209,8 +210,8 @@ final class Deal {
   }
 
   /**
-   * Returns the relays that are not responsible for any missing part, or all relays if too few
-   * remain.
+   * Returns the relays that are not responsible for any missing part, or all relays if there are
+   * too few such relays.
    */
   private List<Recipient> substitutesFor(BitSet missing) {
     List<Recipient> others = new ArrayList<>(relays);

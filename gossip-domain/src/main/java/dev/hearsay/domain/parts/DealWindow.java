@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The blocks that this node has started to deal, and the flow control for starting more.
+ * The blocks that this node has started to distribute in parts, and the flow control that
+ * determines when the next block can start.
  *
  * <p>A block is in flight until half of the members have acknowledged it, so a minority of slow or
- * dead members does not hold up the others. After that, it is kept for a while to serve repairs.
+ * dead members does not hold up the others. After that, the block is kept for a while so that
+ * missing parts can be resent.
  */
 final class DealWindow {
 
@@ -119,8 +121,8 @@ final class DealWindow {
   }
 
   /**
-   * Returns whether progress has stalled. If most members never answer, the window advances anyway
-   * for the sake of the others.
+   * Returns whether progress has stalled. If most members never answer, the window advances anyway,
+   * so that the remaining members still receive blocks.
    */
   private boolean isStuck(Layout layout, Now now) {
     return now.hasPassed(

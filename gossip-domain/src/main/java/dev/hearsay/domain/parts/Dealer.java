@@ -21,13 +21,14 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending side of the protocol. It queues blocks, announces them, and starts dealing them when
- * the {@link DealWindow} has room. If blocks are published faster than the network can carry them,
- * they wait here, which slows down the publisher.
+ * The sending side of the protocol that distributes large blocks in parts. It queues blocks,
+ * announces them, and starts dealing them (sending their parts) when the {@link DealWindow} has
+ * room. If blocks are published faster than the network can carry them, they wait in the queue, and
+ * the backlog slows down the publisher.
  *
  * <p>Several sources may have the same block. This node yields to a source that announced the block
- * first or is already sending it. If two sources announce it at the same time, the source with the
- * lower PKI-ID deals it.
+ * first or is already sending it. If two sources announce the block at the same time, the source
+ * with the lower PKI-ID deals it.
  */
 final class Dealer {
 
@@ -79,8 +80,10 @@ final class Dealer {
   private boolean isSigning;
 
   /**
-   * Whether to wait for competing announcements. This is true for the first block, when nothing is
-   * known yet, and after an announcement from a lower PKI-ID. A sole source does not wait.
+   * Whether to wait for competing announcements. This is true for the first block, because it is
+   * not yet known whether there are other sources. It is also true after an announcement from a
+   * source with a lower PKI-ID. After the first block, a node that is the only source does not
+   * wait.
    */
   private boolean isContested = true;
 
@@ -145,7 +148,10 @@ final class Dealer {
 
   // ---- progress
 
-  /** Sends, starts and signs as many blocks as currently possible. */
+  /**
+   * Makes as much progress as currently possible: sends parts, starts dealing queued blocks, and
+   * has the next manifest signed.
+   */
   void advance(Now now) {
     if (isIdle()) {
       return;
@@ -212,8 +218,8 @@ final class Dealer {
   }
 
   /**
-   * Returns whether another source takes precedence. Much larger blocks are ignored, because they
-   * cannot be the same block.
+   * Returns whether another source of the same block takes precedence. A source that announced a
+   * much larger size is ignored, because it cannot be sending the same block.
    */
   private boolean yields(Queued queued, Now now) {
     return assembler
@@ -257,8 +263,8 @@ final class Dealer {
   }
 
   /**
-   * Returns the size of the queued blocks, counted once per member, or a huge value if the queue is
-   * at least half full.
+   * Returns the size of the queued blocks, counting each block once for each member that is
+   * expected to need it. If the queue is at least half full, returns a huge value instead.
    */
   long backlogBytes() {
     return 2 * queue.size() >= MAX_QUEUED || 2 * queuedBytes() >= maxQueuedBytes

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Describes how a block is split into parts of almost equal length, which are dealt into shares
- * like playing cards.
+ * Describes how a block is split into parts of almost equal length. The parts are assigned to
+ * shares in turn, the way playing cards are dealt to players.
  *
  * @param size the size in bytes of the message that contains the block
  * @param shares the number of relays that forward parts

@@ -65,8 +65,8 @@ final class MerkleTree {
   }
 
   /**
-   * Returns whether the proof shows that {@code part} is at {@code index} among the {@code count}
-   * parts under the root.
+   * Returns whether the proof shows that {@code part} is at position {@code index} in a tree with
+   * the given root and {@code count} parts.
    */
   static boolean proves(Bytes root, int count, int index, Bytes part, Bytes proof) {
     Bytes hash = hash(LEAF, part);

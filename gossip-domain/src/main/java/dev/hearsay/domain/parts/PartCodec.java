@@ -23,7 +23,8 @@ import java.util.Optional;
 
 /**
  * Wraps a {@link PartMessage} in a pull message, so that every codec and transport can send it. The
- * outer nonce, which is 0 in a regular pull message, identifies the kind of message.
+ * nonce of the enclosing gossip message identifies the kind of part message. In a regular pull
+ * message, that nonce is 0.
  */
 final class PartCodec {
 
@@ -121,7 +122,10 @@ final class PartCodec {
     return Optional.of(new Status(request.nonce(), fields.getFirst(), missing));
   }
 
-  /** Decodes a copy, so that a stored announcement does not keep a part in memory. */
+  /**
+   * Decodes an announcement from a copy of its bytes, so that storing the announcement does not
+   * keep the part that it arrived with in memory.
+   */
   private Optional<Announcement> announcement(Envelope envelope) {
     if (envelope.payload().length() > MAX_MANIFEST_BYTES
         || envelope.signature().length() > PeerIdentity.MAX_MESSAGE_BYTES

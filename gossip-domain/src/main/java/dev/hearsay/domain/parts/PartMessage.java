@@ -5,7 +5,10 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.SignedMessage;
 import java.util.BitSet;
 
-/** The three messages of the protocol. {@link PartCodec} defines their wire format. */
+/**
+ * The three messages of the protocol that distributes large blocks in parts. {@link PartCodec}
+ * defines their wire format.
+ */
 sealed interface PartMessage {
 
   /**
@@ -25,7 +28,7 @@ sealed interface PartMessage {
       implements PartMessage {}
 
   /**
-   * A member's report to the source of the parts that it still needs.
+   * A message in which a member tells the source which parts the member still needs.
    *
    * @param missing the indexes of the missing parts, or an empty set to acknowledge the block
    */

@@ -18,8 +18,9 @@ import java.util.function.BiConsumer;
 public interface PartPeers {
 
   /**
-   * The outer nonce in the heartbeats of a node that accepts parts. Fabric peers and older Hearsay
-   * nodes send 0, ignore the value, and relay the message unchanged.
+   * The nonce that a node puts in its heartbeat messages to show that it accepts parts. Fabric
+   * peers and older Hearsay nodes send 0. They ignore the nonce in the heartbeats that they
+   * receive, and relay those heartbeats unchanged.
    */
   long HEARTBEAT_NONCE = 1;
 

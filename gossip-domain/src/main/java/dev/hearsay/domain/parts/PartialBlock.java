@@ -27,7 +27,8 @@ final class PartialBlock {
   private static final int MAX_FORWARDED_COPIES = 4;
 
   /**
-   * The longest time for which a source can delay fetching, however large it claims the block is.
+   * The longest time for which a source can keep this node from fetching the block elsewhere, no
+   * matter what size the source claims for the block.
    */
   private static final Duration OVERDUE_AFTER = Duration.ofSeconds(20);
 
@@ -52,7 +53,8 @@ final class PartialBlock {
 
   /**
    * Whether the source itself has sent a message for this block. Anyone can replay a signed
-   * manifest, so only then is the manifest treated as a promise.
+   * manifest, so the manifest counts as a promise to send the block only after this node has heard
+   * from the source directly.
    */
   private boolean isPromised;
 

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Chooses the relays for each block. A relay that fails is suspended for the next two blocks. The
- * suspension quadruples each time the relay fails again right afterward. A suspended relay is given
- * no share to forward, but still receives all parts.
+ * Chooses the relays for each block. A relay that fails is suspended for the next two blocks. Each
+ * time the relay fails again right after a suspension, the next suspension is four times as long. A
+ * suspended relay is given no share to forward, but still receives all parts.
  */
 final class RelaySelector {
 
@@ -21,7 +21,10 @@ final class RelaySelector {
   private static final int FIRST_SUSPENSION = 2;
   private static final int MAX_SUSPENSION = 128;
 
-  /** The number of blocks after a suspension during which another failure is a repeat failure. */
+  /**
+   * The length of the probation after a suspension, in blocks. A failure during probation counts as
+   * a repeat failure.
+   */
   private static final int PROBATION = 2;
 
   /** A suspension for {@code length} blocks, up to and including turn {@code last}. */

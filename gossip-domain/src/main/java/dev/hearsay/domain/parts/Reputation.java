@@ -8,12 +8,13 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Remembers the sources whose blocks did not arrive or were invalid, until they distribute a valid
- * block.
+ * Remembers the sources whose blocks did not arrive or were invalid. A source's record is cleared
+ * when it distributes a valid block.
  *
- * <p>After one offense, this node no longer relies on the source's announcements, and fetches or
- * deals the block as if there had been none. After two offenses or one invalid block, it also stops
- * relaying for the source. It still assembles the source's blocks, so that the source can recover.
+ * <p>Failing to complete a block is an offense. After one offense, this node no longer relies on
+ * the source's announcements, and fetches or distributes a block as if the source had not announced
+ * it. After two offenses or one invalid block, this node also stops relaying for the source. It
+ * still assembles the source's blocks, so that the source can restore its reputation.
  */
 final class Reputation {
 
@@ -21,8 +22,8 @@ final class Reputation {
   private static final int OFFENSES_BEFORE_BAN = 2;
 
   /**
-   * The period within which failures are one offense, because a single outage makes all of a
-   * source's blocks expire together.
+   * The period within which multiple failures count as one offense, because a single outage makes
+   * all of a source's blocks expire together.
    */
   private static final Duration SAME_INCIDENT = Duration.ofSeconds(30);
 

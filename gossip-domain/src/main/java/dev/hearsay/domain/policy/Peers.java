@@ -6,8 +6,8 @@ import dev.hearsay.domain.id.PeerIdentity;
 import java.util.List;
 
 /**
- * The signers for a crypto adapter that supports organizations but not roles or organizational
- * units. Every signer is treated as a peer.
+ * The set of signers returned by a crypto adapter that supports organizations but not roles or
+ * organizational units. Every signer is treated as a peer.
  *
  * @param peers the distinct signers, in signing order
  */

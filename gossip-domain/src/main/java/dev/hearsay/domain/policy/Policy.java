@@ -31,11 +31,11 @@ public sealed interface Policy {
   }
 
   /**
-   * A policy that is satisfied by the policies of the direct subgroups.
+   * A policy that is satisfied when enough of the direct subgroups satisfy their own policy.
    *
    * @param policy the name of the policy in each subgroup, or its path relative to the subgroup. A
-   *     path with a leading slash is relative to the group that contains this policy, so {@code
-   *     /Org1/Readers} exists only in Org1
+   *     path with a leading slash is instead relative to the parent group, so {@code /Org1/Readers}
+   *     matches a policy only in the subgroup Org1
    * @param share how many of the subgroups must satisfy their policy
    */
   record OfGroups(String policy, Share share) implements Policy {}
@@ -50,8 +50,8 @@ public sealed interface Policy {
     MAJORITY;
 
     /**
-     * Returns how many of the given number of groups are required. If there are no groups, the
-     * result is 0 and the policy is trivially satisfied.
+     * Returns how many groups must satisfy the policy, given the total number of groups. If there
+     * are no groups, the result is 0 and the policy is trivially satisfied.
      */
     int of(int groups) {
       if (groups == 0) {

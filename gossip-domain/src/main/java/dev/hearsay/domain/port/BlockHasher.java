@@ -4,7 +4,9 @@ package dev.hearsay.domain.port;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 
-/** The role of {@link MessageCryptoService} that provides the hashes of the hash chain. */
+/**
+ * The part of {@link MessageCryptoService} that provides the hashes that link blocks into a chain.
+ */
 public interface BlockHasher {
 
   /**

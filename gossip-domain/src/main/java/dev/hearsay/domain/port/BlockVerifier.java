@@ -5,7 +5,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 
-/** The role of {@link MessageCryptoService} that verifies the orderers' signatures on blocks. */
+/** The part of {@link MessageCryptoService} that verifies the orderers' signatures on blocks. */
 public interface BlockVerifier {
 
   /**
@@ -28,9 +28,10 @@ public interface BlockVerifier {
   }
 
   /**
-   * Returns the lowest ledger height that includes the configuration a block claims to depend on. A
-   * block that is rejected while the ledger is below this height is reported as early rather than
-   * invalid. It is rejected either way, so the default implementation disables no security check.
+   * Returns the lowest height at which the ledger contains the configuration that a block claims to
+   * depend on. A block that is rejected while the ledger is below this height is reported as early
+   * rather than invalid. The block is rejected either way, so the default implementation does not
+   * disable any security check.
    *
    * @return the unsigned height, or 0 if no configuration would make the block valid or this
    *     service cannot tell

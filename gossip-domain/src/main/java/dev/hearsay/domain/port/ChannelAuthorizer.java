@@ -12,7 +12,7 @@ import dev.hearsay.domain.port.MessageCryptoService.SignedData;
 import java.util.List;
 import java.util.Optional;
 
-/** The role of {@link MessageCryptoService} that checks signers against a channel's policies. */
+/** The part of {@link MessageCryptoService} that checks signers against a channel's policies. */
 public interface ChannelAuthorizer {
 
   /**
@@ -43,12 +43,13 @@ public interface ChannelAuthorizer {
   }
 
   /**
-   * Returns the valid channel members whose signatures are correct, with their roles. Each member
-   * appears once, in signing order. Administrators and orderers are members too. An unknown channel
-   * has no members.
+   * Returns the signers that are valid channel members and whose signatures are correct, together
+   * with their roles. Each signer appears once, in signing order. Administrators and orderers also
+   * count as members. An unknown channel has no members.
    *
-   * @return the signers, or empty only if this service cannot determine the roles of members. The
-   *     default implementation returns empty, which disables {@link SecurityCheck#ADMIN_SIGNATURES}
+   * @return the signers; the {@code Optional} is empty only if this service cannot determine the
+   *     roles of members. The default implementation returns empty, and thereby disables {@link
+   *     SecurityCheck#ADMIN_SIGNATURES}
    */
   default Optional<Signers> signers(ChannelId channel, List<SignedData> signatures) {
     return Optional.empty();

@@ -5,10 +5,11 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * A probe that detects whether a call reaches a default method of a crypto role. Unlike reflection,
- * it works through forwarding wrappers and proxies. The caller passes one of the sentinel arguments
- * defined here, and the default method responds by throwing. The sentinels are compared by
- * reference, so input from the network can never match them.
+ * A probe that detects whether a call to a crypto adapter ends up in an interface's default method
+ * instead of an override. Unlike reflection, the probe works through forwarding wrappers and
+ * proxies. The caller passes one of the sentinel arguments defined here, and the default method
+ * responds by throwing. The sentinels are compared by reference, so input from the network can
+ * never match them.
  */
 final class DefaultMethodProbe {
 

@@ -37,7 +37,8 @@ public interface GossipMetrics {
    * node is fetching blocks, and when it stops fetching. The default implementation does nothing.
    *
    * @param orderer the orderer that is sending blocks, or {@link Endpoint#NONE} if there is none
-   * @param lastBlock when the last block arrived from an orderer, or when fetching began
+   * @param lastBlock the time at which the last block arrived from an orderer or, if none has
+   *     arrived, the time at which fetching began
    */
   default void fetching(ChannelId channel, Endpoint orderer, Instant lastBlock) {}
 

@@ -5,9 +5,9 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * The role of {@link MessageCryptoService} that selects an earlier configuration for verifying
- * older blocks. A node needs this after it joins a channel with a configuration that its ledger has
- * not reached yet.
+ * The part of {@link MessageCryptoService} that selects an earlier configuration for verifying
+ * older blocks. A node needs this ability if it joins a channel from a configuration block that its
+ * ledger has not reached yet.
  */
 public interface HistoricalVerifier {
 

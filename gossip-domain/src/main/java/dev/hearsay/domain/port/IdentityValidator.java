@@ -8,7 +8,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
 import java.util.Optional;
 
-/** The role of {@link MessageCryptoService} that validates identities and their signatures. */
+/** The part of {@link MessageCryptoService} that validates identities and their signatures. */
 public interface IdentityValidator {
 
   /**

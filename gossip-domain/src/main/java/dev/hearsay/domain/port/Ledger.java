@@ -41,11 +41,11 @@ public interface Ledger extends BlockReader, AutoCloseable {
   Optional<Bytes> configuration();
 
   /**
-   * Appends a block <b>without making it durable</b>. The block may be lost in a crash until {@link
-   * #force} returns.
+   * Appends a block <b>without making it durable</b>. Until {@link #force} returns, the block may
+   * be lost in a crash.
    *
    * @param number the block number, normally {@link #height()}. It may be higher if no peer has the
-   *     blocks in between, in which case the ledger restarts at this block and keeps its {@link
+   *     blocks in between. In that case, the ledger restarts at this block and keeps its {@link
    *     #configuration}
    * @param configures whether subsequent blocks are verified with the configuration in this block;
    *     has no effect on durability
@@ -54,9 +54,10 @@ public interface Ledger extends BlockReader, AutoCloseable {
   void append(long number, Bytes block, boolean configures);
 
   /**
-   * Appends a block whose configuration, if it has one, never takes effect, because its transaction
-   * is invalid or the node joined with a later configuration. A ledger that determines the active
-   * configuration on its own must remember to ignore this block's configuration.
+   * Appends a block whose configuration, if it has one, never takes effect. Either the block's
+   * transaction is invalid, or the node joined the channel with a later configuration. A ledger
+   * that determines the active configuration on its own must record that this block's configuration
+   * is to be ignored.
    *
    * @param number the block number, as for {@link #append}
    */

@@ -18,8 +18,8 @@ public record LinkInfo(
     boolean secured, Bytes ownTlsHash, Bytes remoteTlsHash, String remoteAddress) {
 
   /**
-   * Returns the remote address without its port. Unauthenticated peers are rate-limited by this
-   * key, because the port is different for every connection.
+   * Returns the remote address without its port. This value is the key for rate-limiting
+   * unauthenticated peers. It omits the port because the port is different for every connection.
    */
   public String remoteHost() {
     Endpoint remote = new Endpoint(remoteAddress);

@@ -22,7 +22,8 @@ public interface Offload<A> {
    * Submits a job.
    *
    * @param lane the ordering key; jobs with equal keys deliver their results in order
-   * @param job the computation, which must return failures as results. If it throws, the node stops
+   * @param job the computation, which must report a failure in its result. If the job throws an
+   *     exception, the node stops
    */
   void submit(Object lane, Supplier<? extends A> job);
 
@@ -36,7 +37,7 @@ public interface Offload<A> {
   }
 
   /**
-   * Returns an offload that submits jobs to {@code target} and applies {@code function} to their
+   * Returns an executor that submits jobs to {@code target} and applies {@code function} to their
    * results.
    */
   static <A, B> Offload<A> mapping(Offload<B> target, Function<? super A, ? extends B> function) {

@@ -54,8 +54,8 @@ public interface OrdererClient extends AutoCloseable {
     /** Full blocks. */
     BLOCKS,
     /**
-     * Only the header and signatures, except that configuration blocks are sent in full. Older
-     * orderer versions send all blocks in full.
+     * Only the header and signatures, except that configuration blocks are sent in full. Orderers
+     * that run an older version of Fabric send all blocks in full.
      */
     HEADERS
   }

@@ -14,8 +14,8 @@ import java.util.Optional;
 public interface SecurityAdvisor {
 
   /**
-   * Returns the organization of {@code identity}, or empty if no trusted organization can parse the
-   * identity.
+   * Returns the organization of {@code identity}, or empty if the identity cannot be parsed by the
+   * MSP of any trusted organization.
    */
   Optional<OrgId> orgOf(PeerIdentity identity);
 }

@@ -4,7 +4,7 @@ package dev.hearsay.domain.port;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ValidatedIdentity;
 
-/** The role of {@link MessageCryptoService} that signs on behalf of this node. */
+/** The part of {@link MessageCryptoService} that signs on behalf of this node. */
 public interface SigningService {
 
   /** Returns this node's identity, which is valid at startup. */

@@ -23,8 +23,8 @@ public interface TlsTrust {
 
   /**
    * Returns the certificates specified in this transport's settings, in PEM or DER format. The node
-   * includes them whenever it replaces the trusted certificates, so that it can reach its own
-   * organization even without a channel.
+   * includes them whenever it replaces the trusted certificates, so that it can reach peers in its
+   * own organization even if it has not joined a channel.
    */
   default List<Bytes> configured() {
     return List.of();

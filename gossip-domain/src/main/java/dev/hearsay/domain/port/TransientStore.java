@@ -40,9 +40,10 @@ public interface TransientStore extends AutoCloseable {
   Outcome put(ChannelId channel, PrivatePayload data, Lifetime lifetime);
 
   /**
-   * Stores data like {@link #put(ChannelId, PrivatePayload, Lifetime)}, but rejects it if it writes
-   * a key that was purged after the data was endorsed, because its transaction may be in a block
-   * that precedes the purge.
+   * Stores data like {@link #put(ChannelId, PrivatePayload, Lifetime)}, but rejects data that
+   * writes a key that was purged after the data was endorsed. The data's transaction may be in a
+   * block that precedes the purge, in which case storing the data would bring back the purged
+   * value.
    *
    * <p>The default implementation does not perform this check.
    *
@@ -54,8 +55,9 @@ public interface TransientStore extends AutoCloseable {
   }
 
   /**
-   * Returns the data of a collection in a transaction, in descending order of simulation height.
-   * The list is empty if there is no such data.
+   * Returns every stored version of a collection's data in a transaction, in descending order of
+   * the ledger height at which the transaction was simulated. The list is empty if there is no such
+   * data.
    */
   List<PrivatePayload> find(ChannelId channel, String txId, String namespace, String collection);
 
@@ -76,15 +78,16 @@ public interface TransientStore extends AutoCloseable {
   void committed(ChannelId channel, long block, List<String> txIds);
 
   /**
-   * Removes the keys that a block's transactions purge, both from the data of those transactions
-   * and from the data of all earlier ones. Call {@link #committed} for the block first. The same
-   * block may be reported more than once.
+   * Removes the keys that a block's transactions purge. Each key is removed from the data of the
+   * purging transaction and from the data of all earlier transactions. Call {@link #committed} for
+   * the block first. The same block may be reported more than once.
    *
-   * <p>Data whose transaction is not in a block yet is left intact. If that transaction is included
-   * in a later block, it writes the key again.
+   * <p>Data whose transaction is not in a block yet is left intact, because if that transaction is
+   * included in a later block, its write comes after the purge.
    *
    * @param writeSets the parser that reads the data and removes keys from it
-   * @throws UnsupportedOperationException if this store keeps purged data until it expires
+   * @throws UnsupportedOperationException if this store cannot purge and instead keeps all data
+   *     until the data expires
    */
   default void purge(ChannelId channel, long block, List<Purge> purges, WriteSets writeSets) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot purge private data");

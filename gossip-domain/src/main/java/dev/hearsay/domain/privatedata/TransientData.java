@@ -20,9 +20,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The retention and purge rules of {@link dev.hearsay.domain.port.TransientStore}: what is
- * admitted, evicted and purged. All state except {@link #recent} is in two tables, whose layout
- * {@link TransientTables} defines. An adapter that saves both together can resume from them.
+ * Implements the rules that determine which private data a {@link
+ * dev.hearsay.domain.port.TransientStore} admits, evicts, and purges. All state except {@link
+ * #recent} is in two tables, whose layout is defined by {@link TransientTables}. If an adapter
+ * saves both tables together, it can later restore the store from them.
  *
  * <p>Not thread-safe.
  */
@@ -65,8 +66,9 @@ public final class TransientData {
    * they can be saved.
    *
    * @param maxBytes the size limit, which includes about half a kilobyte of overhead per entry
-   * @param maySave called whenever it is safe to save the tables in the middle of an operation,
-   *     because one operation can change many entries
+   * @param maySave called whenever it is safe to save the tables in the middle of an operation. One
+   *     operation can change many entries, so an adapter may not want to wait until the operation
+   *     ends
    */
   public TransientData(Table<Entry> data, Table<String> index, long maxBytes, Runnable maySave) {
     this.tables = new TransientTables(data, index, maySave);
@@ -236,8 +238,8 @@ public final class TransientData {
   }
 
   /**
-   * Removes all purged keys from an entry, and indexes its remaining keys if they are not indexed
-   * yet. Data whose transaction is not in a block yet is left intact.
+   * Removes all purged keys from an entry, and indexes the entry's remaining keys if they are not
+   * indexed yet. An entry is left intact if its transaction is not in a block yet.
    */
   private boolean purge(
       ChannelId channel, String key, long block, Purge purge, WriteSets writeSets) {
@@ -289,7 +291,10 @@ public final class TransientData {
     tables.seal();
   }
 
-  /** Rebuilds the index, reading all data, if the tables were saved without {@link #seal}. */
+  /**
+   * Rebuilds the index if the tables were saved without a call to {@link #seal}. Rebuilding
+   * requires reading all data.
+   */
   public void repair() {
     tables.repair();
   }

@@ -229,7 +229,10 @@ final class TransientTables {
     addTotal(PURGES, -1);
   }
 
-  /** Returns the last block that purged a name, or empty if no such purge is remembered. */
+  /**
+   * Returns the last block that purged the key with the given name, or empty if no such purge is
+   * remembered.
+   */
   Optional<Long> purgingBlock(ChannelId channel, String name) {
     return index.get(PURGED + channel + SEPARATOR + name).map(purge -> number(purge, 0));
   }
@@ -237,8 +240,8 @@ final class TransientTables {
   // ---- key names
 
   /**
-   * Returns the keys of the entries that write a name. The stream is lazy, so entries may change
-   * during iteration.
+   * Returns the table keys of the entries that write the private data key with the given name. The
+   * stream is lazy, so entries may be changed during iteration.
    */
   Stream<String> keysWriting(ChannelId channel, String name) {
     return keys(index, writtenKey(channel, name)).map(written -> index.get(written).orElseThrow());
@@ -308,8 +311,8 @@ final class TransientTables {
   }
 
   /**
-   * Rebuilds the index unless it is sealed. Also accepts tables from older versions, whose index
-   * has no key names.
+   * Rebuilds the index unless it is sealed. Also accepts tables written by older versions of
+   * Hearsay, whose index does not contain the names of the written keys.
    */
   void repair() {
     if (!isSealed()) {
@@ -396,8 +399,8 @@ final class TransientTables {
   // ---- keys
 
   /**
-   * Returns a transaction's key. The ID is length-prefixed, because an ID from the network may
-   * contain any characters.
+   * Returns a transaction's key. The transaction ID is length-prefixed, because an ID received from
+   * the network may contain any characters, including the separator.
    */
   static String transactionKey(ChannelId channel, String txId) {
     return channel + SEPARATOR + digits(txId.length()) + txId;

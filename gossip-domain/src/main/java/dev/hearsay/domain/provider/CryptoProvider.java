@@ -5,8 +5,9 @@ package dev.hearsay.domain.provider;
  * A plugin that creates the crypto adapter for a node. Hearsay creates a new adapter whenever the
  * node's certificate files change.
  *
- * <p>Blocks and channel organizations use Fabric's formats. For example, {@link
- * dev.hearsay.domain.config.ChannelConfig.Organization#msp} is a serialized {@code MSPConfig}.
+ * <p>The adapter receives blocks and the definitions of a channel's organizations in Fabric's
+ * formats. For example, {@link dev.hearsay.domain.config.ChannelConfig.Organization#msp} is a
+ * serialized {@code MSPConfig}.
  */
 public interface CryptoProvider extends AdapterProvider<CryptoAdapter> {
 

@@ -9,9 +9,9 @@ import java.util.function.IntSupplier;
  * The transport of one node, before it is started.
  *
  * @param comm the transport that provides the node's links
- * @param trust the port that receives the TLS CA certificates of the node's channels
- * @param port a supplier of the port that the transport listens on; called after the transport has
- *     started
+ * @param trust the interface that receives the TLS CA certificates of the node's channels
+ * @param port a supplier of the network port that the transport listens on; called after the
+ *     transport has started
  */
 public record TransportAdapter(Comm comm, TlsTrust trust, IntSupplier port) {
 

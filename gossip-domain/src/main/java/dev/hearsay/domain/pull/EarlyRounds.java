@@ -59,8 +59,8 @@ final class EarlyRounds {
   }
 
   /**
-   * Handles the timer, and returns whether a requested round may start now. If it may not, because
-   * another round started in the meantime, the caller sets the timer again.
+   * Handles the timer, and returns whether a requested round may start now. If the round has to
+   * wait because another round started in the meantime, the caller sets the timer again.
    */
   boolean due(Now now) {
     scheduled = scheduled && now.elapsedNanos() - scheduledNanos < 0;

@@ -9,7 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The hellos that this node answered recently. Each hello entitles its sender to a few requests.
+ * The {@code hello} messages that this node answered recently. A hello is the first message of a
+ * pull, and entitles its sender to make a few requests.
  */
 final class HelloTable {
 

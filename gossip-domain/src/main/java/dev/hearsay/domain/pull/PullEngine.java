@@ -99,8 +99,8 @@ public final class PullEngine {
   }
 
   /**
-   * Answers a request that was not preceded by a hello, for peers that learned about the items some
-   * other way. The usual response limits apply.
+   * Answers a request that was not preceded by a {@code hello} message. Such a request comes from a
+   * peer that learned about the items in some other way. The usual response limits apply.
    */
   public void answer(Content.DataRequest request, ConnectionInfo from, Now now) {
     responder.answer(request, from, now);

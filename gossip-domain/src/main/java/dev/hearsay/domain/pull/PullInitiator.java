@@ -28,14 +28,14 @@ import org.jspecify.annotations.Nullable;
 final class PullInitiator {
 
   /**
-   * The divisor of {@code requestWaitTime} that gives the time after which an owner is considered
-   * unresponsive.
+   * A peer that offered an item is considered unresponsive after {@code requestWaitTime} divided by
+   * this value.
    */
   private static final int SILENCE_FRACTION = 4;
 
   private static final int REMEMBERED_EXCHANGES = 256;
 
-  /** A hello that was followed by a request. */
+  /** Identifies a {@code hello} message that this node followed up with a request. */
   private record Exchange(PkiId peer, long nonce) {}
 
   private final PullTopic topic;
@@ -214,8 +214,8 @@ final class PullInitiator {
   }
 
   /**
-   * Chooses the peers for a round. Preferred peers come first, but at least one peer is chosen from
-   * all peers.
+   * Chooses the peers for a round. Preferred peers come first, but at least one peer is chosen at
+   * random regardless of preference.
    */
   private List<Reachable> choosePeers() {
     int count = settings.pullPeerNum();
@@ -291,8 +291,8 @@ final class PullInitiator {
   }
 
   /**
-   * Requests items from other owners if their current owner is unresponsive. Repeats for as long as
-   * requests may be sent.
+   * Requests an item from another peer that offered it if the peer that was asked is unresponsive.
+   * This check repeats for as long as the round may send requests.
    */
   private void retry(PullRound active, Now now) {
     Duration silence = settings.requestWaitTime().dividedBy(SILENCE_FRACTION);
@@ -304,7 +304,10 @@ final class PullInitiator {
     }
   }
 
-  /** Requests the missing items, as long as the responders still remember the hello. */
+  /**
+   * Requests the missing items, provided that the responders still remember this round's {@code
+   * hello} message and will therefore accept requests.
+   */
   private void requestMissing(PullRound active, Now now) {
     if (active.isFetching() && mayRequest(active, now)) {
       assign(active, now);
@@ -370,10 +373,10 @@ final class PullInitiator {
   }
 
   /**
-   * Marks a hello from the previous round as answered, if that round ended without waiting for this
-   * digest.
+   * Discards a digest that arrives late because the previous round ended without waiting for it.
+   * The {@code hello} message that the digest responds to is marked as answered.
    *
-   * @return whether the digest is the first response to such a hello
+   * @return whether the digest is the first response to a {@code hello} message from that round
    */
   private boolean discardLateDigest(Content.DataDigest digest, ConnectionInfo from) {
     Optional<Asked> asked =

@@ -11,13 +11,14 @@ import java.util.function.Consumer;
  *     of items that a round requests from one peer
  * @param maxDigestBytes the maximum length of a digest in bytes
  * @param maxUpdateBytes the maximum total size of the items in one response; an item that exceeds
- *     it is sent on its own
+ *     this limit is sent on its own
  * @param maxPeerBytesPerSecond the maximum average rate at which items are sent to one peer. Bursts
  *     of one second's worth are allowed, and a larger response delays the following ones
- * @param maxHellos the maximum number of stored hellos
- * @param maxHellosPerPeer the maximum number of stored hellos per peer
- * @param maxRequestsPerHello the maximum number of requests that may follow a hello, in either
- *     direction
+ * @param maxHellos the maximum number of remembered {@code hello} messages, each of which starts an
+ *     exchange
+ * @param maxHellosPerPeer the maximum number of remembered {@code hello} messages per peer
+ * @param maxRequestsPerHello the maximum number of requests that this node sends or accepts after
+ *     one {@code hello} message
  */
 public record PullLimits(
     int maxDigests,
@@ -47,7 +48,8 @@ public record PullLimits(
 
   /**
    * Returns the default limits: 10,000 digests of 64 bytes each, 4 MiB per response, 16 MiB per
-   * second, and 4,096 hellos, with 8 per peer and 32 requests per hello.
+   * second, 4,096 {@code hello} messages in total and 8 per peer, and 32 requests per {@code hello}
+   * message.
    */
   public static PullLimits defaults() {
     return new Builder().build();

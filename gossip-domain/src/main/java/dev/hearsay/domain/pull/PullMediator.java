@@ -26,9 +26,9 @@ public interface PullMediator {
   List<Reachable> peers();
 
   /**
-   * Returns the subset of {@link #peers} that claim to have missing items. These peers are asked
-   * first. Because a claim may be false, at least one peer in each round is chosen from all peers
-   * instead.
+   * Returns the subset of {@link #peers} that claim to have items that this node is missing. These
+   * peers are asked first. Because a claim may be false, each round also includes at least one peer
+   * chosen at random from all peers.
    */
   default List<Reachable> preferredPeers() {
     return List.of();
@@ -36,8 +36,8 @@ public interface PullMediator {
 
   /**
    * Returns whether an item is known to exist and is overdue. If so, requests are sent as soon as
-   * the first useful digest arrives, and rounds run back to back, with growing pauses while they
-   * yield nothing.
+   * the first useful digest arrives, and rounds run back to back. The pause between rounds grows as
+   * long as they yield nothing.
    */
   default boolean isBehind() {
     return false;
@@ -52,8 +52,9 @@ public interface PullMediator {
   }
 
   /**
-   * Returns a hint to include in a hello to {@code peer}, so that the peer does not have to offer
-   * items that this node already has. Fabric neither sends nor reads this field.
+   * Returns a hint to include in the {@code hello} message that starts a pull from {@code peer}, so
+   * that the peer does not have to offer items that this node already has. Fabric neither sends nor
+   * reads this field.
    */
   default Bytes hint(PkiId peer, Now now) {
     return Bytes.EMPTY;
@@ -66,7 +67,7 @@ public interface PullMediator {
   boolean wants(Bytes digest, ConnectionInfo owner, Now now);
 
   /**
-   * Called when a peer answers a hello.
+   * Called when a peer answers this node's {@code hello} message with a list of digests.
    *
    * @param names the digests of all items that the peer offers, or as many as fit in one message
    */
@@ -93,8 +94,8 @@ public interface PullMediator {
   }
 
   /**
-   * Decodes an item. Returns empty if its bytes are already known or it is invalid, which the
-   * implementation reports.
+   * Decodes an item. Returns empty if the item's bytes are already known or the item is invalid.
+   * The implementation reports invalid items.
    */
   Optional<PullItem> open(Envelope envelope, ConnectionInfo from, Now now);
 

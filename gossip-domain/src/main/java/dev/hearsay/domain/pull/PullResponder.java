@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Answers hellos with digests, and requests with items. */
+/**
+ * The responding side of a pull. It answers {@code hello} messages with digests, and answers
+ * requests with items.
+ */
 final class PullResponder {
 
   private final PullTopic topic;
@@ -58,8 +61,8 @@ final class PullResponder {
 
   /**
    * Responds with the digests that the requester is allowed to receive. As in Fabric, no response
-   * is sent if there are none. However, a peer that sent a hint receives an empty response so that
-   * it does not have to wait.
+   * is sent if there are none. However, a peer whose {@code hello} message includes a hint about
+   * what it already has receives an empty response, so that it does not have to wait.
    */
   void hello(Content.GossipHello hello, ConnectionInfo from, Now now) {
     if (stopped) {
@@ -91,7 +94,7 @@ final class PullResponder {
     }
   }
 
-  /** Answers a request, whether or not a hello preceded it. */
+  /** Answers a request, whether or not a {@code hello} message preceded it. */
   void answer(Content.DataRequest request, ConnectionInfo from, Now now) {
     if (request.digests().size() > limits.maxDigests()) {
       rejections.add(

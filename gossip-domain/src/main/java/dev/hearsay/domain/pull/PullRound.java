@@ -86,8 +86,9 @@ final class PullRound {
     }
 
     /**
-     * Returns whether the peer can take another request. Only one may be outstanding, so that it is
-     * clear which items an update omits.
+     * Returns whether the peer can take another request. Only one request per peer may be
+     * outstanding, so that this node can tell which requested items are missing from the peer's
+     * update.
      */
     private boolean mayBeAsked(int maxRequests) {
       return !busy && requests < maxRequests;
@@ -288,11 +289,11 @@ final class PullRound {
   }
 
   /**
-   * Records that an update from {@code owner} was handled. Requested items that it omitted are
-   * marked as missing again.
+   * Records that an update from {@code owner} was handled. Requested items that the update omitted
+   * are marked as missing again.
    *
-   * @param wasUseful whether the update contained any requested items, in which case the rest did
-   *     not fit and may be requested from the same owner again
+   * @param wasUseful whether the update contained any requested items. If so, the omitted items are
+   *     assumed not to have fit in the update, and may be requested from the same owner again
    */
   void answered(Asked owner, boolean wasUseful) {
     owner.busy = false;
@@ -310,8 +311,8 @@ final class PullRound {
   }
 
   /**
-   * Marks the items that an unresponsive owner did not deliver as missing, if they have another
-   * owner.
+   * Marks items as missing again if they were requested from an unresponsive owner and another
+   * owner can be asked for them.
    */
   void reassignFromSilentOwners(BiPredicate<Asked, Bytes> silent) {
     wanted.forEach((digest, item) -> {

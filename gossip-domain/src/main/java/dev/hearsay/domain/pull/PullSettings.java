@@ -26,7 +26,7 @@ public record PullSettings(
     PullLimits limits) {
 
   /**
-   * The divisor of {@code requestWaitTime} that gives the time reserved for transmitting a request.
+   * The time reserved for transmitting a request is {@code requestWaitTime} divided by this value.
    */
   private static final int TRANSMISSION_FRACTION = 8;
 
@@ -69,9 +69,10 @@ public record PullSettings(
   }
 
   /**
-   * Returns how long after a hello requests may be sent. The period is short enough for requests to
-   * arrive while the responder still accepts them, and long enough for a request to follow any
-   * digest.
+   * Returns how long this node may keep sending requests after the {@code hello} message that
+   * starts a round. The period is short enough for requests to arrive while the responder still
+   * accepts them, and long enough to allow a request even after the last digest that the round
+   * waits for.
    */
   Duration requestingTime() {
     Duration spare = requestWaitTime.minus(digestWaitTime).dividedBy(2);

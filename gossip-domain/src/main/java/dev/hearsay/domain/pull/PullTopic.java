@@ -26,7 +26,8 @@ public record PullTopic(PullType type, ChannelId channel) {
   }
 
   /**
-   * Creates a message for this topic. The exchange's nonce appears only in the content (wire §2.5).
+   * Creates a message for this topic. The nonce of the pull exchange appears only in the content,
+   * not in the enclosing message (wire §2.5).
    */
   public GossipMessage message(Content.Pull content) {
     return new GossipMessage(0, channel, TagRules.tagFor(content), content);

@@ -14,9 +14,10 @@ import java.util.function.Predicate;
  * Routes heartbeats, except for those that {@link OrgRouting} keeps within the local organization.
  *
  * <p>Each heartbeat is sent to a few members that are allowed to know about its author. Heartbeats
- * from another organization are sent only to members with an external endpoint. If a member without
- * one is selected, it is dropped rather than replaced. Heartbeats whose author's identity is
- * unknown are not sent at all. A heartbeat is never sent back to the peer that it came from.
+ * from another organization are sent only to members with an external endpoint. If a selected
+ * member has no external endpoint, that member is skipped and no replacement is selected. A
+ * heartbeat is not sent at all if the identity of its author is unknown. A heartbeat is never sent
+ * back to the peer that it came from.
  */
 final class AliveRouting implements RoutingRule {
 

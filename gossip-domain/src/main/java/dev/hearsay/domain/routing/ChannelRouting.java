@@ -21,10 +21,11 @@ import java.util.function.Predicate;
  * <ul>
  *   <li>Blocks are sent to members of the local organization that participate in the channel, as
  *       selected by the {@link DisseminationStrategy}.
- *   <li>Leadership messages are sent to all of these members.
- *   <li>StateInfos are sent to a few members of the channel's organizations. They stay within the
- *       local organization if this node has not joined the channel, or if their author has no
- *       external endpoint.
+ *   <li>Leadership messages are sent to all members of the local organization that participate in
+ *       the channel.
+ *   <li>StateInfos are sent to a few members of the channel's organizations. A StateInfo stays
+ *       within the local organization if this node has not joined the channel, or if its author has
+ *       no external endpoint.
  * </ul>
  *
  * <p>A message is never sent back to the peer that it came from.

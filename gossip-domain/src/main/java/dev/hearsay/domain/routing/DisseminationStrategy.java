@@ -10,13 +10,13 @@ import java.util.List;
  * Decides when blocks are pushed and to which peers.
  *
  * <p>The strategy is called once for each new block, whether this node published it or a peer
- * pushed it. Pulled blocks are not pushed, unless a peer in the {@link PrefixTree} also pushes them
- * to this node. A strategy does not have to reach every peer, because the peers that it misses pull
- * the block.
+ * pushed it. This node does not push a block that it has pulled, unless a peer in the {@link
+ * PrefixTree} also pushes that block to this node. A strategy does not have to reach every peer,
+ * because any peer that is left out will pull the block.
  *
  * <p>To write your own strategy, implement this interface and a {@link StrategyProvider}. Then run
- * {@code hearsay simulate --strategy} to see how many copies it sends and how long they take to
- * arrive. {@link Flood} is the simplest example.
+ * {@code hearsay simulate --strategy} to see how many copies the strategy sends and how long they
+ * take to arrive. {@link Flood} is the simplest example.
  *
  * <p>A strategy belongs to one node and is called on the node loop, so it may keep state but must
  * never block. Simulations and recordings are reproducible only if the strategy takes all random
@@ -28,8 +28,8 @@ public interface DisseminationStrategy {
   EmitterSettings batching();
 
   /**
-   * Returns whether this node participates in the {@link PrefixTree}. If so, the node announces
-   * this in its StateInfos and advertises its blocks to other peers.
+   * Returns whether this node participates in the {@link PrefixTree}. If so, the node announces its
+   * participation in its StateInfos and advertises its blocks to other peers.
    */
   default boolean isPrefixTree() {
     return false;

@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * Fabric's push algorithm, in which each peer sends each new block once to a few other peers.
  *
- * <p>All blocks in a batch go to the same peers. A block's sender is removed after the selection,
- * so the block may go to fewer peers than configured.
+ * <p>All blocks in a batch go to the same peers. If the peer that sent a block is among them, that
+ * peer is skipped, so the block may go to fewer peers than configured.
  *
  * @param peers the number of peers to select ({@code propagatePeerNum})
  * @param batching the settings for batching blocks

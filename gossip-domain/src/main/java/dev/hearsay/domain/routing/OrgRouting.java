@@ -13,8 +13,8 @@ import java.util.List;
  * heartbeats of local members that have no external endpoint.
  *
  * <p>Within a batch, all of this node's own messages go to one set of peers, and all relayed
- * messages go to a second set. A message's sender is removed after the selection, so the message
- * may go to fewer peers than configured.
+ * messages go to a second set. If the peer that sent a message is in the selected set, that peer is
+ * skipped, so the message may go to fewer peers than configured.
  */
 final class OrgRouting implements RoutingRule {
 

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 public final class PeerSelector {
 
   /**
-   * The minimum number of linked members to select from. With fewer, relayed messages would always
-   * take the same paths.
+   * The selection is restricted to members with an open link only if there are at least this many.
+   * With fewer, relayed messages would always take the same paths.
    */
   private static final int MIN_LINKED = 6;
 
@@ -80,8 +80,8 @@ public final class PeerSelector {
   /**
    * Selects the targets for one message. A message that originated at this node may go to any
    * member. A relayed message does not justify opening a connection, because other peers relay it
-   * too. It is therefore restricted to open links, provided that at least twice as many members as
-   * needed, and no fewer than {@value #MIN_LINKED}, have an open link.
+   * too. Such a message therefore goes only to members with an open link, provided that there are
+   * enough of them: at least twice as many as needed, and no fewer than {@value #MIN_LINKED}.
    */
   List<NetworkMember> selectFor(
       OutgoingMessage message, int count, Predicate<NetworkMember> filter) {
@@ -106,8 +106,9 @@ public final class PeerSelector {
   }
 
   /**
-   * Returns whether more than {@code index} members have an open link. The search resumes where it
-   * stopped for the previous message, because few members in a large network have an open link.
+   * Returns whether more than {@code index} members have an open link. In a large network, few
+   * members have one, so finding them takes a long search. The search therefore resumes where it
+   * stopped for the previous message.
    */
   private boolean hasLinked(int index) {
     while (linked.size() <= index && searched < order.size()) {

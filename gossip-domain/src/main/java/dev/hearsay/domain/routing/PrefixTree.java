@@ -41,7 +41,8 @@ import java.util.Map;
 public final class PrefixTree {
 
   /**
-   * The shared-digit count for a node that publishes a block and is responsible for all members.
+   * The value to use as the number of shared digits when a node publishes a block itself, which
+   * makes the node responsible for all members.
    */
   public static final int ROOT = -1;
 

@@ -16,23 +16,24 @@ import java.util.Set;
 /**
  * Sends each block along the {@link PrefixTree}, so that each member receives about one copy.
  *
- * <p>The publisher sends up to ten of these copies itself, which is too slow for a large block.
+ * <p>The publisher sends up to ten of these copies itself, which takes too long for a large block.
  * Large blocks are therefore sent in parts (see {@code BlockParts}), and are pushed whole only to
  * peers that do not accept parts.
  *
- * <p>Peers outside the tree, such as Fabric peers, are served by their neighbors. All peers form a
- * ring ordered by PKI-ID, and each tree node also sends the block to the few non-tree peers that
- * directly follow it. When one of these peers forwards the block, the receiver starts a new tree,
- * because the sender does not know which members the receiver is responsible for.
+ * <p>Peers outside the tree, such as Fabric peers, receive blocks from neighboring tree nodes. All
+ * peers form a ring ordered by PKI-ID, and each tree node also sends the block to the few non-tree
+ * peers that directly follow the node on the ring. When a non-tree peer forwards the block to a
+ * tree node, that node starts a new tree. This is necessary because the sender does not know which
+ * members the node is responsible for.
  *
- * <p>Each member that publishes a block starts its own tree. A node can tell that many members
- * publish the same blocks from the duplicates that it receives. It then pushes each block to no
- * more peers than {@link FabricPush} would, and pushes the blocks that it publishes to random
- * peers, as that strategy does. If a peer pushed a block before this node published it, the block
- * is already on its way to all members and is not pushed again.
+ * <p>Each member that publishes a block starts its own tree. When a node receives many duplicates,
+ * it concludes that many members are publishing the same blocks. The node then pushes each block to
+ * no more peers than {@link FabricPush} would. Like that strategy, it also chooses random peers for
+ * the blocks that it publishes itself. If this node publishes a block that a peer has already
+ * pushed to it, the block is already on its way to all members and is not pushed again.
  *
- * <p>If the tree misses a node because a member is dead or not known yet, the node requests the
- * block from its peers (see {@code LazyPush}).
+ * <p>If a block does not reach a node through the tree, because a member is dead or not known yet,
+ * the node requests the block from its peers (see {@code LazyPush}).
  */
 public final class PrefixTreePush implements DisseminationStrategy {
 
@@ -66,7 +67,7 @@ public final class PrefixTreePush implements DisseminationStrategy {
     this.splits = splits;
   }
 
-  /** Creates the variant that also sends large blocks whole along the tree. */
+  /** Creates the variant that sends all blocks along the tree in one piece, even large ones. */
   static PrefixTreePush withWholeBlocks(PushingNode node) {
     return new PrefixTreePush(node, false);
   }

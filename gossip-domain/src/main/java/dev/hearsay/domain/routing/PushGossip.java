@@ -68,7 +68,8 @@ public final class PushGossip {
     /** Blocks, which are batched as specified by the {@link DisseminationStrategy}. */
     BLOCKS,
     /**
-     * Heartbeats that carry no identity. Their authors are already known, so they can wait longer.
+     * Heartbeats that carry no identity. Peers already know their authors, so these heartbeats can
+     * wait longer than other messages.
      */
     HEARTBEATS,
     /** All other messages, such as a node's first heartbeats. */
@@ -91,8 +92,9 @@ public final class PushGossip {
   }
 
   /**
-   * Creates an instance with empty buffers. The membership and channel components push messages
-   * themselves, so they are created afterward and passed to {@link #start}.
+   * Creates an instance with empty buffers. The membership and channel components need this
+   * instance to push their messages, so they are created after it and then passed to {@link
+   * #start}.
    *
    * @param strategies the provider of the strategy for blocks
    * @param heartbeatBatchDelay how long {@link Buffer#HEARTBEATS} may be batched
@@ -249,8 +251,9 @@ public final class PushGossip {
   }
 
   /**
-   * Returns a peer's organization. This node's heartbeats are pushed even if its certificate has
-   * expired, because it is up to the receivers to reject them.
+   * Returns a peer's organization. This node's own organization is always returned, so its
+   * heartbeats are pushed even if its certificate has expired. It is up to the receivers to reject
+   * them.
    */
   private @Nullable OrgId orgOf(PkiId peer, Now now) {
     ValidatedIdentity self = identities.self();

@@ -20,8 +20,8 @@ public interface PushingNode {
 
   /**
    * Returns whether a peer has announced in a channel that it forwards blocks along the {@link
-   * PrefixTree}. The result can change over time, and is available as soon as there are blocks to
-   * push.
+   * PrefixTree}. The result can change over time. It is available by the time the strategy is first
+   * asked to push blocks.
    */
   boolean isInTree(ChannelId channel, PkiId peer);
 

@@ -8,7 +8,10 @@ import dev.hearsay.domain.routing.RoutingResult.Unrouted;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Selects the targets of each message using the first {@link RoutingRule} that handles it. */
+/**
+ * Selects the targets of each message by applying the first {@link RoutingRule} that handles the
+ * message.
+ */
 @InternalApi
 public final class Router {
 

@@ -11,9 +11,9 @@ import java.util.Map;
  * The requests that are waiting for a response. They are tracked so that unsolicited responses can
  * be rejected.
  *
- * <p>Each request allows one response, for a limited time. Requests with the same key accumulate,
- * and all of them expire with the most recent one. When the limit is reached, the least recently
- * requested key is evicted.
+ * <p>Each request allows one response, for a limited time. Several requests with the same key allow
+ * as many responses, and they all expire when the most recent request does. When the limit on keys
+ * is reached, the key whose last request is the oldest is evicted.
  *
  * @param <K> the key that matches a response to its request: the peer, and possibly a nonce
  */

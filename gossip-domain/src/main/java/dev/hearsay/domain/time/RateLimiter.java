@@ -10,7 +10,8 @@ import java.util.SequencedMap;
  * A rate limiter that uses one token bucket per key to bound the work that each key can cause.
  *
  * <p>A bucket starts full and refills at a constant rate. {@link #take} may take more tokens than
- * are left, in which case the key is rejected until the deficit has been refilled.
+ * are left. In that case, requests for that key are denied until the refill has made up the
+ * deficit.
  *
  * <p>Confined to the node loop. A bucket is removed once it is full again. If there are too many
  * buckets, the least recently used one is evicted.
@@ -27,8 +28,9 @@ public final class RateLimiter<K> {
   private final int maxKeys;
 
   /**
-   * The time at which each bucket will be full again, in nanoseconds on the monotonic clock, with
-   * the least recently used bucket first. The time remaining represents the missing tokens.
+   * The time at which each bucket will be full again, in nanoseconds on the monotonic clock. The
+   * least recently used bucket comes first. The number of tokens that a bucket is missing is
+   * derived from the time that remains until the bucket is full.
    */
   private final SequencedMap<K, Long> fullAt = new LinkedHashMap<>();
 

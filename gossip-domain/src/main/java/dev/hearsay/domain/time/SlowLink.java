@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * The network speed that a node assumes when it has no measurement: a 1 Mbit/s uplink. Timeouts
- * derived from this speed do not expire while data is still flowing on any faster link.
+ * derived from this speed are long enough for a transfer to finish on any faster link.
  */
 @InternalApi
 public final class SlowLink {
@@ -20,7 +20,7 @@ public final class SlowLink {
 
   private SlowLink() {}
 
-  /** Returns how long such a link takes to send the given number of bytes. */
+  /** Returns how long a 1 Mbit/s link takes to send the given number of bytes. */
   public static Duration timeFor(long bytes) {
     return Duration.ofNanos(bytes * NANOS_PER_BYTE);
   }

@@ -14,8 +14,8 @@ import dev.hearsay.domain.message.SignedMessage;
  * @param message the data message that contains the block
  * @param data the content of the message
  * @param route whether the block was pushed or requested
- * @param ledgerHeight the height below which every configuration is either in the ledger or was
- *     skipped; 0 if this node has no ledger
+ * @param ledgerHeight the height below which every configuration block has either been added to the
+ *     ledger or been skipped; 0 if this node has no ledger
  */
 public record BlockCheck(
     ChannelId channel,

@@ -18,8 +18,8 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
   private static final int MAX_CHECKS = 4_096;
 
   /**
-   * The number of checks shared among peers. The rest are reserved for the first block from each
-   * additional peer.
+   * The number of concurrent checks that peers share. The remaining capacity is reserved for peers
+   * that have no check running, so that each of them can still have one block checked.
    */
   static final int MAX_SHARED_CHECKS = MAX_CHECKS / 2;
 
@@ -41,8 +41,8 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
    * Creates an empty queue.
    *
    * @param pushLimiter the limit on how many blocks a peer may push
-   * @param maxSharedBytes the byte budget for blocks, shared among peers; the first block from each
-   *     additional peer is accepted even if it exceeds the budget
+   * @param maxSharedBytes the byte budget for blocks, shared among peers. A block from a peer that
+   *     has no check running is accepted even if it exceeds the budget
    */
   public BlockVerificationQueue(
       MessageVerifier verifier,

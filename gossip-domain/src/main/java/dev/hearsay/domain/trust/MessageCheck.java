@@ -11,7 +11,7 @@ import dev.hearsay.domain.message.SignedMessage;
  * A message to verify.
  *
  * @param message the message
- * @param claimed the author that the message claims
+ * @param claimed the peer that the message names as its author
  * @param signer the identity that must have signed the message
  */
 public record MessageCheck(SignedMessage message, PkiId claimed, Signer signer) implements Check {
@@ -39,8 +39,8 @@ public record MessageCheck(SignedMessage message, PkiId claimed, Signer signer) 
   }
 
   /**
-   * Returns the same check, but requires the identity to be validated again. A check against a
-   * channel's Readers policy is returned unchanged, because it always validates the identity.
+   * Returns a copy of this check that validates the identity again. A check against a channel's
+   * Readers policy is returned unchanged, because such a check always validates the identity.
    */
   MessageCheck withRevalidation() {
     return signer instanceof Signer.Known known

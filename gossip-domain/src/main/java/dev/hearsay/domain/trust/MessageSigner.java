@@ -20,7 +20,8 @@ import java.util.Optional;
 public final class MessageSigner {
 
   /**
-   * The offload lane for signing jobs, which ensures that only one thread uses the key at a time.
+   * The offload lane for signing jobs. Running all of them in one lane ensures that only one thread
+   * uses the key at a time.
    */
   public static final String LANE = "signing";
 

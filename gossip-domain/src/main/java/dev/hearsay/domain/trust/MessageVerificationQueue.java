@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * The verification queue for signed messages. It caches each author's last verified message. If a
- * copy of a message that is being verified carries a different secret, the copy is verified
- * afterward.
+ * The verification queue for signed messages. It caches each author's last verified message. If
+ * another copy of a message arrives during verification and carries a different secret, that copy
+ * is verified separately afterward.
  */
 public class MessageVerificationQueue extends VerificationQueue<MessageCheck, VerifiedMessage> {
 
@@ -29,8 +29,8 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
   private static final int MAX_CHECKS_FOR_ONE_PEER = MAX_CHECKS / 8;
 
   /**
-   * The number of checks shared among peers. The rest are reserved for the first message from each
-   * additional peer.
+   * The number of concurrent checks that peers share. The remaining capacity is reserved for peers
+   * that have no check running, so that each of them can still have one message checked.
    */
   private static final int MAX_SHARED_CHECKS = MAX_CHECKS - MAX_CHECKS_FOR_ONE_PEER;
 
@@ -92,8 +92,8 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
         secret.filter(signed -> cache.hasVerified(check.claimed(), signed)).isPresent();
     int signatures = secret.isPresent() && !secretVerified ? 2 : 1;
     Instant wall = now.wall();
-    // Each sender has its own lane, so a flood of forged messages delays only the peer that sends
-    // them.
+    // Each sender has its own offload lane, so a flood of forged messages delays only the messages
+    // from that sender.
     offload.submit(
         from, () -> new Completed<>(key, verifier.verify(check, wall, secretVerified), signatures));
     return signatures;
@@ -145,7 +145,8 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
 
   /**
    * Removes an author's cached message and repeats any verifications in progress for that author.
-   * Called when the author's identity has been removed, because it may have been revoked.
+   * Called when the author's identity has been removed, since the reason for the removal may be
+   * that its certificate was revoked.
    */
   public void forget(PkiId author) {
     cache.remove(author);

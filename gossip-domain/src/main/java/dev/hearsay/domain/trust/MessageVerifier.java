@@ -87,8 +87,8 @@ public final class MessageVerifier {
   }
 
   /**
-   * Verifies a message against a channel's Readers policy, which covers both the identity and the
-   * signature.
+   * Verifies a message against a channel's Readers policy. Evaluating the policy checks both the
+   * identity and the signature.
    */
   private VerificationResult<VerifiedMessage> verifyReader(
       MessageCheck.Signer.Reader reader, MessageCheck request, Instant wall) {

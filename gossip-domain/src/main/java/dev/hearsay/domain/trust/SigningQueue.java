@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * A queue that encodes and signs this node's messages outside the node loop, in request order. Each
  * message is signed once, no matter how many peers receive it.
  *
- * <p>A secret is signed once and reused until it changes, so that peers that have seen its
- * signature do not need to verify it again.
+ * <p>A heartbeat's secret is signed once and then reused until it changes, so that each peer has to
+ * verify the secret's signature only once.
  *
- * <p>Confined to the node loop. The queue is bounded by its callers, each of which has at most one
- * request outstanding.
+ * <p>Confined to the node loop. The queue needs no size limit of its own, because each caller has
+ * at most one request outstanding.
  */
 public class SigningQueue {
 

@@ -14,13 +14,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of each author's last verified message and last verified secret, which avoids checking a
- * signature twice.
+ * A cache that avoids checking the same signature twice. It holds each author's last verified
+ * message and last verified secret.
  *
- * <p>An author signs its secret once and attaches it to every heartbeat, and peers in other
- * organizations strip it when they forward the heartbeat. As a result, a new heartbeat often
- * carries a secret that has already been verified, and a secret often arrives with a heartbeat that
- * has already been verified.
+ * <p>An author signs its secret once and attaches it to every heartbeat, so a new heartbeat often
+ * carries a secret that has already been verified. The reverse also happens. The secret is stripped
+ * from a heartbeat that passes through another organization, so a copy with the secret often
+ * arrives after the heartbeat itself has been verified.
  *
  * <p>Confined to the node loop. The number of authors is bounded, and they are evicted in insertion
  * order. An author whose identity is no longer trusted must be removed immediately.
@@ -30,8 +30,8 @@ final class VerificationCache {
   private final Map<PkiId, Entry> entries;
 
   /**
-   * An author's cache entry. It is mutable, so that a later message does not change the eviction
-   * order.
+   * An author's cache entry. It is updated in place, so that caching a later message does not
+   * change the eviction order.
    */
   private static final class Entry {
     private ValidatedIdentity author;

@@ -113,7 +113,8 @@ public abstract class VerificationQueue<C extends Check, V> {
   abstract int submit(Key key, C check, PkiId from, Now now);
 
   /**
-   * Returns whether a result remains valid even though trust changed while the check was running.
+   * Returns whether a result remains valid even though the trusted identities or channel
+   * configurations changed while the check was running.
    */
   abstract boolean isValidAfterTrustChange(VerificationResult<V> result);
 
@@ -167,7 +168,10 @@ public abstract class VerificationQueue<C extends Check, V> {
     }
   }
 
-  /** Queues a result that needs no check, for delivery at the end of the current step. */
+  /**
+   * Queues a result that is available without running a check. The result is delivered at the end
+   * of the node loop's current step.
+   */
   void answerLater(VerificationResult<V> result, BiConsumer<VerificationResult<V>, Now> callback) {
     ready.add(new Answer<>(result, callback));
   }
@@ -197,7 +201,10 @@ public abstract class VerificationQueue<C extends Check, V> {
     admit(new Waiter<>(check, waiter.from(), waiter.asked(), waiter.callback()), now);
   }
 
-  /** Delivers the results that needed no check. Called at the end of each step. */
+  /**
+   * Delivers the results that were available without running a check. Called at the end of each
+   * step of the node loop.
+   */
   public void deliverReady(Now now) {
     for (Answer<V> next = ready.poll(); next != null; next = ready.poll()) {
       next.callback().accept(next.result(), now);

@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Messages and identities of typical sizes, the same in every run. */
+/** Messages and identities of typical sizes. They are the same in every run. */
 final class BenchmarkData {
 
   static final ChannelId CHANNEL = ChannelId.of("mychannel");
@@ -92,7 +92,7 @@ final class BenchmarkData {
     return new SignedMessage(Envelope.unsigned(CODEC.encode(message)), message);
   }
 
-  /** Returns an equal message with new arrays, as if another node had sent it. */
+  /** Returns an equal message that is backed by new byte arrays, as if another node had sent it. */
   static SignedMessage copy(SignedMessage message) {
     Envelope original = message.envelope();
     Envelope copy =

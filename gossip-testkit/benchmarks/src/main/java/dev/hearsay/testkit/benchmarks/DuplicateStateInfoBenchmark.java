@@ -212,8 +212,8 @@ public class DuplicateStateInfoBenchmark {
   }
 
   /**
-   * Receives a duplicate and includes the cost of decoding it, which a real node does on a
-   * transport thread.
+   * Measures receiving a duplicate, including the cost of decoding it. A real node decodes messages
+   * on a transport thread.
    */
   @Benchmark
   public void decodedStateInfo() {

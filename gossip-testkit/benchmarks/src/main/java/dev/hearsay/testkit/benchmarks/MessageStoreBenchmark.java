@@ -25,8 +25,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures the operations of a store that holds one heartbeat per author. Their cost must not
- * depend on the number of authors.
+ * Measures the operations of a store that holds one heartbeat per author. The cost of these
+ * operations must not depend on the number of authors.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

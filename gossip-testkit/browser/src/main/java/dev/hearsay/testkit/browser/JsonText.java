@@ -4,7 +4,10 @@ package dev.hearsay.testkit.browser;
 import java.util.List;
 import java.util.Map;
 
-/** A minimal JSON writer. A JSON library would be larger than the compiled nodes themselves. */
+/**
+ * A minimal JSON writer. A JSON library would add more JavaScript to the page than all of the
+ * compiled node code.
+ */
 final class JsonText {
   private static final int HEXADECIMAL = 16;
   private static final int FOUR_DIGITS = 0x10000;

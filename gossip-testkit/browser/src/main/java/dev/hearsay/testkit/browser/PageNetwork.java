@@ -14,7 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A page's network as its scripts see it. Objects are passed to the scripts as JSON. */
+/**
+ * A web page's network, as seen by the page's JavaScript code. Objects are passed to that code as
+ * JSON.
+ */
 final class PageNetwork {
   private static final double NANOS_PER_MILLI = 1e6;
 

@@ -32,9 +32,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Creates the genesis block and all later blocks of a network's channel, signs them as the
- * generated orderer, and stores each block in a file. Every planned node is an anchor peer, so
- * organizations can connect even if some nodes are down.
+ * Creates the genesis block and all later blocks of a network's channel, signs them with the key
+ * that was generated for the orderer, and stores each block in a file. Every node that starts with
+ * the network is an anchor peer, so organizations can connect to each other even if some nodes are
+ * down.
  */
 final class ChannelOrderer {
   private static final long GENESIS = 0;
@@ -56,7 +57,7 @@ final class ChannelOrderer {
    * Creates a channel, or continues the existing channel if the directory already contains its
    * blocks.
    *
-   * @param anchors the planned nodes
+   * @param anchors the nodes that start with the network
    */
   ChannelOrderer(
       String name,

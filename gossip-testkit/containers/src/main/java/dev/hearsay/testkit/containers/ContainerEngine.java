@@ -92,7 +92,8 @@ final class ContainerEngine {
       client.inspectImageCmd(image.asCanonicalNameString()).exec();
       return Optional.empty();
     } catch (NotFoundException absent) {
-      // A name without an owner refers to a locally built image.
+      // An image name without an owner prefix refers to a locally built image, which cannot be
+      // pulled.
       return image.getUnversionedPart().contains("/") ? pull(client, image) : Optional.of("");
     }
   }
@@ -115,7 +116,10 @@ final class ContainerEngine {
     }
   }
 
-  /** A pull callback that stores the error, which the superclass would log with a stack trace. */
+  /**
+   * A callback for an image pull that stores any error instead of letting the superclass log it
+   * with a stack trace.
+   */
   private static final class PullResult extends ResultCallback.Adapter<PullResponseItem> {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicBoolean progress = new AtomicBoolean();

@@ -18,11 +18,11 @@ import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ResourceReaper;
 
 /**
- * Ensures that this JVM's containers are removed when it exits. Testcontainers normally uses its
- * Ryuk container for this, and cannot start any other container if the Ryuk image cannot be pulled.
- * In that case, this class makes Testcontainers remove the containers in a shutdown hook, as if
- * {@code TESTCONTAINERS_RYUK_DISABLED} were set. A {@link RemovalProcess} removes them if the JVM
- * is killed.
+ * Ensures that this JVM's containers are removed when the JVM exits. Testcontainers normally leaves
+ * this to its cleanup container, Ryuk, and cannot start any other container if the Ryuk image
+ * cannot be pulled. In that case, this class makes Testcontainers remove the containers in a
+ * shutdown hook, as if {@code TESTCONTAINERS_RYUK_DISABLED} were set. If the JVM is killed and the
+ * hook cannot run, a {@link RemovalProcess} removes the containers.
  */
 final class ContainerRemoval {
   private static final Set<String> GLOBAL_JVM_OPTIONS =

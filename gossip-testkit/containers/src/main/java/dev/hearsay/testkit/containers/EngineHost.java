@@ -19,9 +19,10 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 
 /**
  * Determines the address at which tests that run inside a container can reach the ports of other
- * containers. This is the gateway of Docker's default network, which Docker does not report until
- * it has been restarted. Without the gateway, Testcontainers pulls an image to look the address up,
- * and retries for minutes if no registry is reachable.
+ * containers. That address is the gateway of Docker's default network, but the Docker daemon does
+ * not report the gateway until the daemon has been restarted. If no gateway is reported,
+ * Testcontainers pulls an image to look up the address, and retries for minutes if no registry is
+ * reachable.
  */
 final class EngineHost {
   private static final Logger LOG = LoggerFactory.getLogger(EngineHost.class);
@@ -31,8 +32,8 @@ final class EngineHost {
   private EngineHost() {}
 
   /**
-   * Passes the address to Testcontainers if it would otherwise look it up. Must be called before
-   * that lookup.
+   * Passes the gateway address to Testcontainers if Testcontainers would otherwise have to look it
+   * up. Must be called before that lookup.
    */
   static void prepare(DockerClient client, URI engine) {
     if (DockerClientConfigUtils.IN_A_CONTAINER
@@ -51,8 +52,8 @@ final class EngineHost {
   }
 
   /**
-   * Returns the subnet's first address, which Docker uses as the gateway, or empty if Docker
-   * reports a gateway.
+   * Returns the subnet's first address, which Docker uses as the gateway. Returns empty if Docker
+   * already reports a gateway.
    */
   static Optional<String> inferredGateway(List<Ipam.Config> subnets) {
     if (subnets.stream().anyMatch(subnet -> subnet.getGateway() != null)) {

@@ -51,7 +51,7 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
     withEnv("ORDERER_ADMIN_LISTENADDRESS", "0.0.0.0:" + ADMIN_PORT);
     withEnv("ORDERER_ADMIN_TLS_ENABLED", "false");
     withEnv("ORDERER_OPERATIONS_LISTENADDRESS", "0.0.0.0:" + METRICS_PORT);
-    // Fabric 2 has a different default.
+    // Set the bootstrap method explicitly, because Fabric 2 has a different default.
     withEnv("ORDERER_GENERAL_BOOTSTRAPMETHOD", "none");
     withEnv("ORDERER_CHANNELPARTICIPATION_ENABLED", "true");
     withEnv("ORDERER_METRICS_PROVIDER", "prometheus");

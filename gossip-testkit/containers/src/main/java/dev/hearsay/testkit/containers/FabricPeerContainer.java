@@ -72,8 +72,8 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
   }
 
   /**
-   * Compares counts, because a Fabric peer reports only its number of members, including any that
-   * should be ignored.
+   * Compares only the number of members, because a Fabric peer does not report their names. Its
+   * count includes any members outside the network, which should be ignored.
    */
   @Override
   Optional<String> compareMembers(Set<String> reachable, Set<String> network) throws IOException {

@@ -96,8 +96,8 @@ public final class HearsayImage {
   }
 
   /**
-   * Identifies the project that builds the image. Other projects may need different libraries or a
-   * different JDK.
+   * Returns a string that identifies the project that builds the image. Other projects may need
+   * their own images, with different libraries or a different JDK.
    */
   private String project() {
     return String.join(
@@ -232,7 +232,8 @@ public final class HearsayImage {
 
   /**
    * Returns the last stage of the project's Dockerfile, which copies in the prepared files. Older
-   * Java versions do not create an ahead-of-time cache, so they skip the training run.
+   * Java versions cannot create an ahead-of-time cache, so for those versions the training run that
+   * fills the cache is left out.
    */
   private static String lastStage() throws IOException {
     String dockerfile = resource(DOCKERFILE);
@@ -248,7 +249,10 @@ public final class HearsayImage {
         : stage;
   }
 
-  /** Removes earlier images and any leftovers from the first build stage of this image. */
+  /**
+   * Removes the images that this project built earlier, along with any leftovers from the first
+   * build stage of the new image.
+   */
   private void removeOthers(DockerClient engine, String name) {
     List<Image> built =
         engine.listImagesCmd().withLabelFilter(Map.of(PROJECT_LABEL, project())).exec();

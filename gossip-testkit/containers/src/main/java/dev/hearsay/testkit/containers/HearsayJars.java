@@ -53,8 +53,8 @@ record HearsayJars(Path main, Map<String, Path> libraries) {
   }
 
   /**
-   * Finds all JARs, including those referenced only from another JAR's manifest, which is common
-   * with build tools.
+   * Finds all JARs on the class path, including those referenced only from another JAR's manifest.
+   * Build tools often set up the class path that way.
    */
   private static Map<String, Path> jarsWithManifest(ClassLoader loader) throws IOException {
     Map<String, Path> jars = new LinkedHashMap<>();

@@ -82,7 +82,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   /**
    * Adds an organization, or adds more nodes to an existing one.
    *
-   * @param mspId the MSP ID, for example {@code Org1MSP}, whose nodes are then named {@code
+   * @param mspId the MSP ID; for example, the nodes of {@code Org1MSP} are named {@code
    *     peer0.org1}, {@code peer1.org1} and so on
    * @param nodes the number of nodes, or 0 if all of the organization's members join later
    */
@@ -272,8 +272,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
 
   /**
    * Returns a builder for a node that runs in this process, such as a node embedded in the
-   * application under test. Give it the channel's {@linkplain #getGenesisBlock genesis block} and
-   * start it:
+   * application under test. Give the builder the channel's {@linkplain #getGenesisBlock genesis
+   * block} and start the node:
    *
    * <pre>{@code
    * network.newMember("Org1MSP").channel(network.getGenesisBlock(), blocks::add).start()
@@ -281,8 +281,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
    *
    * <p>The node has a certificate from the organization and the same timing settings as the other
    * nodes. Its connections go through the relay, so {@link #isolate} and {@link #slow} affect it
-   * too. Each organization supports up to eight running nodes that joined after startup, whether
-   * through this method or another.
+   * too. In each organization, at most eight nodes that joined after startup can run at the same
+   * time, regardless of which method added them.
    */
   public NodeBuilder newMember(String mspId) {
     NodeBuilder builder = newMemberSettings(mspId).builder();
@@ -298,9 +298,9 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Prepares your own container to join the network when you start it. The container gets the
-   * environment variables of a Fabric peer, and its keys and the genesis block are copied to {@code
-   * /etc/hyperledger/fabric}. Other members connect to it on port 7051.
+   * Prepares your own container so that it joins the network when it is started. The container gets
+   * the environment variables of a Fabric peer. Its keys and the genesis block are copied to {@code
+   * /etc/hyperledger/fabric}. Other members connect to the container on port 7051.
    *
    * @return the container, with its node name in the environment variable {@code CORE_PEER_ID}
    */
@@ -309,8 +309,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Adds a Hearsay node in a container. The node joins the network when you start it and leaves
-   * when you stop it.
+   * Adds a Hearsay node in a container. The node joins the network when you start the container and
+   * leaves when you stop the container.
    */
   public HearsayContainer newNode(String mspId) {
     return running().newNode(running().nextName(mspId));
@@ -322,8 +322,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Returns the Docker network of all containers, on which each node is reachable by its name, such
-   * as {@code peer0.org1}.
+   * Returns the Docker network that all containers share. On that network, each node is reachable
+   * by its name, such as {@code peer0.org1}.
    */
   public Network getNetwork() {
     return running().network();
@@ -374,8 +374,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
 
   /**
    * Publishes new blocks. Without an orderer, the blocks are given to the first running Hearsay
-   * node of each organization, because nodes push blocks only within their own organization. That
-   * node also receives any earlier blocks it is missing.
+   * node of each organization, because nodes push blocks only within their own organization. Each
+   * of those nodes also receives any earlier blocks that it is missing.
    */
   public void publish(int blocks) {
     running().publisher().publish(randomPayloads(blocks));

@@ -22,8 +22,8 @@ import java.util.Objects;
  * method of the same name.
  *
  * <p>The host and the containers cannot resolve each other's names, so all connections go through
- * the network's relay. It acts as an HTTP proxy for connections to the containers, and uses a
- * tunnel for connections back to the host.
+ * the network's relay. The relay acts as an HTTP proxy for connections to the containers, and uses
+ * a tunnel for connections back to the host.
  */
 public final class MemberSettings {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

@@ -38,8 +38,8 @@ record Membership(
   static final String FOLDER = "/etc/hyperledger/fabric/";
 
   /**
-   * The mode of copied files. Not all programs run as root, so other users must be able to read
-   * them.
+   * The permissions of the files that are copied into a container. Not all programs run as root, so
+   * the files must be readable by other users.
    */
   static final int READABLE = 0755;
 
@@ -116,10 +116,10 @@ record Membership(
   }
 
   /**
-   * Copies a file or directory when the container starts, replacing any copy set up by an earlier
-   * network.
+   * Arranges for a file or directory to be copied into the container when it starts. This replaces
+   * any copy to the same target that an earlier network arranged.
    */
-  @SuppressWarnings("deprecation") // There is no other way to cancel a copy.
+  @SuppressWarnings("deprecation") // There is no other way to cancel a pending copy.
   static void copy(GenericContainer<?> container, Path file, String target) {
     container.getCopyToFileContainerPathMap().values().remove(target);
     container.withCopyFileToContainer(MountableFile.forHostPath(file, READABLE), target);

@@ -47,8 +47,9 @@ record NetworkKeys(GeneratedNetwork all) {
   }
 
   /**
-   * Returns the keys of the planned nodes. Spare names are included only for an organization that
-   * has no planned nodes.
+   * Returns the keys of the planned nodes, which are those that start with the network. The keys of
+   * the spare names, which are reserved for nodes that join later, are included only for an
+   * organization that has no planned nodes.
    */
   GeneratedNetwork planned() {
     return new GeneratedNetwork(

@@ -82,8 +82,8 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   }
 
   /**
-   * Checks that the node was added to a network, for nodes that have no other source of keys. The
-   * error message points to the given method of the network.
+   * Checks that the node was added to a network. This check is for nodes that can get their keys
+   * only from a network. The error message tells the user to call the given method on the network.
    */
   final void requireNetwork(String method) {
     if (mspId.isEmpty()) {
@@ -164,8 +164,8 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   }
 
   /**
-   * Returns the container information. A restart changes the mapped ports, so the copy that
-   * Testcontainers cached is replaced afterward.
+   * Returns the container information. A restart changes the mapped ports, so after a restart this
+   * method returns fresh information instead of the copy that Testcontainers cached.
    */
   @Override
   public InspectContainerResponse getContainerInfo() {
@@ -231,8 +231,8 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   }
 
   /**
-   * Skips lines that were already forwarded. Following a log stops when the process exits and
-   * always starts over from the beginning.
+   * Wraps a log consumer so that it skips the lines it has already received. A log stream ends when
+   * the process exits, and a new stream always starts from the beginning of the log.
    */
   private static Consumer<OutputFrame> skipping(long lines, Consumer<OutputFrame> consumer) {
     AtomicLong seen = new AtomicLong();
@@ -243,7 +243,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
     };
   }
 
-  /** The states of a container, each with a hint about what the test should call next. */
+  /** The states of a container, each with a hint about which method the test should call next. */
   private enum State {
     ABSENT("has no container: call start()"),
     RUNNING("is running: call kill(), shutDown() or pause() first"),
@@ -269,8 +269,8 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   }
 
   /**
-   * Returns the container ID if the state is permitted. Docker's own error would mention neither
-   * the node nor the fix.
+   * Returns the container ID, or throws if the container is not in one of the permitted states.
+   * Docker's own error message would mention neither the node nor how to fix the problem.
    */
   private String requireState(State... permitted) {
     State state = state();
@@ -318,9 +318,9 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   public abstract long height(String channel) throws IOException;
 
   /**
-   * Compares the members that this node considers alive with the members it can reach. Returns a
-   * description of the difference, worded to follow the node's name, or empty if they match.
-   * Members outside the network are ignored.
+   * Compares the members that this node considers alive with the members it can reach, ignoring
+   * members outside the network. Returns empty if they match. Otherwise, returns a description of
+   * the difference, worded so that it can be appended to the node's name.
    *
    * @param reachable the names of the nodes that this node can reach
    * @param network the names of all nodes in the network

@@ -17,7 +17,10 @@ import java.util.function.Predicate;
  * organization therefore has spare names, which are assigned in rotation.
  */
 final class NodeNames {
-  /** The maximum number of running nodes per organization that joined after startup. */
+  /**
+   * The maximum number of nodes per organization that can join after startup and run at the same
+   * time.
+   */
   static final int SPARE = 8;
 
   private static final int FIRST_PORT = 7051;
@@ -93,7 +96,8 @@ final class NodeNames {
   }
 
   /**
-   * Assigns the organization's least recently assigned spare name that is not in use.
+   * Assigns one of the organization's spare names. Of the names that are not in use, it picks the
+   * one that was assigned least recently.
    *
    * @param isInUse tests whether the node that previously had a name is still running
    * @throws IllegalArgumentException if there is no such organization

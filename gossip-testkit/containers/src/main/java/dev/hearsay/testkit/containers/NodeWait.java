@@ -21,8 +21,8 @@ final class NodeWait {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   /**
-   * A check that describes what a node is missing, worded to follow the node's name, or returns
-   * empty if the node passes.
+   * A check on a node. It returns empty if the node passes. Otherwise, it returns a description of
+   * what the node is missing, worded so that it can be appended to the node's name.
    */
   interface Check {
     Optional<String> missing(NodeContainer<?> node) throws IOException;

@@ -67,8 +67,8 @@ final class Publisher {
   }
 
   /**
-   * Delivers blocks starting at the node's height, as an orderer does. A previous leader may have
-   * died before forwarding some of them.
+   * Delivers all blocks from the node's current height onward, as an orderer does. This includes
+   * older blocks, because a previous leader may have died before forwarding them.
    */
   private void deliver(HearsayContainer leader) throws IOException {
     long first = Math.max(1, leader.height(channel.name()));
@@ -77,7 +77,10 @@ final class Publisher {
     }
   }
 
-  /** Delivers the blocks that no node has, because no node was running when they were published. */
+  /**
+   * Delivers any blocks that were published while no node was running, and that no node therefore
+   * has.
+   */
   void deliverMissingBlocks() {
     if (orderer != null || channel.height() == 1) {
       return;

@@ -7,8 +7,8 @@ import dev.hearsay.domain.id.Endpoint;
 
 /**
  * The names and endpoints of a node in a {@link HearsayNetwork}. The host names of the internal and
- * external endpoints both resolve to the relay, so all connections to the node go through it. Only
- * the relay uses the container's own host name.
+ * external endpoints both resolve to the relay, so all connections to the node go through the
+ * relay. Only the relay uses the container's own host name.
  *
  * @param name the node's name, for example {@code peer0.org1}
  * @param mspId the node's organization

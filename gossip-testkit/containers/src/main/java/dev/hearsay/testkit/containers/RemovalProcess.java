@@ -36,8 +36,9 @@ final class RemovalProcess {
    * @param args the path of the Docker socket, followed by the label of the resources to remove
    */
   public static void main(String[] args) {
-    // Ctrl+C in a terminal stops all of the terminal's processes, including this one. Run in a
-    // shutdown hook, because a JVM that is already shutting down cannot be interrupted.
+    // Ctrl+C in a terminal stops all of the terminal's processes, including this one. The cleanup
+    // therefore runs in a shutdown hook, because Ctrl+C has no effect on a JVM that is already
+    // shutting down.
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(new RemovalProcess(args[0], args[1])::awaitParentExitAndRemove));

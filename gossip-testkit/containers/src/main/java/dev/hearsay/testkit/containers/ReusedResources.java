@@ -52,7 +52,7 @@ final class ReusedResources implements NetworkResources, Network {
 
   /**
    * Resumes the containers of an earlier run, because Testcontainers reuses only running
-   * containers. If there are none, deletes the earlier run's keys and blocks.
+   * containers. If no containers are left from that run, deletes its keys and blocks.
    */
   void resume() {
     List<Container> containers = containers();
@@ -110,8 +110,8 @@ final class ReusedResources implements NetworkResources, Network {
   }
 
   /**
-   * Removes the resources, including containers left over from an earlier run that this run did not
-   * use.
+   * Removes the resources, including any containers from an earlier run that were not reused in
+   * this one.
    */
   @Override
   public void close() {

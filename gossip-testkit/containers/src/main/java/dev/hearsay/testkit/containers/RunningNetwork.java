@@ -174,8 +174,8 @@ final class RunningNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns the Hearsay nodes and Fabric peers: all planned nodes, plus those that joined later and
-   * have not been stopped.
+   * Returns the Hearsay nodes and Fabric peers: all that started with the network, plus those that
+   * joined later and have not been stopped.
    */
   List<NodeContainer<?>> nodes() {
     List<NodeContainer<?>> nodes = new ArrayList<>();

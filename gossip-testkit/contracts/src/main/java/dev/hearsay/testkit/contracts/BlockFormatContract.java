@@ -32,7 +32,9 @@ public abstract class BlockFormatContract {
   /** The block number of {@link Chain#update}. */
   protected static final long UPDATE_NUMBER = 4;
 
-  /** The block number of {@link Chain#ordinary}. It is negative when read as a signed number. */
+  /**
+   * The block number of {@link Chain#ordinary}. The value is negative when read as a signed number.
+   */
   protected static final long ORDINARY_NUMBER = Long.MIN_VALUE + 5;
 
   private static final String APPLICATION = ConfigElements.ROOT + "/" + ChannelRules.APPLICATION;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class CommFlowContract extends CommTestBed {
 
-  /** A message count larger than any test sends. */
+  /** More messages than any test sends. */
   static final int PLENTY = 1000;
 
   private static final Envelope ENVELOPE_OF_32_KIB =

@@ -22,9 +22,9 @@ import java.util.function.Predicate;
 /**
  * A listener that records a transport's callbacks and lets a test wait for them.
  *
- * <p>It also checks the ordering that {@link CommListener} promises for each link: up comes first,
- * down comes last and only once, and calls never overlap. {@link #assertOrderly} fails if the
- * transport violated this ordering.
+ * <p>It also checks the ordering that {@link CommListener} promises for each link: {@code linkUp}
+ * is called first, {@code linkDown} is called last and only once, and calls never overlap. {@link
+ * #assertOrderly} fails if the transport violated this ordering.
  */
 public final class CommRecorder implements CommListener {
 

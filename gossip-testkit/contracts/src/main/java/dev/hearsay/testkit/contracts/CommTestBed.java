@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
  * order.
  *
  * <p>Methods such as {@link #secured()} describe optional capabilities of a transport. By default,
- * the tests expect every capability. If a subclass overrides one of these methods, the tests expect
- * that capability to be absent.
+ * the tests expect every capability. If a subclass overrides one of these methods to return false,
+ * the tests expect that capability to be absent.
  */
 public abstract class CommTestBed {
 
@@ -51,7 +51,8 @@ public abstract class CommTestBed {
 
   /**
    * Returns whether the accepting side receives the reason when the dialing side aborts a link. The
-   * default is true. In the other direction, the reason must always arrive.
+   * default is true. When the accepting side aborts a link, the dialing side must always receive
+   * the reason.
    */
   protected boolean tellsTheDialledSideWhy() {
     return true;

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Contract tests for {@link DisseminationStrategy}: blocks are sent only to eligible members, and
- * the same random numbers produce the same copies. The contract does not require that every member
- * receives a block. Use {@code hearsay simulate --strategy} to see whether they do and how long it
- * takes.
+ * the same random numbers lead to the same choice of recipients. The contract does not require that
+ * every member receive a block. Use {@code hearsay simulate --strategy} to see whether a block
+ * reaches every member and how long that takes.
  */
 public abstract class DisseminationStrategyContract {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
@@ -64,7 +64,8 @@ public abstract class DisseminationStrategyContract {
   }
 
   /**
-   * Returns a PKI-ID for a peer. The IDs deliberately sort in a different order than the numbers.
+   * Returns the PKI-ID of the peer with the given number. The PKI-IDs deliberately sort in a
+   * different order than the peer numbers.
    */
   private static PkiId peer(int number) {
     byte[] id = new byte[PkiId.LENGTH];
@@ -143,8 +144,8 @@ public abstract class DisseminationStrategyContract {
   }
 
   /**
-   * Simulations are reproduced from their seed, and recordings are replayed from their random
-   * numbers.
+   * A strategy must be deterministic, because simulations are reproduced from their seed, and
+   * recordings are replayed with the recorded random numbers.
    */
   @Test
   void sameRandomNumbersLeadToTheSameCopies() {
@@ -166,7 +167,7 @@ public abstract class DisseminationStrategyContract {
         .toList();
   }
 
-  /** This is what {@code peer.gossip.propagateIterations: 0} requires. */
+  /** Setting {@code peer.gossip.propagateIterations: 0} must turn push off. */
   @Test
   void nothingIsPushedIfTheSettingsSwitchItOff() {
     PushSettings usual = PushSettings.defaults();

@@ -92,8 +92,8 @@ public final class GossipEvents {
   }
 
   /**
-   * Adds the channel events. The leave event comes first, so that the channel is joined during the
-   * others.
+   * Adds the channel events. The leave event comes first, so that a listener considers the channel
+   * joined when it receives the remaining events.
    */
   private static void addChannels(List<GossipEvent> events) {
     events.add(new GossipEvent.ChannelLeft(CHANNEL));

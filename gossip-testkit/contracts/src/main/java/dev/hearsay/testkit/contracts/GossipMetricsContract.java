@@ -35,7 +35,7 @@ public abstract class GossipMetricsContract {
 
   /**
    * Returns the number of {@link GossipEvent.MessageSent} events that the listener has counted or
-   * written, as seen by its users.
+   * written out, according to the output that its users see.
    */
   protected abstract long messagesSent(GossipMetrics listener);
 

@@ -21,8 +21,9 @@ public abstract class LedgerContract {
   private static final int BLOCKS = 2_000;
 
   /**
-   * Opens this test's ledger. It is empty on the first call, and contains the previously stored
-   * blocks on later calls. The previous instance has already been closed.
+   * Opens this test's ledger. The ledger is empty on the first call, and contains the previously
+   * stored blocks on later calls. A test always closes the previous instance before it calls this
+   * method again.
    */
   protected abstract Ledger open();
 

@@ -34,8 +34,8 @@ public abstract class MessageCodecContract {
 
   /**
    * Returns whether a decoded block shares its backing array with the received bytes. The default
-   * is true. Otherwise, the decoded block must be the very block that was encoded, as with a codec
-   * that passes objects within one process.
+   * is true. If this method returns false, the decoded block must be the same instance that was
+   * encoded, as it is for a codec that passes objects within one process.
    */
   protected boolean readsBlocksWhereTheyArrived() {
     return true;

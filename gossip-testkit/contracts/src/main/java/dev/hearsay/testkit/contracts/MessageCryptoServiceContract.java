@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>If the adapter does not implement a {@link SecurityCheck}, the tests for that check are
  * skipped with an explanation. Some tests also need input from an optional method of this class.
- * They are skipped, with a message that says which method, until you override it.
+ * Until you override that method, those tests are skipped with a message that names it.
  */
 public abstract class MessageCryptoServiceContract {
 
@@ -80,7 +80,8 @@ public abstract class MessageCryptoServiceContract {
 
   /**
    * Returns the block that follows {@link World#block}, if the service supports the hashes that
-   * chain blocks together. If this is empty, the service must not report any such hashes.
+   * chain blocks together. If this method returns empty, the service must not report any such
+   * hashes.
    */
   protected Optional<Bytes> nextBlock() {
     return Optional.empty();
@@ -95,8 +96,9 @@ public abstract class MessageCryptoServiceContract {
   }
 
   /**
-   * Returns a valid signature over arbitrary data by an administrator of the organization of {@link
-   * World#own}. The administrator must be a reader of {@link #CHANNEL} and must not be a peer.
+   * Returns arbitrary data with a valid signature from an administrator. The administrator must
+   * belong to the same organization as {@link World#own}, must be a reader of {@link #CHANNEL}, and
+   * must not be a peer.
    */
   protected Optional<SignedData> signatureOfAdministrator() {
     return Optional.empty();

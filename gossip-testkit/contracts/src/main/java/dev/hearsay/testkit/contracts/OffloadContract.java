@@ -15,8 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Contract tests for {@link Offload}: each job produces one result, results within a lane stay in
- * order, and exceptions are reported.
+ * Contract tests for {@link Offload}: each job produces one result, results within an offload lane
+ * stay in order, and exceptions are reported. An offload lane is a key shared by jobs that must run
+ * in order.
  *
  * <p>Behavior that the port does not promise, such as timing or ordering across lanes, is not
  * tested.
@@ -48,7 +49,7 @@ public abstract class OffloadContract {
   /**
    * Runs the next event, for an adapter that uses virtual time.
    *
-   * @return whether there was an event to run; the default of false is for real-time adapters
+   * @return whether there was an event to run; the default is false, which suits real-time adapters
    */
   protected boolean letTimePass() {
     return false;
@@ -164,8 +165,8 @@ public abstract class OffloadContract {
   }
 
   /**
-   * Waits for one more result per lane. Lanes are ordered, so all earlier results have arrived by
-   * then.
+   * Submits one more job to each lane and waits for the results. Jobs within a lane run in order,
+   * so all earlier results have arrived by then.
    */
   private void awaitOneMoreAnswerOfEachLane() {
     for (int lane = 0; lane < LANES; lane++) {
@@ -175,7 +176,8 @@ public abstract class OffloadContract {
   }
 
   /**
-   * A lane key. Each job gets a new instance, because lanes must be compared with {@code equals}.
+   * A lane key. Each job gets a new instance, to check that the adapter compares keys with {@code
+   * equals}.
    */
   private record Lane(int number) {}
 }

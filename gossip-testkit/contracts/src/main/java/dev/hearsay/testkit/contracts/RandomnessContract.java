@@ -29,7 +29,7 @@ public abstract class RandomnessContract {
 
   /**
    * Returns whether every stream from {@link #randomness()} produces the same numbers. The default
-   * is true. Otherwise, the numbers must be different each time.
+   * is true. If this method returns false, each stream must produce different numbers.
    */
   protected boolean isReproducible() {
     return true;

@@ -43,7 +43,7 @@ public abstract class SchedulerContract {
   /**
    * Runs the next event, for an adapter that uses virtual time.
    *
-   * @return whether there was an event to run; the default of false is for real-time adapters
+   * @return whether there was an event to run; the default is false, which suits real-time adapters
    */
   protected boolean letTimePass() {
     return false;

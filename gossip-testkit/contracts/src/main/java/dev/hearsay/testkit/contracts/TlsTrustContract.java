@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Contract tests for {@link TlsTrust}: a new link is accepted if and only if the server's
- * certificate was issued by one of the most recently configured CAs.
+ * certificate was issued by a CA in the most recently configured set.
  *
- * <p>The port makes no promises about links that are already open when the certificates change, so
- * those are not tested.
+ * <p>The port makes no promises about links that are already open when the trusted CAs change, so
+ * such links are not tested.
  */
 public abstract class TlsTrustContract {
 
@@ -28,7 +28,10 @@ public abstract class TlsTrustContract {
     SECOND
   }
 
-  /** A transport, plus one server for each {@link Authority} with a certificate from that CA. */
+  /**
+   * A transport and one server for each {@link Authority}. Each server has a certificate issued by
+   * the corresponding CA.
+   */
   public interface Site {
 
     /** Returns the port under test. Initially, it trusts only {@link Authority#FIRST}. */
@@ -41,7 +44,8 @@ public abstract class TlsTrustContract {
     Bytes der(Authority authority);
 
     /**
-     * Dials the server whose certificate the given CA issued, and returns whether the link opened.
+     * Dials the server that has a certificate from the given CA, and returns whether the link
+     * opened.
      */
     boolean links(Authority authority);
   }

@@ -314,8 +314,8 @@ public abstract class TransientStoreContract {
   }
 
   /**
-   * The endorser was slower than the others, so its data arrives after the transaction is already
-   * in a block.
+   * Covers an endorser that is slower than the others, so that its private data arrives after the
+   * transaction is already in a block.
    */
   @Test
   public void dataThatComeAfterTheirBlockArePurgedAndRemovedWithTheOthers() {

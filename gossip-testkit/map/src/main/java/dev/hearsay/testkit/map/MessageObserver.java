@@ -37,8 +37,8 @@ public final class MessageObserver implements SimulationListener {
   private final Map<String, List<InFlight>> inFlight = new HashMap<>();
 
   /**
-   * The last message that each node received from each peer, with the peer identified as it is in
-   * rejections.
+   * The ID of the last message that each node received from each peer. The peer is identified by
+   * its PKI-ID as text, just as in rejection events.
    */
   private final Map<Route, Long> received = new HashMap<>();
 
@@ -80,8 +80,8 @@ public final class MessageObserver implements SimulationListener {
   }
 
   /**
-   * Reports the pending message. If it travels together with an earlier message, it has the same
-   * arrival time.
+   * Reports the pending message. If that message travels together with an earlier one, both have
+   * the same arrival time.
    */
   private void complete() {
     SentMessage message = written;
@@ -113,8 +113,8 @@ public final class MessageObserver implements SimulationListener {
   }
 
   /**
-   * Records an arrival. All earlier messages from the same peer have either arrived or been lost
-   * with their link.
+   * Records the arrival of a message. By then, all earlier messages from the same peer have either
+   * arrived or been lost when their link closed.
    */
   @Override
   public void received(SimulatedNode node, Envelope envelope) {
@@ -130,8 +130,8 @@ public final class MessageObserver implements SimulationListener {
   }
 
   /**
-   * Attributes a rejection to the last message from the peer that it identifies. Rejections occur
-   * right after a message is received.
+   * Attributes a rejection to the last message received from the peer that the rejection names.
+   * This works because rejections occur right after a message is received.
    */
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {

@@ -5,7 +5,7 @@ import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.message.SignedMessage;
 
 /**
- * One way of violating the protocol. In addition to this behavior, an {@link Adversary} sends
+ * One way of violating the protocol. Whichever behavior it has, an {@link Adversary} also sends
  * heartbeats and StateInfo messages like an honest member that has no blocks.
  *
  * <p>Implementations call {@link AdversaryContext#countAttack()} for each violation.

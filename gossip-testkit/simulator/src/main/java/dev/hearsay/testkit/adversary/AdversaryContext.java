@@ -54,7 +54,7 @@ public interface AdversaryContext {
    */
   Envelope aliveMessage(PeerTime time, PeerLink to);
 
-  /** Sends an envelope, unless the peer is not currently reading. */
+  /** Sends an envelope, or drops it if the link is full because the peer is not reading. */
   void send(PeerLink to, Envelope envelope);
 
   /** Sends an unsigned message. */

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Advertises real and nonexistent blocks and identities but never sends them. It sends these
- * digests both unsolicited and in response to hello messages, and it starts pulls that it never
- * finishes.
+ * Sends digests that advertise real and nonexistent blocks and identities, but never sends the
+ * advertised items. The adversary sends these digests both unsolicited and in response to the
+ * {@code hello} message that starts a pull. It also starts pulls of its own that it never finishes.
  */
 @InternalApi
 public final class DigestLies implements AdversaryBehavior {
@@ -36,7 +36,10 @@ public final class DigestLies implements AdversaryBehavior {
     }
   }
 
-  /** Returns block numbers, some of which exist, or random PKI-IDs if there is no channel. */
+  /**
+   * Returns a list of block numbers, only some of which belong to real blocks. If no channel is
+   * given, returns random PKI-IDs instead.
+   */
   private static List<Bytes> offered(AdversaryContext context, ChannelId channel) {
     int first = context.randomness().nextInt(OFFERED);
     List<Bytes> items = new ArrayList<>();

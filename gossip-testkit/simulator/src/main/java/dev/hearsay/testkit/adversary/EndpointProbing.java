@@ -72,8 +72,9 @@ public final class EndpointProbing implements AdversaryBehavior {
   }
 
   /**
-   * Returns the heartbeats to put in requests: the adversary's with and without an endpoint, the
-   * receiver's, and another node's.
+   * Returns the heartbeats to put in membership requests: the adversary's own heartbeat with and
+   * without an endpoint, a forged heartbeat in the receiver's name, and a heartbeat received from
+   * another node.
    */
   private List<Envelope> selfInformation(AdversaryContext context, PeerLink to) {
     List<Envelope> all = new ArrayList<>();

@@ -5,7 +5,9 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PeerTime;
 
-/** Reports a different ledger height to each peer, all with the same timestamp. */
+/**
+ * Reports a different ledger height to each peer, using the same timestamp in all of these reports.
+ */
 @InternalApi
 public final class EquivocatingHeights implements AdversaryBehavior {
 

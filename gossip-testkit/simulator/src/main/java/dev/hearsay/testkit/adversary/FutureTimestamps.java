@@ -5,8 +5,9 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.PeerTime;
 
 /**
- * Dates each message one year further into the future than the last. After reaching five years, it
- * uses the largest possible timestamp, which no later message can supersede.
+ * Dates each message one year further into the future than the previous one. Once its messages are
+ * five years ahead, the adversary switches to the largest possible timestamp, which no later
+ * message can supersede.
  */
 @InternalApi
 public final class FutureTimestamps implements AdversaryBehavior {

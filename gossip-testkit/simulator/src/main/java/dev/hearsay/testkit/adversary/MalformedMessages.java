@@ -13,10 +13,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Sends messages that no correct node would send: empty messages, PKI-IDs of the wrong length,
- * oversized metadata, lists and messages, StateInfo for unknown channels or in the receiver's name,
- * block 0, private data requests, outdated leadership claims, and heartbeats that claim other
- * nodes' endpoints.
+ * Sends messages that no correct node would send. These include empty messages, PKI-IDs of the
+ * wrong length, and metadata, lists and messages that are too large. The adversary also sends
+ * StateInfo messages for unknown channels or in the receiver's name, block 0, private data
+ * requests, outdated leadership claims, and heartbeats that claim other nodes' endpoints.
  */
 @InternalApi
 public final class MalformedMessages implements AdversaryBehavior {

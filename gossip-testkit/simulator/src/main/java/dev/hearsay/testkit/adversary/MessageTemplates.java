@@ -57,7 +57,7 @@ final class MessageTemplates {
     return inChannel(channel, new Content.LeadershipMessage(author, time, true));
   }
 
-  // ---- pull: blocks if a channel is given, otherwise identities
+  // ---- pull messages: for blocks if a channel is given, otherwise for identities
 
   static GossipMessage hello(ChannelId channel, long nonce) {
     return pull(channel, new Content.GossipHello(nonce, Bytes.EMPTY, type(channel)));

@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stores the first heartbeats that it receives from other members and replays them repeatedly. It
- * never sends secrets, or members that have no external endpoint, to other organizations.
+ * Stores the first heartbeats that the adversary receives from other members and replays them
+ * repeatedly. When replaying to another organization, it strips the secret (the internal endpoint)
+ * and skips the heartbeats of members that have no external endpoint.
  */
 @InternalApi
 public final class ReplayedAlive implements AdversaryBehavior {

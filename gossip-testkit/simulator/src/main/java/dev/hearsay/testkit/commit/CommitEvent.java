@@ -2,8 +2,8 @@
 package dev.hearsay.testkit.commit;
 
 /**
- * An event in the commit path of a simulated node. Runs count these events to report their
- * coverage.
+ * An event in the commit path of a simulated node. Each simulation run counts these events to
+ * report which cases it covered.
  */
 public enum CommitEvent {
   /** A block was appended. */
@@ -18,10 +18,10 @@ public enum CommitEvent {
   REFUSED,
   /** A block was appended after a gap. */
   SKIPPED,
-  /** A crash lost a block that had not been forced to disk. */
+  /** A block that had not been forced to disk was lost in a crash. */
   LOST_IN_CRASH,
   /** A process started with a join block that its ledger had not reached. */
   JOINED_AHEAD,
-  /** A channel resumed after a full disk. */
+  /** A channel resumed after it had stalled because the disk was full. */
   RECOVERED
 }

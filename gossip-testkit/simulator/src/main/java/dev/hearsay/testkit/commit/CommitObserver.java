@@ -17,8 +17,8 @@ public interface CommitObserver {
   default void skipReported(SimulatedCommitter at, long from, long to) {}
 
   /**
-   * Called just before a block is appended. If it is a configuration block, the node has already
-   * applied it.
+   * Called just before a block is appended. If the block contains a configuration, the node has
+   * already applied that configuration.
    */
   default void committing(SimulatedCommitter at, long number) {}
 

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 
 /**
  * The chain that a channel's orderers create, starting with the genesis block. It records the
- * effect that each block must have on a ledger, so invariants do not have to trust the validator.
- * This class is not thread-safe.
+ * effect that each block must have on a ledger, so that invariants do not have to rely on the block
+ * validation code under test. This class is not thread-safe.
  */
 public final class OrderedChain {
 
@@ -71,7 +71,8 @@ public final class OrderedChain {
   /**
    * Creates a chain that has only its genesis block.
    *
-   * @param endpoints the external endpoints of each organization; the first is its anchor peer
+   * @param endpoints the external endpoints of each organization; an organization's first endpoint
+   *     is its anchor peer
    */
   public OrderedChain(
       KeylessAuthority authority, ChannelId channel, Map<OrgId, List<Endpoint>> endpoints) {
@@ -142,7 +143,7 @@ public final class OrderedChain {
             channel, blocks.size(), previous, config.orderer(), lastConfigurationBlock, data));
   }
 
-  /** Returns a new orderer organization, named after the next block. */
+  /** Returns a new orderer organization whose name contains the number of the next block. */
   private OrgId ordererOrg() {
     return new OrgId("Orderer" + blocks.size() + "MSP");
   }

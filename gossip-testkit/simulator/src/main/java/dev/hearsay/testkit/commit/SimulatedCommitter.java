@@ -59,14 +59,19 @@ public final class SimulatedCommitter {
   private static final int MAX_STEP_MICROS = 2_000;
   private static final int MAX_FORCE_MICROS = 30_000;
 
-  /** Chosen to avoid collisions with the subscription IDs of other channels. */
+  /**
+   * The first subscription ID, chosen to avoid collisions with the subscription IDs of other
+   * channels.
+   */
   private static final long FIRST_SUBSCRIPTION = 1_000;
 
   /** A point during the commit of a block. */
   public enum Step {
     /** A configuration has been validated, but the node has not applied it yet. */
     BEFORE_RECONFIGURATION,
-    /** The node has applied a configuration, but its block has not been appended yet. */
+    /**
+     * The node has applied a configuration, but the configuration block has not been appended yet.
+     */
     AFTER_RECONFIGURATION,
     /** A block has been validated but not appended yet. */
     BEFORE_COMMIT,
@@ -199,10 +204,11 @@ public final class SimulatedCommitter {
   }
 
   /**
-   * Makes the node use the latest configuration block as its join block from the next start on, as
-   * an operator might. The join block is unchanged if the node's organization was removed.
+   * Makes the node use the latest configuration block as its join block whenever it next starts,
+   * just as an operator might reconfigure it. The join block is unchanged if the node's
+   * organization was removed.
    *
-   * @return whether the ledger has not reached the join block yet
+   * @return true if the ledger has not reached the join block yet
    */
   public boolean fetchJoinBlock() {
     if (chain.hasMember(node.org())) {
@@ -279,7 +285,10 @@ public final class SimulatedCommitter {
 
     // ---- receiving
 
-    /** Handles an output. This is called during a step of the node, so all work is deferred. */
+    /**
+     * Handles an output from the node. This method is called while the node is handling an input,
+     * so it defers all work.
+     */
     void accept(Output output) {
       switch (output) {
         case Output.Replied(long ticket, Reply reply) ->
@@ -453,8 +462,8 @@ public final class SimulatedCommitter {
     }
 
     /**
-     * Buffers a published block. The buffer drops it if a peer delivered it first or if it was
-     * skipped.
+     * Buffers a block that this node published. The buffer drops the block if a peer has already
+     * delivered it or if it was skipped.
      */
     private void enterPublished(long number, Bytes block) {
       isFetching = false;
@@ -499,7 +508,10 @@ public final class SimulatedCommitter {
       }
     }
 
-    /** Continues unless a breakpoint at this step kills the node. */
+    /**
+     * Runs any breakpoints at this step, and then continues the commit unless one of them killed
+     * the node.
+     */
     private void at(Step step, Runnable then) {
       for (Breakpoint breakpoint : List.copyOf(breakpoints)) {
         if (breakpoint.step() == step && isCurrent()) {

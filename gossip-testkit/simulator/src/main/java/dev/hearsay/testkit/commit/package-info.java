@@ -4,8 +4,9 @@
  * Runs the production commit use case in virtual time, on a chain with configuration updates and on
  * disks that fill up and lose data in a crash.
  *
- * <p>Start with {@link dev.hearsay.testkit.commit.SimulatedCommitter}. The browser page must not
- * depend on this package, because the use case's logging cannot be compiled for the browser.
+ * <p>Start with {@link dev.hearsay.testkit.commit.SimulatedCommitter}. The simulation that runs in
+ * the browser must not depend on this package, because the logging code in the commit use case
+ * cannot be compiled for the browser.
  */
 @InternalApi
 @NullMarked

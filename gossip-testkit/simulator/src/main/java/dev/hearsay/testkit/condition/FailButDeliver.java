@@ -6,7 +6,7 @@ import dev.hearsay.testkit.memory.LinkBreak;
 import dev.hearsay.testkit.memory.LinkCondition;
 
 /**
- * Tells the writer that its link broke, but still delivers what it wrote.
+ * Tells the writer that its link broke, but still delivers the envelopes that were written.
  *
  * @param probability the probability that an envelope triggers the failure
  */

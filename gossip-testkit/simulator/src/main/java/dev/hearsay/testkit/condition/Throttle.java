@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Limits the combined bandwidth of all links in one direction. Envelopes queue up behind the limit.
- * Queued envelopes count as unread, so the links' flow control windows bound the queue. When the
- * throttle ends, everything still queued arrives immediately.
+ * Limits the combined bandwidth of all links in one direction. Envelopes that exceed the limit wait
+ * in a queue. Queued envelopes count as unread, so the links' flow control windows bound the size
+ * of the queue. When the throttle ends, everything still queued arrives immediately.
  */
 @InternalApi
 public final class Throttle implements LinkCondition {

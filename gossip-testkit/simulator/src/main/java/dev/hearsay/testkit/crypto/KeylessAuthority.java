@@ -21,8 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * a SHA-256 hash of the author's secret and the message.
  *
  * <p>This class is thread-safe and deterministic: authorities with the same name issue the same
- * identities, which produce the same signatures. Memory use grows with every identity, and by one
- * header for every block.
+ * identities, which produce the same signatures. Memory use grows over time, because the authority
+ * retains every identity and the header of every block.
  */
 public final class KeylessAuthority {
 
@@ -43,8 +43,8 @@ public final class KeylessAuthority {
       Collections.newSetFromMap(new ConcurrentHashMap<>());
 
   /**
-   * The signer of each header. Signatures cover the block data, so they cannot be used to verify a
-   * header alone.
+   * The signer of each block header. The signer is recorded here because a signature also covers
+   * the block's data, so a header alone is not enough to verify it.
    */
   private final Map<Bytes, PeerIdentity> headers = new ConcurrentHashMap<>();
 
@@ -90,14 +90,15 @@ public final class KeylessAuthority {
 
   /**
    * Replaces an organization's CA. Nodes keep trusting identities from the previous CA until they
-   * accept a channel configuration that contains the new {@link #mspOf}.
+   * accept a channel configuration that contains the new MSP returned by {@link #mspOf}.
    */
   public void changeCa(OrgId org) {
     cas.merge(org, KeylessIdentity.FIRST_CA + 1, (former, ignored) -> former + 1);
   }
 
   /**
-   * Returns an organization's MSP for use in channel configurations. It trusts only the current CA.
+   * Returns an organization's MSP for use in channel configurations. The MSP trusts only the
+   * organization's current CA.
    */
   public Bytes mspOf(OrgId org) {
     return new KeylessMsp(caOf(org)).serialized();
@@ -108,8 +109,8 @@ public final class KeylessAuthority {
   }
 
   /**
-   * Parses an identity, whether or not this authority issued it. Returns empty if it has a
-   * different format.
+   * Parses an identity, whether or not this authority issued it. Returns empty if the identity is
+   * not in the keyless format.
    */
   Optional<KeylessIdentity> read(PeerIdentity identity) {
     return Optional.ofNullable(issued.get(identity)).or(() -> KeylessIdentity.parse(identity));
@@ -153,8 +154,8 @@ public final class KeylessAuthority {
   }
 
   /**
-   * Creates a block that {@link KeylessBlockFormat} can read. It is valid only under a
-   * configuration that allows its orderer organization to sign blocks.
+   * Creates a block that {@link KeylessBlockFormat} can read. The block is valid only under a
+   * configuration that allows the given orderer organization to sign blocks.
    *
    * @param previous the previous block, or empty if there is none
    * @param lastConfiguration the number of the last configuration block, which may be this block
@@ -206,7 +207,8 @@ public final class KeylessAuthority {
   }
 
   /**
-   * Returns the block's signature, which serves as its hash because it depends on the whole block.
+   * Returns the block's signature. The signature depends on the whole block, so it can serve as the
+   * block's hash.
    */
   private static Bytes hashOf(Bytes block) {
     return block.length() < HASH_LENGTH ? NO_HASH : block.slice(0, HASH_LENGTH);

@@ -7,8 +7,8 @@ import dev.hearsay.domain.id.OrgId;
 import java.util.Optional;
 
 /**
- * The parts of a block signed by an orderer organization. Unlike other keyless blocks, it is valid
- * only under a configuration that lists its orderer.
+ * The parts of a block signed by an orderer organization. Unlike other keyless blocks, such a block
+ * is valid only under a configuration that lists that organization as an orderer.
  *
  * @param number the block number, unsigned
  * @param orderer the organization that claims to have signed the block
@@ -27,7 +27,7 @@ record KeylessBlock(
         ORDERED_BY + orderer.mspId() + " " + Long.toUnsignedString(lastConfiguration) + "\n");
   }
 
-  /** Parses a block without verifying it. Returns empty if it has a different format. */
+  /** Parses a block without verifying it. Returns empty if the block is not in this format. */
   static Optional<KeylessBlock> parse(Bytes block) {
     if (!KeylessAuthority.linkOf(block).isKnown()) {
       return Optional.empty();

@@ -155,8 +155,8 @@ public final class KeylessCrypto
   }
 
   /**
-   * Returns the MSPs that may issue identities for {@code org}, or an empty list if it is not
-   * trusted.
+   * Returns the MSPs that may issue identities for {@code org}, or an empty list if that
+   * organization is not trusted.
    */
   private List<KeylessMsp> mspsOf(OrgId org) {
     if (org.equals(self.org())) {
@@ -233,7 +233,10 @@ public final class KeylessCrypto
         signer -> authority.isHeader(signer, channel, claimedNumber, header));
   }
 
-  /** A configuration block refers to itself, so it may depend on any block before it. */
+  /**
+   * A configuration block names itself as the last configuration, so verifying it may require any
+   * of the blocks before it.
+   */
   @Override
   public long verifiableFrom(ChannelId channel, long claimedNumber, Bytes block) {
     return KeylessBlock.parse(block)

@@ -51,7 +51,7 @@ record KeylessIdentity(ValidatedIdentity validated, String name, int ca) {
     return validated.org();
   }
 
-  /** Parses an identity. Returns empty if it has a different format. */
+  /** Parses an identity. Returns empty if the identity is not in the keyless format. */
   static Optional<KeylessIdentity> parse(PeerIdentity identity) {
     List<String> lines = List.of(identity.serialized().toUtf8().split("\n", -1));
     if (lines.size() != 5 || !lines.getFirst().equals(FORMAT)) {

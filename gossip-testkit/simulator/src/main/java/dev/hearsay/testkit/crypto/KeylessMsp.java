@@ -25,7 +25,7 @@ record KeylessMsp(int ca) {
   /**
    * Parses an MSP.
    *
-   * @throws IllegalArgumentException if it has a different format
+   * @throws IllegalArgumentException if the MSP is not in the keyless format
    */
   static KeylessMsp parse(Bytes msp) {
     if (msp.isEmpty()) {

@@ -54,10 +54,10 @@ public final class KeylessTransaction implements ConfigTransaction {
   /**
    * Creates a transaction that changes the configuration.
    *
-   * @param creator the signer of the transaction, which is valid only if the creator is a channel
-   *     member
-   * @param signers the signers of the update, which is authorized only if they are the required
-   *     administrators
+   * @param creator the signer of the transaction; the transaction is valid only if its creator is a
+   *     channel member
+   * @param signers the signers of the update; the update is authorized only if they include the
+   *     required administrators
    */
   public static Bytes update(
       KeylessAuthority authority,

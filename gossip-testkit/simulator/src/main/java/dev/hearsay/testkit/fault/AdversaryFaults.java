@@ -94,7 +94,10 @@ final class AdversaryFaults {
         channels, foreignEndpoints, context.simulation().network().largestMessage());
   }
 
-  /** Makes the target node itself discard messages that it should forward or send in response. */
+  /**
+   * Makes the target node discard messages that it should forward or send as responses. Unlike the
+   * other faults here, this one adds no separate adversary.
+   */
   private static FaultAction.Undo selectiveDrop(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
     Randomness randomness = context.randomness(fault);

@@ -54,8 +54,8 @@ final class CommitFaults {
   }
 
   /**
-   * Restarts the node with a newer join block. Counted only if the ledger has not reached that
-   * block.
+   * Restarts the node with a newer join block. The fault is counted only if the ledger has not yet
+   * reached that block.
    */
   private FaultAction.Undo newerJoinBlock(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);

@@ -15,8 +15,8 @@ import java.util.Map;
 final class Downtime {
 
   /**
-   * The delay between a stop and the process exit. It is longer than the node's timers for
-   * in-flight messages.
+   * The delay between stopping a node and the exit of its process. The delay is longer than the
+   * timers that the node sets for in-flight messages.
    */
   private static final Duration EXIT_DELAY = Duration.ofSeconds(4);
 

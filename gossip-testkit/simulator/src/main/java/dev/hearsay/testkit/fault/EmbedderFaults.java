@@ -24,7 +24,9 @@ final class EmbedderFaults {
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-  /** Far above the subscription IDs that well-behaved applications use. */
+  /**
+   * The first subscription ID, chosen to be far above the IDs that well-behaved applications use.
+   */
   private static final long FIRST_SUBSCRIPTION = 1_000_000;
 
   private EmbedderFaults() {}
@@ -42,8 +44,8 @@ final class EmbedderFaults {
   /**
    * A misbehaving application. It subscribes to everything but reads nothing. It gossips an
    * unsigned leadership message, a request that must not be gossiped, and conflicting genesis
-   * blocks. It also uses a node from another organization as a bootstrap peer, leaves its channels
-   * halfway through the fault, and rejoins them at the end.
+   * blocks. It also uses a node from another organization as a bootstrap peer. Halfway through the
+   * fault it leaves all of its channels, and it rejoins them when the fault ends.
    */
   private static final class CarelessEmbedder {
     private final FaultContext context;
@@ -99,8 +101,8 @@ final class EmbedderFaults {
     }
 
     /**
-     * Gossips a genesis block. Each one has different transactions, so it conflicts with the
-     * previous one.
+     * Gossips a genesis block. Each call uses different transactions, so each block conflicts with
+     * the previous one.
      */
     private void gossipGenesisBlock(ChannelId channel) {
       Bytes transactions = Bytes.utf8("configuration " + sequence);

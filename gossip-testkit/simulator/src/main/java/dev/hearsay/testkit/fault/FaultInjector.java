@@ -61,8 +61,9 @@ public final class FaultInjector {
   }
 
   /**
-   * Returns the kinds of faults for nodes that run the commit path. The two kinds that configure a
-   * channel without going through its chain are excluded.
+   * Returns the kinds of faults for nodes that run the commit path. This excludes {@code CA_CHANGE}
+   * and {@code CARELESS_EMBEDDER}, because they configure a channel directly instead of through a
+   * configuration block.
    */
   public static Set<FaultKind> kindsWithCommits() {
     Set<FaultKind> kinds = EnumSet.copyOf(ACTIONS.keySet());

@@ -4,9 +4,9 @@ package dev.hearsay.testkit.fault;
 /**
  * The kinds of faults in a simulated network. The {@code --faults} option accepts these names.
  *
- * <p>A kind's {@link Reach} determines how many nodes it affects. If a kind's description mentions
- * full strength, weaker faults have proportionally less effect. All other kinds ignore the
- * strength.
+ * <p>A kind's {@link Reach} determines how many nodes it affects. Each fault also has a strength.
+ * If a kind's description mentions full strength, weaker faults have proportionally less effect.
+ * All other kinds ignore the strength.
  */
 public enum FaultKind {
   // ---- links of one node, in both directions ----
@@ -59,7 +59,10 @@ public enum FaultKind {
   NEW_IDENTITY(Reach.ONE),
   /** The process pauses, then handles all queued inputs in a burst. */
   PAUSE(Reach.ONE),
-  /** Each step takes extra time, so inputs queue up. At full strength, a step takes 20 ms. */
+  /**
+   * The node takes extra time to handle each input, so inputs queue up. At full strength, each
+   * input takes 20 ms.
+   */
   SLOW_NODE(Reach.ONE),
   /**
    * The wall clock jumps, then jumps back when the fault ends. At full strength, it jumps by a day.
@@ -89,7 +92,7 @@ public enum FaultKind {
   TLS_SWAP(Reach.ONE),
   /**
    * The node loses its links and presents no TLS certificate when it dials. At half strength or
-   * more, it does not use TLS at all.
+   * more, the node does not use TLS at all.
    */
   TLS_LAPSE(Reach.ONE),
 
@@ -112,8 +115,8 @@ public enum FaultKind {
    */
   REQUEST_FLOOD(Reach.ONE),
   /**
-   * The affected node itself fails to forward or respond to some messages. At full strength, it
-   * forwards and responds to none.
+   * The affected node itself, rather than a separate adversary, fails to forward or respond to some
+   * messages. At full strength, it does not forward or respond to any.
    */
   SELECTIVE_DROP(Reach.ONE),
   /**

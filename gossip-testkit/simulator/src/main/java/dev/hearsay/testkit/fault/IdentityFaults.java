@@ -34,7 +34,8 @@ final class IdentityFaults {
   }
 
   /**
-   * The certificate expires halfway through the fault, and the node keeps using it until the end.
+   * The certificate expires halfway through the fault, and the node keeps using it until the fault
+   * ends.
    */
   private static FaultAction.Undo expiry(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
@@ -70,8 +71,8 @@ final class IdentityFaults {
   }
 
   /**
-   * Revokes the certificate. Every other node finds out at a random time in the first half of the
-   * fault.
+   * Revokes the certificate. Each of the other nodes learns of the revocation at a random time in
+   * the first half of the fault.
    */
   private static FaultAction.Undo revocation(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);
@@ -121,8 +122,8 @@ final class IdentityFaults {
   }
 
   /**
-   * Swaps the TLS certificate and breaks about half of the links, so that both certificates are in
-   * use.
+   * Swaps the node's TLS certificate and breaks about half of its links, so that redialed links use
+   * the new certificate while the remaining links still use the old one.
    */
   private static FaultAction.Undo tlsSwap(FaultContext context, Fault fault) {
     Randomness randomness = context.randomness(fault);

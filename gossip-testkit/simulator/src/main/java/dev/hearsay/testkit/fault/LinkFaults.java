@@ -63,7 +63,7 @@ final class LinkFaults {
                 randomness -> condition.apply(new Probability(randomness, fault.strength())));
   }
 
-  /** Breaks links, on at most one message in ten. */
+  /** Breaks a link when a message is written to it, with a probability of at most one in ten. */
   private static FaultAction breakingLinks(Function<Probability, LinkCondition> condition) {
     return (context, fault) ->
         new ImposedConditions(context, fault)
@@ -81,8 +81,8 @@ final class LinkFaults {
   }
 
   /**
-   * Throttles links. The limit falls with the square of the strength, so that it spans several
-   * orders of magnitude.
+   * Throttles links. The bandwidth limit is inversely proportional to the square of the fault's
+   * strength, so that the possible limits span several orders of magnitude.
    */
   private static FaultAction.Undo throttle(FaultContext context, Fault fault) {
     long weakness = (long) Fault.FULL_STRENGTH * Fault.FULL_STRENGTH;

@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Checks that, while no fault is active, a member that is missing {@linkplain RecoverableBlocks
  * recoverable blocks} keeps receiving new blocks, regardless of load. {@link Liveness} requires
- * only that the member has them all eventually. This invariant detects a livelock before the blocks
- * expire.
+ * only that the member eventually have all recoverable blocks. This invariant detects a livelock
+ * before the missing blocks expire and stop being recoverable.
  */
 @InternalApi
 public final class BlocksKeepArriving implements Invariant {
@@ -31,7 +31,9 @@ public final class BlocksKeepArriving implements Invariant {
   private final BooleanSupplier isFaultActive;
   private final ViolationReporter reporter;
 
-  /** The time since which each member has been missing blocks without receiving any. */
+  /**
+   * For each member that is missing blocks, the time at which it began waiting for its next block.
+   */
   private final Map<Member, Duration> stalledSince = new HashMap<>();
 
   private Duration nextCheck = Duration.ZERO;

@@ -21,8 +21,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares each node's ledger and configuration with the ordered chain after every step of the
- * commit path. It must also be added to the simulation as a listener.
+ * Compares each node's ledger and configuration with the orderers' chain after every step of the
+ * commit path. Besides observing the committers, an instance must also be added to the simulation
+ * as a listener.
  */
 @InternalApi
 public final class CommitInvariants implements CommitObserver, SimulationListener {
@@ -173,7 +174,10 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
     }
   }
 
-  /** Checks the new blocks. Blocks that were lost in a crash are checked again. */
+  /**
+   * Checks the newly stored blocks. Blocks that were lost in a crash are checked again when they
+   * are stored again.
+   */
   private void checkBlocks(SimulatedCommitter at) {
     History history = of(at.node());
     for (long number = history.checked; number < at.disk().height(); number++) {
@@ -201,8 +205,9 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   }
 
   /**
-   * Returns how a ledger falls short of being complete, or empty if it is complete. A ledger is
-   * exempt if its organization was removed or if it skipped a configuration block.
+   * Returns a description of what a ledger is missing, or empty if the ledger is complete. A ledger
+   * does not have to be complete if the node's organization was removed or if the node skipped a
+   * configuration block.
    */
   public Optional<Liveness.Gap> gapOf(SimulatedCommitter at) {
     long height = at.disk().durableHeight();

@@ -30,15 +30,17 @@ import java.util.TreeSet;
  * Checks that everything a node drops is counted with a reason.
  *
  * <p>Anything dropped from a queue must be reported as a rejection in the same step. Each copy of a
- * block that a node receives must be delivered, rejected with a reason, or still in verification,
- * and none may be in verification once the network is at rest. The first message on a link is
- * treated as a handshake whatever its content, and is rejected as one. Block parts do not count as
- * blocks, but the parts of one manifest may be assembled into one block.
+ * block that a node receives must be delivered, be rejected with a reason, or still be awaiting
+ * verification. Once the network is at rest, no copy may be awaiting verification. The first
+ * message on a link is never counted as a block, because the node treats it as a handshake whatever
+ * its content and rejects it as an invalid handshake if necessary. The parts of a large block do
+ * not count as blocks either, but the parts listed in one manifest may be assembled into one block.
  */
 final class DropsAreCounted implements Invariant {
 
   /**
-   * The reasons that reject a whole message, including all of its blocks, with a single rejection.
+   * The reasons for which a node rejects a whole message, including all of its blocks, but reports
+   * only one rejection.
    */
   private static final Set<Rejection> WHOLE_MESSAGE_REJECTIONS =
       Collections.unmodifiableSet(
@@ -70,8 +72,8 @@ final class DropsAreCounted implements Invariant {
     private long pending;
 
     /**
-     * The manifests for which parts have been received. {@code mayAssemble} counts those that may
-     * still become a block.
+     * The manifests for which parts have been received. {@code mayAssemble} counts the manifests
+     * whose parts may still be assembled into a block.
      */
     private final Set<Envelope> manifests = BoundedCollections.set(MAX_MANIFESTS);
 
@@ -123,8 +125,8 @@ final class DropsAreCounted implements Invariant {
   }
 
   /**
-   * Returns whether an event comes from the transport, which emits events between steps for as long
-   * as it is open.
+   * Returns whether an event comes from the transport. For as long as the transport is open, it can
+   * emit events between the node's steps.
    */
   static boolean isFromTransport(GossipEvent event) {
     return event instanceof GossipEvent.Rejected rejected

@@ -105,7 +105,9 @@ public final class Invariants {
     return List.copyOf(violations);
   }
 
-  /** Returns how many times a node was declared dead while no fault affected it or its observer. */
+  /**
+   * Returns how many times one node declared another dead while no fault affected either of them.
+   */
   public long falseDeaths() {
     return falseDeaths.count();
   }

@@ -40,9 +40,10 @@ public final class Liveness {
   }
 
   /**
-   * Returns how long recovery may take after the last fault. This allows one expiration timeout to
-   * detect missing members, two reconnect intervals to rediscover each other, and four rounds each
-   * of membership, StateInfo and block pull to catch up.
+   * Returns how long recovery may take after the last fault. This allows one expiration timeout for
+   * nodes to detect missing members and two reconnect intervals for them to rediscover each other.
+   * It also allows four rounds each of membership pull, StateInfo pull and block pull for the nodes
+   * to catch up.
    */
   public static Duration bound(NodeSettings settings) {
     DiscoverySettings discovery = settings.discovery();
@@ -105,8 +106,8 @@ public final class Liveness {
   }
 
   /**
-   * Checks a node's membership view. Names are compared only if the views differ, because every
-   * node sees every other node.
+   * Checks a node's membership view. The sets of node names are built only if the view is wrong,
+   * because every node sees every other node, which makes building them expensive.
    */
   private Optional<Gap> missingMembers(SimulatedNode node, Map<PkiId, SimulatedNode> running) {
     List<NetworkMember> alive = node.view().alive();

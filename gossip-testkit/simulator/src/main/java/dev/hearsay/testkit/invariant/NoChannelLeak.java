@@ -31,8 +31,8 @@ final class NoChannelLeak implements Invariant {
   private final ViolationReporter reporter;
 
   /**
-   * The channel for each MAC. A StateInfo identifies its channel by a MAC over the channel and the
-   * author.
+   * The channel for each MAC. A StateInfo identifies its channel by a MAC, which is a hash of the
+   * author's PKI-ID and the channel name.
    */
   private final Map<Bytes, ChannelId> channelsByMac = new HashMap<>();
 

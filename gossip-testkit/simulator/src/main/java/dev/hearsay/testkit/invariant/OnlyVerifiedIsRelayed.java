@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /**
- * Checks that each heartbeat or StateInfo that a node forwards, either by itself or inside a
- * response, is byte-for-byte identical to a message that its author sent.
+ * Checks that each heartbeat or StateInfo that a node forwards, either as a separate message or
+ * inside a response, is byte-for-byte identical to a message that its author sent.
  *
  * <p>The invariant remembers each node's last {@value #REMEMBERED} heartbeats and StateInfo
- * messages. Older messages are not checked, because a node that was paused may forward very old
- * ones. Messages from authors that were never seen sending any, such as adversaries, are not
- * checked either.
+ * messages. Older messages are neither checked nor treated as violations, because a node that was
+ * paused may legitimately forward very old ones. A message is also not checked if the invariant has
+ * never seen its author send one, as is the case for adversaries.
  */
 final class OnlyVerifiedIsRelayed implements Invariant {
 

@@ -24,15 +24,15 @@ import java.util.stream.LongStream;
  *
  * <p>Nodes keep blocks in memory only up to a size limit and for a limited time. A block is
  * therefore recoverable if another running member of the organization has received or published it
- * since starting, and will keep it until recovery is over. A block that exists only in ledgers is
- * not recoverable by gossip.
+ * since that member last started, and will keep it until the recovery period is over. A block that
+ * exists only in ledgers is not recoverable by gossip.
  *
  * <p>A block that the member has skipped is recoverable only if another member had it for the whole
  * recovery period before the skip. This is because a node that was paused for minutes may have a
  * block that all other nodes skipped long ago.
  *
- * <p>A block that no member of the organization has yet is also recoverable, because its publisher
- * can fetch it from the orderers.
+ * <p>A block that no member of the organization has yet is also recoverable, because the node that
+ * publishes blocks for the organization can fetch it from the orderers.
  */
 @InternalApi
 public final class RecoverableBlocks implements SimulationListener {

@@ -8,9 +8,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Checks that every queue and table in a node stays within its limit. The check runs every {@value
- * #INTERVAL} steps of a node, which is enough to catch unbounded growth. It is postponed while
- * inputs are queued, because handling them may remove overdue entries.
+ * Checks that every queue and table in a node stays within its limit. Each node is checked once
+ * every {@value #INTERVAL} steps, which is often enough to catch unbounded growth. The check is
+ * postponed while the node has queued inputs, because handling them may remove expired entries.
  */
 final class SizesAreBounded implements Invariant {
 

@@ -3,7 +3,7 @@ package dev.hearsay.testkit.memory;
 
 import dev.hearsay.domain.InternalApi;
 
-/** The fate of dials, link closures and pings in one direction between two nodes. */
+/** Describes what happens to dials, link closures and pings in one direction between two nodes. */
 @InternalApi
 public enum Access {
   /** Dials, link closures and pings arrive normally. */

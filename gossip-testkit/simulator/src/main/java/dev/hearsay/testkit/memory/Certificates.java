@@ -19,8 +19,8 @@ final class Certificates {
   private final Map<String, List<Lapse>> lapses = new TreeMap<>();
 
   /**
-   * A TLS fault on one node. Instances are compared by identity, because equal faults end
-   * independently.
+   * A TLS fault on one node. Instances are compared by reference, so that ending one fault does not
+   * end another fault of the same kind.
    */
   private static final class Lapse {
     private final TlsLapse kind;

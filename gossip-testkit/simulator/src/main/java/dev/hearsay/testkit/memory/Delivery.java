@@ -21,8 +21,8 @@ public interface Delivery {
   void deliver(Transit transit, Runnable action);
 
   /**
-   * Returns the current time in nanoseconds, or {@link #ON_ITS_OWN}. Writes to a link at the same
-   * instant travel together in one action.
+   * Returns the current time in nanoseconds, or {@link #ON_ITS_OWN} if there is no clock. Envelopes
+   * that are written to a link at the same instant are delivered together in one action.
    */
   default long moment() {
     return ON_ITS_OWN;
@@ -30,8 +30,8 @@ public interface Delivery {
 
   /**
    * Returns a delivery with no latency. By the time a call returns, all of its effects have
-   * happened on the caller's thread. An action caused by another action runs after it, not inside
-   * it.
+   * happened on the caller's thread. If one action causes another, the second action runs after the
+   * first has finished, not inside it.
    */
   static Delivery immediate() {
     return new Immediate();

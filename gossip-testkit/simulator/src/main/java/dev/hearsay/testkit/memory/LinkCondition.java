@@ -16,8 +16,8 @@ public interface LinkCondition {
 
   /**
    * Returns the copies of an envelope to forward, or an empty list to drop it. Handshakes are
-   * treated like any other envelope. The sender does not notice: its window reopens as if the
-   * original had been read.
+   * treated like any other envelope. The sender never notices what happened to the envelope: its
+   * flow control window reopens as if the original had been read.
    */
   default List<Passage> pass(Passage passage) {
     return List.of(passage);

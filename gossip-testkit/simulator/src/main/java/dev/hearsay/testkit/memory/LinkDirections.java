@@ -29,7 +29,7 @@ final class LinkDirections {
   private final MemoryNetwork network;
   private final Map<String, Map<String, LinkDirection>> byNames = new TreeMap<>();
 
-  /** The actions that impose the network-wide conditions on a new direction. */
+  /** The actions that impose the network-wide conditions on each newly created direction. */
   private final List<Consumer<LinkDirection>> everywhere = new ArrayList<>();
 
   private final Map<String, Deque<List<Imposed>>> separations = new TreeMap<>();

@@ -16,15 +16,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * One node's end of a link. Owned by its {@link MemoryComm} and guarded by the network's lock.
  *
- * <p>A link end is dialing (outbound links only), up or down. Data from the other side stays in
- * {@code inTransit} until the {@link Delivery} delivers it. A message then stays in {@code unread}
- * until the node requests it. If the writer's {@link Uplink} is limited, a message first waits in
- * the writer's {@code flow}.
+ * <p>A link end is in one of three states: dialing (outbound links only), up or down. Data from the
+ * other side stays in {@code inTransit} until the {@link Delivery} delivers it. A message then
+ * stays in {@code unread} until the node requests it. If the writer's {@link Uplink} has limited
+ * bandwidth, a message waits in the writer's {@code flow} queue before either of these stages.
  */
 final class MemoryLinkEnd {
 
   /**
-   * The bytes charged per message on top of its size, so that empty messages also fill the window.
+   * The number of bytes added to each message's size for flow control, so that empty messages also
+   * fill the window.
    */
   private static final int OVERHEAD = 16;
 
@@ -49,7 +50,10 @@ final class MemoryLinkEnd {
      */
     record Message(Envelope envelope, long cost) implements Signal {}
 
-    /** A placeholder for a lost envelope, which keeps the writer's window from shrinking. */
+    /**
+     * A placeholder for a lost envelope. It frees the envelope's space in the writer's flow control
+     * window, which would otherwise shrink permanently.
+     */
     record Lost(long cost) implements Signal {}
 
     /** The writer may write more. */
@@ -293,7 +297,8 @@ final class MemoryLinkEnd {
 
   /**
    * Drops the link on this side and reports the failure. The other side still believes that the
-   * link is up. Anything it writes is lost and gets no response until {@link #unmute()} is called.
+   * link is up. Anything the other side writes is lost and gets no response until {@link #unmute()}
+   * is called.
    */
   void loseSilently(String detail) {
     shut();
@@ -329,8 +334,8 @@ final class MemoryLinkEnd {
   }
 
   /**
-   * Receives the copies of one envelope. Only the first copy, or the loss marker, frees space in
-   * the writer's window.
+   * Receives the copies of one envelope. Only the first copy frees space in the writer's window. If
+   * there are no copies, a placeholder for the lost envelope frees the space instead.
    */
   private void receive(List<Passage> copies, long cost, String from) {
     if (copies.isEmpty()) {
@@ -349,8 +354,8 @@ final class MemoryLinkEnd {
   }
 
   /**
-   * Receives a signal that is handled after everything sent before it. It shares the previous
-   * signal's delivery if both were sent at the same instant.
+   * Receives a signal, which will be handled after everything that was sent before it. If this
+   * signal and the previous one were sent at the same instant, they are delivered together.
    */
   private void receive(Signal signal, String from, Duration delay) {
     InTransit item = new InTransit(signal);
@@ -457,8 +462,8 @@ final class MemoryLinkEnd {
   }
 
   /**
-   * Handles the reader freeing window space. Conditions never block this update, because a real
-   * transport retransmits it until it arrives.
+   * Called when the reader has freed space in the flow control window. Link conditions never block
+   * this window update, because a real transport retransmits such updates until they arrive.
    */
   private void readByPeer(MemoryLinkEnd reader) {
     if (stalled && !isWindowFull(reader)) {

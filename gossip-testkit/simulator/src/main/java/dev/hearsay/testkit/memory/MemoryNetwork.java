@@ -131,8 +131,8 @@ public final class MemoryNetwork {
 
   /**
    * Limits a node's total outgoing bandwidth, from now on and across restarts. Links that have data
-   * to send share the bandwidth equally. Each envelope counts as its {@link WireSize}, and
-   * conditions are applied to it once its last byte has been sent.
+   * to send share the bandwidth equally. The size of each envelope is its {@link WireSize}. Link
+   * conditions are applied to an envelope once its last byte has been sent.
    *
    * @throws IllegalArgumentException if the rate is not positive
    * @throws IllegalStateException if the network's {@link Delivery} has no clock
@@ -247,8 +247,8 @@ public final class MemoryNetwork {
   }
 
   /**
-   * Sets a listener for everything written to open links from now on, before conditions are
-   * applied.
+   * Sets a listener for everything written to open links from now on. The listener sees each
+   * envelope before any conditions are applied to it.
    */
   public void listen(WireListener other) {
     exclusively(() -> {
@@ -358,8 +358,8 @@ public final class MemoryNetwork {
   }
 
   /**
-   * Returns whether the two nodes agree on whether to use TLS. A TLS server reports clients that do
-   * not use it.
+   * Returns whether the two nodes agree on whether to use TLS. If only the server uses TLS, it
+   * reports the failed handshake to its listener.
    */
   private boolean shakeHands(String from, MemoryComm target) {
     boolean succeeds = certificates.shakeHands(from, target.name());

@@ -49,8 +49,8 @@ public final class MemoryOrderer {
   }
 
   /**
-   * Stops serving blocks beyond {@code height}. Clients cannot tell whether the orderer is behind
-   * or is withholding them.
+   * Stops serving blocks beyond {@code height}. Clients cannot tell whether the orderer is lagging
+   * behind or withholding blocks.
    */
   public void stopAt(int height) {
     set(() -> lastHeight = height);

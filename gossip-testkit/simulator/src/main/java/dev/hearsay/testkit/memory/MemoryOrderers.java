@@ -32,7 +32,10 @@ public final class MemoryOrderers {
   private final Map<Endpoint, MemoryOrderer> orderers = new LinkedHashMap<>();
   private final List<MemoryOrdererClient> clients = new ArrayList<>();
 
-  /** Creates a service with no orderers or channels. Requests for headers receive whole blocks. */
+  /**
+   * Creates a service with no orderers or channels. The service responds with whole blocks even if
+   * a client requests only headers.
+   */
   public MemoryOrderers(Delivery delivery) {
     this(delivery, UnaryOperator.identity());
   }

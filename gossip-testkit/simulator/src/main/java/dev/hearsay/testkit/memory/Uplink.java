@@ -7,16 +7,18 @@ import java.util.Queue;
 import java.util.TreeSet;
 
 /**
- * The bottleneck that all of a node's links share, in the way that TCP connections share an access
- * line. Every link with data to send gets an equal share of the bandwidth and sends its messages in
- * order.
+ * The bottleneck that all of a node's links share, in the way that TCP connections share a host's
+ * Internet connection. Every link with data to send gets an equal share of the bandwidth and sends
+ * its messages in order.
  *
- * <p>This is fair queuing in virtual time. All busy flows advance at the same speed, so one
- * counter, {@link #served}, tracks them all, and a message is complete when the counter reaches the
- * message's finish tag. The cost per message is logarithmic in the number of busy flows.
+ * <p>The algorithm is fair queuing in virtual time. Each link's send queue is a flow, and a flow is
+ * busy while it has data to send. All busy flows advance at the same speed, so one counter, {@link
+ * #served}, tracks them all. A message has been sent completely when the counter reaches a
+ * precomputed value, the message's finish tag. The cost per message is logarithmic in the number of
+ * busy flows.
  *
- * <p>The links' flow control windows bound the amount of data queued here. Owned by the {@link
- * MemoryNetwork} and guarded by its lock.
+ * <p>The links' flow control windows bound the amount of data queued here. An uplink is owned by
+ * the {@link MemoryNetwork} and guarded by the network's lock.
  */
 final class Uplink {
 
@@ -70,7 +72,10 @@ final class Uplink {
     return bytesPerSecond / NANOS_PER_SECOND / busy.size();
   }
 
-  /** Timers cannot be canceled, so an earlier timer is kept and sets the next one when it fires. */
+  /**
+   * Sets a timer for the next message completion. Timers cannot be canceled, so if a timer is
+   * already due earlier, that timer is kept and sets the next one when it fires.
+   */
   private void setTimer() {
     if (busy.isEmpty()) {
       return;

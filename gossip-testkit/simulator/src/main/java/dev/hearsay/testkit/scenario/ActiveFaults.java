@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
  */
 final class ActiveFaults {
 
-  /** Misbehavior by adversaries and applications is no reason to declare a node dead. */
+  /**
+   * The faults in which an adversary or an application misbehaves. They are no reason to declare a
+   * node dead.
+   */
   private static final Set<FaultKind> WITHOUT_EFFECT_ON_MEMBERSHIP =
       Collections.unmodifiableSet(
           EnumSet.of(
@@ -73,7 +76,8 @@ final class ActiveFaults {
 
   /**
    * Returns whether a fault affects a node. A partition affects all nodes, because many heartbeats
-   * arrive by forwarding. A CA change affects all nodes in the organization.
+   * are forwarded through other nodes, which may be on the far side of the partition. A CA change
+   * affects all nodes in the organization.
    */
   private boolean affects(Fault fault, SimulatedNode node) {
     return fault.concerns(node.name())

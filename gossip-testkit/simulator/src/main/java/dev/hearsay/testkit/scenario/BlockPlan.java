@@ -15,7 +15,7 @@ final class BlockPlan {
 
   private static final int PERCENT = 100;
 
-  /** Covers the latency of a few hops. */
+  /** The minimum time allowed for a block to spread, which covers the latency of a few hops. */
   private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
 
   private final ScenarioSettings settings;
@@ -46,9 +46,10 @@ final class BlockPlan {
   // ---- when blocks are created
 
   /**
-   * Returns the length of the phase in which blocks are created and faults occur. A stream takes as
-   * long as its load dictates. Single blocks use the available time, or more if they would overlap
-   * on limited uplinks.
+   * Returns the length of the phase in which blocks are created and faults occur. If blocks are
+   * published as a continuous stream, the configured load determines the length. Otherwise, the
+   * blocks are spread over the available time, and the phase is extended if their transfers would
+   * overlap on limited uplinks.
    */
   Duration length(Duration available) {
     if (blocks.isStream()) {
@@ -82,7 +83,8 @@ final class BlockPlan {
   }
 
   /**
-   * Returns the highest load, as a percentage of the uplink, that the strategy is certain to carry.
+   * Returns the highest load that the strategy is certain to sustain, as a percentage of the uplink
+   * bandwidth.
    */
   int capacityPercent() {
     long oneCopy = settings.links().timeToSend(blocks.bytes()).toNanos();
@@ -102,8 +104,9 @@ final class BlockPlan {
 
   /**
    * Returns how long transfers may continue after a phase of the given {@code length}. This allows
-   * time for the last block to spread, for an overloaded stream to clear its backlog, and, after
-   * faults, for a single node to send every block to all other nodes.
+   * time for the last block to spread and for an overloaded stream to clear its backlog. In a
+   * scenario with faults, it also allows time for a single node to send every block to all other
+   * nodes.
    */
   Duration drainTime(Duration length) {
     long total = totals[blocks.count()];
@@ -117,8 +120,8 @@ final class BlockPlan {
 
   /**
    * Returns how long a node takes to send {@code copies} copies of {@code bytes} bytes in each
-   * channel. The rate is limited by the uplink and also by flow control, because each link carries
-   * one window per round trip.
+   * channel. The rate is limited by the uplink and also by flow control, because each link can
+   * carry at most one flow control window of data per round trip.
    */
   private Duration transferTime(long bytes, double copies) {
     if (!settings.links().areLimited()) {

@@ -21,8 +21,8 @@ import java.util.function.ToIntBiFunction;
 
 /**
  * Measures the time from each block's publication in an organization to its first delivery at each
- * of the organization's other nodes. Additional publishers of the same block count as nodes that
- * the block has reached.
+ * of the organization's other nodes. If another node later publishes the same block, that counts as
+ * the block reaching that node.
  */
 final class BlockPropagation implements SimulationListener {
 

@@ -36,8 +36,8 @@ final class CommittingChannel implements ChannelUnderTest {
   private static final int ONE_IN_END_OF_BURST = 3;
 
   /**
-   * One in this many chains removes an organization. The same odds apply to containing an
-   * unauthorized update.
+   * On average, one in this many chains contains an update that removes an organization. A chain
+   * has the same odds of containing an unauthorized update.
    */
   private static final int ONE_IN_CHAINS = 3;
 
@@ -91,8 +91,8 @@ final class CommittingChannel implements ChannelUnderTest {
   }
 
   /**
-   * Chooses the content of each block. Any removal falls in the third quarter of the chain, and any
-   * unauthorized update in the last quarter.
+   * Chooses the content of each block. If an organization is removed, this happens in the third
+   * quarter of the chain. If there is an unauthorized update, it is in the last quarter.
    */
   private List<Kind> drawPlan(int count) {
     List<Kind> kinds = new ArrayList<>();
@@ -113,8 +113,9 @@ final class CommittingChannel implements ChannelUnderTest {
   }
 
   /**
-   * {@inheritDoc} If an organization is going to be removed, the node also gets seeds in the other
-   * organizations, as it would from a second channel, so that its membership view stays complete.
+   * {@inheritDoc} If an organization is going to be removed, the node is also given an anchor peer
+   * in each other organization, as if it had joined a second channel. This keeps the node's
+   * membership view complete after the removal.
    */
   @Override
   public void join(SimulatedNode node) {
@@ -170,7 +171,10 @@ final class CommittingChannel implements ChannelUnderTest {
     return sums;
   }
 
-  /** {@inheritDoc} Peers with a shorter ledger still send to a removed organization. */
+  /**
+   * {@inheritDoc} The nodes of a removed organization still count as members, because peers that
+   * have not committed the removal yet keep sending to them.
+   */
   @Override
   public boolean isMember(String node) {
     return committers.containsKey(node);

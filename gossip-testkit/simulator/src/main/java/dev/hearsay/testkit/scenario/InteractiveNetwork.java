@@ -66,7 +66,8 @@ public final class InteractiveNetwork {
   private final Set<String> cutOff = new TreeSet<>();
 
   /**
-   * The action that resumes each paused node. It does nothing if the node has been restarted since.
+   * The action that resumes each paused node. The action does nothing if the node has been
+   * restarted since it was paused.
    */
   private final Map<String, Runnable> pauses = new HashMap<>();
 
@@ -102,8 +103,8 @@ public final class InteractiveNetwork {
   }
 
   /**
-   * Sets a callback for each message that will be lost. It runs after listeners are notified that
-   * the message was sent.
+   * Sets a callback for each message that will be lost. The callback runs after the listeners have
+   * been notified that the message was sent.
    */
   public void onLoss(Runnable listener) {
     links.onLoss(listener);
@@ -255,8 +256,8 @@ public final class InteractiveNetwork {
   }
 
   /**
-   * Makes the first other running node send a heartbeat for the given node with a false timestamp
-   * and endpoint.
+   * Makes another node, the first one that is running, send a heartbeat that impersonates the given
+   * node and has a false timestamp and endpoint.
    */
   private void forge(SimulatedNode author) {
     SimulatedNode liar =

@@ -23,7 +23,10 @@ public record LatencySummary(Duration p50, Duration p90, Duration p99, Duration 
         percentile(sorted, 100));
   }
 
-  /** Summarizes the time to reach the last node, for the blocks that reached every node. */
+  /**
+   * Summarizes how long each block took to reach the last node. Only blocks that reached every node
+   * are included.
+   */
   static LatencySummary ofLastNodes(List<ScenarioReport.Propagation> blocks) {
     return of(
         blocks.stream()

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Counts the ordered pairs of running nodes in which the first has the second in its membership
- * view, and how many such pairs there should be. The counts are updated from events and recorded as
- * a timeline.
+ * Counts the ordered pairs of running nodes in which the first node has the second in its
+ * membership view. It also computes how many such pairs there should be. Both counts are updated
+ * from events and recorded as a timeline.
  */
 final class MembershipTimeline implements SimulationListener {
 
@@ -81,7 +81,10 @@ final class MembershipTimeline implements SimulationListener {
     record();
   }
 
-  /** Counts the entitled pairs between a node and the other running nodes, in both directions. */
+  /**
+   * Counts the ordered pairs, consisting of this node and another running node, in which the first
+   * node is entitled to see the second.
+   */
   private int entitledPairs(SimulatedNode node) {
     return 2
         * (int)

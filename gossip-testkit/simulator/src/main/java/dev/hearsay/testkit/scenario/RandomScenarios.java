@@ -22,7 +22,10 @@ public final class RandomScenarios {
 
   private static final int FAULTS = 3;
 
-  /** Special scenarios repeat with this period. The seed's remainder selects the scenario. */
+  /**
+   * Special scenarios recur once in this many seeds. The seed modulo this value selects the
+   * scenario.
+   */
   private static final int CYCLE = 10;
 
   private static final int PAUSES_AND_RENEWALS = 0;
@@ -62,12 +65,13 @@ public final class RandomScenarios {
 
   /**
    * Returns a scenario with 1 KiB blocks on unlimited uplinks. It runs seven to nine nodes in two
-   * organizations for ten minutes, with three faults of any kind. Two seeds in ten push blocks
-   * along the prefix tree.
+   * organizations for ten minutes, with three faults of any kind. For two seeds in ten, nodes push
+   * blocks along the prefix tree.
    *
-   * <p>One seed in ten has twelve nodes in five organizations, so heartbeats have few paths to
-   * other organizations. Another one in ten has many pauses and renewals, so nodes resume with
-   * messages from peers that no longer exist. This rarely happens otherwise.
+   * <p>For one seed in ten, the scenario has twelve nodes in five organizations, so heartbeats have
+   * few paths to other organizations. For another seed in ten, it has many pauses and certificate
+   * renewals, so nodes resume with queued messages from identities that no longer exist. That
+   * situation rarely arises in other scenarios.
    */
   public static ScenarioSettings withSmallBlocks(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("scenario");
@@ -81,9 +85,9 @@ public final class RandomScenarios {
 
   /**
    * Returns a scenario with the network and faults of {@link #withSmallBlocks}, uplinks of 4 to 20
-   * Mbit/s, and blocks of 70 KB to 1 MB mixed with small ones. Most seeds use the default strategy,
-   * and some have two publishers or a late node. Half of the seeds publish a stream at a rate that
-   * the strategy can carry.
+   * Mbit/s, and blocks of 70 KB to 1 MB mixed with small ones. Most of these scenarios use the
+   * default strategy, and some have two publishers or a node that starts late. Half of them publish
+   * a continuous stream of blocks at a rate that the strategy can sustain.
    */
   public static ScenarioSettings withLargeBlocks(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("large blocks");
@@ -105,9 +109,9 @@ public final class RandomScenarios {
   }
 
   /**
-   * Returns a five-minute scenario with commits on the network of {@link #withSmallBlocks}. Half of
-   * the seeds have only process and disk faults, so that these often coincide. Some seeds have a
-   * late node.
+   * Returns a five-minute scenario in which nodes commit blocks, using the network of {@link
+   * #withSmallBlocks}. Half of these scenarios have only process and disk faults, so that those two
+   * kinds of faults often coincide. Some scenarios have a node that starts late.
    */
   public static ScenarioSettings withCommits(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("commits");
@@ -129,8 +133,9 @@ public final class RandomScenarios {
   }
 
   /**
-   * Chooses an uplink rate at which one copy takes at most 20% of a heartbeat interval, so that
-   * sending whole blocks does not get nodes wrongly declared dead.
+   * Chooses an uplink rate at which sending one copy of a block takes at most 20% of a heartbeat
+   * interval. Otherwise, sending whole blocks could delay heartbeats and cause nodes to be wrongly
+   * declared dead.
    */
   private static int megabits(Randomness randomness, int bytes, int faster) {
     int slowest = Math.max(SLOWEST_MEGABITS, Math.ceilDiv(bytes * faster, BYTES_PER_MEGABIT));

@@ -39,10 +39,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of a network with channels, blocks and faults, from node startup to the final report.
  *
- * <p>First, all nodes start and discover each other. Then faults are injected while the same blocks
- * are published in each organization. After the last fault, the late nodes start. The network must
- * then meet all {@link Liveness} goals within {@link #recovery()}, plus any time that limited
- * uplinks need. All invariants are checked throughout the run.
+ * <p>First, the nodes start and discover each other. Then faults are injected while the same blocks
+ * are published in each organization. After the last fault, any nodes that are configured to start
+ * late join the network. The network must then meet all {@link Liveness} goals within {@link
+ * #recovery()}, plus any extra time needed to transfer blocks over limited uplinks. All invariants
+ * are checked throughout the run.
  */
 public final class Scenario {
 
@@ -211,8 +212,8 @@ public final class Scenario {
     initialNodes().forEach(this::start);
     boolean hasFormed = awaitMembership();
     if (hasFormed && settings.links().areLimited()) {
-      // Blocks published before the channel has formed would be pulled, which would distort the
-      // measurement.
+      // Wait for the channel to form. Blocks published any earlier would be pulled instead of
+      // pushed, which would distort the measurement.
       pollUntil(() -> channels.keySet().stream().allMatch(this::isFormed), recovery());
     }
     Duration formed = simulation.elapsed();
@@ -320,7 +321,7 @@ public final class Scenario {
         within);
   }
 
-  /** Returns how long a fault may still cause nodes to be declared dead after it ends. */
+  /** Returns how long after its end a fault may still cause nodes to be declared dead. */
   private Duration aftermath() {
     DiscoverySettings discovery = settings.node().discovery();
     return discovery.aliveExpirationTimeout().plus(discovery.reconnectInterval());
@@ -356,8 +357,9 @@ public final class Scenario {
   }
 
   /**
-   * Advances time until a condition holds, polling because it is expensive to check. Returns
-   * whether it held within the limit.
+   * Advances time until a condition holds. The condition is expensive to check, so it is polled
+   * rather than checked after every event. Returns whether the condition held within the time
+   * limit.
    */
   private boolean pollUntil(BooleanSupplier condition, Duration limit) {
     Duration end = simulation.elapsed().plus(limit);

@@ -32,7 +32,7 @@ import java.util.TreeSet;
 /**
  * A channel with its orderers and each member's application. The application commits delivered
  * blocks to a ledger in order and reports the ledger height to its node. The first members of each
- * organization receive new blocks from the orderers and gossip them.
+ * organization act as publishers: they receive new blocks from the orderers and gossip them.
  */
 final class ScenarioChannel implements ChannelUnderTest {
 
@@ -44,7 +44,7 @@ final class ScenarioChannel implements ChannelUnderTest {
   private final int publishersPerOrg;
   private final boolean awaitsReplies;
 
-  /** For each publisher, the ticket of the gossiped block that its node has not confirmed yet. */
+  /** For each publisher, the ticket of the gossip command that its node has not replied to yet. */
   private final Map<String, Long> unconfirmed = new HashMap<>();
 
   /** The orderers' blocks, starting with block 1. */
@@ -52,7 +52,7 @@ final class ScenarioChannel implements ChannelUnderTest {
 
   private final Map<String, Ledger> ledgers = new LinkedHashMap<>();
 
-  /** The members of each organization. The first one is its anchor peer. */
+  /** The members of each organization. An organization's first member is its anchor peer. */
   private final Map<OrgId, List<SimulatedNode>> members = new LinkedHashMap<>();
 
   private ChannelConfig config;
@@ -207,8 +207,8 @@ final class ScenarioChannel implements ChannelUnderTest {
   }
 
   /**
-   * Gossips the blocks that are missing from the publisher's ledger, until it has to wait for a
-   * reply.
+   * Gossips the blocks that are missing from the publisher's ledger, stopping early if the
+   * publisher has to wait for a reply from its node.
    */
   private void publish(SimulatedNode publisher) {
     if (!publisher.isRunning() || publisher.view().channel(name).isEmpty()) {
@@ -299,7 +299,7 @@ final class ScenarioChannel implements ChannelUnderTest {
     }
   }
 
-  /** Reports to the node that a block was read, unless it was restarted in the meantime. */
+  /** Reports to the node that a block was read, unless the node was restarted in the meantime. */
   private void handled(SimulatedNode node, int start, Load read, boolean hasGrown) {
     if (node.isRunning() && node.starts() == start) {
       node.command(new Command.SubscriberRead(subscription, read, Load.NONE));

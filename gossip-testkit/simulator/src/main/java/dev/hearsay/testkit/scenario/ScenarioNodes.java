@@ -24,8 +24,8 @@ final class ScenarioNodes {
   }
 
   /**
-   * Adds all nodes without starting them. The invisible nodes are the last ones in each
-   * organization.
+   * Adds all nodes without starting them. The invisible nodes, which have no external endpoint, are
+   * the last ones in each organization.
    */
   ScenarioNodes(ScenarioSettings.Size size, Simulation simulation) {
     this(simulation);
@@ -114,7 +114,8 @@ final class ScenarioNodes {
 
   /**
    * Returns whether {@code one} is allowed to see {@code other} in its membership view. A node
-   * without an external endpoint can see and be seen by only its own organization.
+   * without an external endpoint sees only its own organization, and only its own organization sees
+   * it.
    */
   static boolean isEntitled(SimulatedNode one, SimulatedNode other) {
     return one.org().equals(other.org()) || (isVisible(one) && isVisible(other));

@@ -149,10 +149,11 @@ public record ScenarioReport(
    * How efficiently the measured blocks used limited uplinks. Copy counts are derived from all the
    * bytes that nodes wrote between the first measured block and the network's recovery.
    *
-   * @param copyTime T, the time to send one copy of a block, which is its size divided by the
+   * @param copyTime T, the time to send one copy of a block, which is the block size divided by the
    *     uplink rate
-   * @param lastNode the time to reach the last node, for full-size blocks
-   * @param copiesPerNode the number of copies sent per node that needed a block; the minimum is 1
+   * @param lastNode the time that full-size blocks took to reach the last node
+   * @param copiesPerNode the total number of copies sent, divided by the number of copies that
+   *     nodes needed; the minimum is 1
    * @param copiesOfBusiestNode the number of copies of each block that the busiest node sent
    * @param carried the throughput of blocks that reached every node, as a fraction of the uplink
    *     rate
@@ -164,7 +165,10 @@ public record ScenarioReport(
       double copiesOfBusiestNode,
       double carried) {
 
-    /** Converts a time to units of T. Returns 0 if blocks are empty. */
+    /**
+     * Converts a time to units of T, the time to send one copy of a block. Returns 0 if blocks are
+     * empty.
+     */
     public double inT(Duration time) {
       return copyTime.isZero() ? 0 : (double) time.toNanos() / copyTime.toNanos();
     }

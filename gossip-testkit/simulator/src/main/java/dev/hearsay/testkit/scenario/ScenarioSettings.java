@@ -23,7 +23,7 @@ import java.util.Set;
  * @param blocks the blocks to publish
  * @param nodes the settings that every node uses
  * @param commits whether nodes commit the main channel's blocks with the production code, in which
- *     case its chain contains configuration updates
+ *     case that channel's chain contains configuration updates
  */
 public record ScenarioSettings(
     long seed,
@@ -78,9 +78,9 @@ public record ScenarioSettings(
    *
    * @param kinds the kinds to choose from
    * @param count the number of faults
-   * @param steady whether all faults last from the first measured block to the last, at full
-   *     strength and on different nodes, none of which publishes blocks; otherwise, timing and
-   *     strength are random
+   * @param steady if true, all faults last from the first measured block to the last, have full
+   *     strength, and affect different nodes, none of which publishes blocks; if false, their
+   *     timing and strength are random
    */
   public record Faults(List<FaultKind> kinds, int count, boolean steady) {
 
@@ -183,9 +183,10 @@ public record ScenarioSettings(
    * @param publishers the number of members per organization that publish each block simultaneously
    * @param warmup the number of initial blocks that are not measured
    * @param smallPercent the percentage of blocks, chosen at random, that contain only {@link
-   *     #SMALL_BYTES}
-   * @param loadPercent the rate of the block stream as a percentage of the uplink, which may exceed
-   *     100; or 0 for single blocks spread evenly over the time before recovery
+   *     #SMALL_BYTES} bytes
+   * @param loadPercent the data rate of a continuous stream of blocks, as a percentage of the
+   *     uplink bandwidth; it may exceed 100. If it is 0, blocks are published one at a time, spread
+   *     evenly over the time before the recovery phase
    */
   public record Blocks(
       int count, int bytes, int publishers, int warmup, int smallPercent, int loadPercent) {
@@ -202,7 +203,10 @@ public record ScenarioSettings(
       require(loadPercent >= 0, "a load of " + loadPercent + "%");
     }
 
-    /** Creates settings for single blocks that all have the same size. */
+    /**
+     * Creates settings for blocks that all have the same size and are published one at a time
+     * rather than as a stream.
+     */
     public Blocks(int count, int bytes, int publishers, int warmup) {
       this(count, bytes, publishers, warmup, 0, 0);
     }
@@ -229,8 +233,10 @@ public record ScenarioSettings(
    * The settings that every node uses.
    *
    * @param strategies creates the strategy that a node uses to push blocks
-   * @param faster the factor by which all protocol timers except heartbeats are divided
-   * @param tight whether limits are so tight that a small network reaches them
+   * @param faster the factor by which all protocol intervals and timeouts are divided, except those
+   *     for heartbeats
+   * @param tight whether the node's resource limits are so low that even a small network reaches
+   *     them
    * @param heartbeats the heartbeat interval and expiration timeout
    */
   public record Nodes(

@@ -7,8 +7,8 @@ import dev.hearsay.domain.time.SlowLink;
 
 /**
  * Upper bounds on what it costs a strategy to spread one block in one organization without faults.
- * The bounds follow from the strategy's design and include a margin for repair by pull. A custom
- * strategy may cost as much as flooding.
+ * The bounds follow from the strategy's design and include a margin for copies that members pull
+ * after push has failed to reach them. A custom strategy is allowed to cost as much as flooding.
  *
  * @param copies the total number of copies that all members send
  * @param busiestCopies the number of copies that the busiest member sends
@@ -16,7 +16,7 @@ import dev.hearsay.domain.time.SlowLink;
  */
 record StrategyCost(double copies, double busiestCopies, double spreadTime) {
 
-  /** One copy, plus the overhead of splitting the block into parts and repairing some of them. */
+  /** One copy, plus the overhead of splitting the block into parts and sending some parts again. */
   private static final double SPLIT_COPIES = 1.5;
 
   private static final int TREE_COPIES_PER_MEMBER = 2;
@@ -44,7 +44,10 @@ record StrategyCost(double copies, double busiestCopies, double spreadTime) {
     };
   }
 
-  /** Each hop must receive a whole block before it forwards the block, so hops add up. */
+  /**
+   * Returns the cost of sending blocks whole. Each member must receive the whole block before
+   * forwarding it, so the transfer times of the hops add up.
+   */
   private static StrategyCost whole(int members, int meanFanOut, int largestFanOut) {
     int others = members - 1;
     int hops = Integer.SIZE - Integer.numberOfLeadingZeros(others);

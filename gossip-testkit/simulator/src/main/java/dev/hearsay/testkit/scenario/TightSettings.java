@@ -14,8 +14,9 @@ import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 
 /**
- * Node settings with default timers and limits so tight that a ten-node network reaches them. The
- * limits grow with the network only as much as its membership requires.
+ * Node settings with default timers, but with resource limits so low that a ten-node network
+ * reaches them. For larger networks, the limits are raised only as far as needed to hold all
+ * members.
  */
 final class TightSettings {
 

@@ -9,13 +9,22 @@ import java.util.function.ToIntBiFunction;
 /** The traffic budget for a scenario's blocks: the {@link StrategyCost} plus allowances. */
 final class TrafficBudget implements BlockTrafficIsBounded.Budget {
 
-  /** Covers the block header and the protocol messages that accompany one copy. */
+  /**
+   * The allowance for the block header and the protocol messages that accompany one copy of a
+   * block.
+   */
   private static final int OVERHEAD_BYTES = 512;
 
-  /** A node that has not seen a large block yet may request its first one from this many peers. */
+  /**
+   * A node that has not seen a large block yet may request its first large block from this many
+   * peers.
+   */
   private static final int FIRST_BLOCK_REQUESTS = 7;
 
-  /** With faults, healthy nodes also replace what a faulty relay or an adversary withheld. */
+  /**
+   * The extra copies allowed per member in a scenario with faults, because healthy nodes must also
+   * send whatever a faulty forwarding node or an adversary withheld.
+   */
   private static final int REPAIR_COPIES_PER_MEMBER = 2;
 
   private final ScenarioSettings settings;

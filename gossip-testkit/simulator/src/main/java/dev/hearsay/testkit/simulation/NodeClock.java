@@ -20,7 +20,7 @@ public final class NodeClock {
 
   private final EventQueue events;
 
-  /** The virtual time and this clock's reading when the drift last changed. */
+  /** The virtual time and this clock's reading at the moment when the drift last changed. */
   private long trueAnchor;
 
   private long shownAnchor;
@@ -46,8 +46,8 @@ public final class NodeClock {
   }
 
   /**
-   * Speeds up both clocks from now on by the given parts per thousand of true time. A negative
-   * value slows them down.
+   * Makes both clocks run faster than virtual time from now on, by the given number of parts per
+   * thousand. A negative value slows them down.
    *
    * @throws IllegalArgumentException if the clocks would stop or run backward
    */
@@ -93,7 +93,7 @@ public final class NodeClock {
     return shownAnchor + since + since / WHOLE * drift + since % WHOLE * drift / WHOLE;
   }
 
-  /** Returns the true time, rounded up, that this clock takes to advance by {@code nanos}. */
+  /** Returns the virtual time, rounded up, that this clock takes to advance by {@code nanos}. */
   private long trueNanos(long nanos) {
     if (drift == 0 || nanos <= 0) {
       return nanos;

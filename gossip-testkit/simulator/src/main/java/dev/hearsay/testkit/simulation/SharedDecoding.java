@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * A codec that decodes each signed message once for all nodes, because every node receives each
- * heartbeat several times. Nodes also share the decoded message, so that a large network fits in
- * memory.
+ * A codec that decodes each signed message only once and reuses the result for all nodes. This
+ * saves time, because every node receives each heartbeat several times. Sharing the decoded
+ * messages also lets a large network fit in memory.
  *
  * <p>The codec caches the last {@value #REMEMBERED} signed messages and the same number of secrets.
  * Unsigned messages travel between just two nodes, so they are decoded every time. Large blocks are
- * the exception. The last {@value #REMEMBERED_BLOCKS} are shared too, so that nodes that pull or
- * reassemble a block do not each keep their own copy.
+ * the exception: the last {@value #REMEMBERED_BLOCKS} large blocks are cached too, so that nodes
+ * that pull or reassemble a block do not each keep their own copy.
  */
 final class SharedDecoding implements MessageCodec {
 

@@ -377,7 +377,7 @@ public final class SimulatedNode {
    * Pauses the process. Inputs and timers queue up, while links stay up and time keeps advancing.
    *
    * @return an action that ends this pause; the queued inputs are then handled immediately, unless
-   *     another pause is active. The action has no effect after a restart
+   *     another pause is active. The action has no effect once the node has been restarted
    * @throws IllegalStateException if the node is not running
    */
   public Runnable pause() {
@@ -385,10 +385,10 @@ public final class SimulatedNode {
   }
 
   /**
-   * Adds {@code perStep} to the time that each step takes, from now on and across restarts. A
-   * negative duration undoes a slowdown.
+   * Adds {@code perStep} to the time that the node takes to handle each input, from now on and
+   * across restarts. A negative duration undoes a slowdown.
    *
-   * @throws IllegalArgumentException if the step time would become negative
+   * @throws IllegalArgumentException if the time per input would become negative
    */
   public void slowDown(Duration perStep) {
     Duration sum = stepTime.plus(perStep);
@@ -410,7 +410,8 @@ public final class SimulatedNode {
   }
 
   /**
-   * Writes an envelope to all open links, which only a node that violates the protocol would do.
+   * Writes an envelope directly to all open links. Only a node that violates the protocol would do
+   * this.
    *
    * @throws IllegalStateException if the node is not running
    */
@@ -433,7 +434,8 @@ public final class SimulatedNode {
   // ---- callbacks from the process and the node
 
   /**
-   * Handles an input for the process from start number {@code run}, unless that process has exited.
+   * Handles an input, unless the process that it was meant for has exited. That process is
+   * identified by {@code run}, the node's start count at the time it was started.
    */
   private void step(int run, Input input) {
     GossipNode current = node;

@@ -12,10 +12,10 @@ import java.util.function.Supplier;
  * The process that runs a node from one start to the next. It passes inputs to the node one at a
  * time, urgent ones first.
  *
- * <p>An input is handled immediately unless the process is paused or still busy with the previous
- * input. Otherwise it waits, as it would in the input queue of a node with its own thread. The node
- * itself bounds the queues: messages are limited by how many it requests on each link, and all
- * other inputs result from its own actions.
+ * <p>An input is normally handled immediately. If the process is paused or still busy with the
+ * previous input, the new input waits, as it would in the input queue of a node with its own
+ * thread. The node itself bounds the queues: it receives only as many messages as it requests on
+ * each link, and all other inputs result from its own actions.
  */
 final class SimulatedProcess {
 
@@ -93,8 +93,8 @@ final class SimulatedProcess {
   }
 
   /**
-   * Returns whether the node is still busy with the last input. If so, schedules work to resume
-   * when it is done.
+   * Returns whether the node is still busy with the last input. If so, schedules input handling to
+   * resume when the node has finished.
    */
   private boolean isBusy() {
     long busyFor = busyUntilNanos - events.elapsedNanos();

@@ -26,10 +26,11 @@ public interface SimulationListener {
 
   /**
    * Called when something departs for another node: either the most recently sent message or a
-   * control signal, which has no bytes. On a limited uplink, a message departs when its last byte
-   * has been sent, so other messages may have been written in the meantime.
+   * control signal, which has no bytes. On a limited uplink, a message departs only when its last
+   * byte has been sent, so the departing message may not be the one that was written most recently.
    *
-   * @param latency the time until it arrives, unless earlier messages on the link hold it up
+   * @param latency the time until the message or signal arrives, unless earlier messages on the
+   *     link hold it up
    */
   default void departed(Transit transit, Duration latency) {}
 

@@ -10,7 +10,8 @@ import java.time.Duration;
  *
  * @param seed the random seed; the same seed reproduces the same run
  * @param shortestLatency the minimum latency between two nodes
- * @param longestLatency the maximum latency; each transit gets a random latency between the two
+ * @param longestLatency the maximum latency; each message or control signal gets a random latency
+ *     between the minimum and the maximum
  * @param longestOffload the maximum time until the result of an offloaded job arrives
  * @param node the settings that every node uses
  * @param strategies creates the strategy that each node uses to push blocks

@@ -67,8 +67,8 @@ final class MissingJdkApis {
   }
 
   /**
-   * Returns the source file for a substitute. If the class already has a substitute, new methods go
-   * directly into it.
+   * Returns the source file in which to add a substitute. If the whole class has already been
+   * replaced by a substitute class, new methods go directly into that class.
    */
   private static String source(String className, String suffix) {
     String path = (SubstituteClasses.PREFIX + "." + className).replace('.', '/');

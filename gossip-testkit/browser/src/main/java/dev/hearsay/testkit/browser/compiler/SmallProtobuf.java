@@ -18,10 +18,11 @@ import org.teavm.vm.spi.TeaVMHost;
 import org.teavm.vm.spi.TeaVMPlugin;
 
 /**
- * Keeps protobuf's descriptors, and therefore its reflection support, out of the compiled code.
- * Methods that take or return a descriptor throw, and messages cannot be compared or printed.
- * Encoding and decoding need descriptors only to estimate the memory for a large message. That step
- * is skipped, because the nodes in a page receive messages only from each other.
+ * Keeps protobuf's descriptors, and therefore its reflection support, out of the compiled code. In
+ * the compiled code, methods that take or return a descriptor throw an exception, and messages
+ * cannot be compared or printed. Encoding and decoding need descriptors only to estimate how much
+ * memory a large message will take. That check can safely be skipped, because the nodes in a web
+ * page receive messages only from each other.
  */
 public final class SmallProtobuf implements TeaVMPlugin, ClassHolderTransformer {
 

@@ -5,8 +5,8 @@ import org.teavm.extension.spi.substitution.SubstitutionPolicy;
 import org.teavm.extension.spi.substitution.SubstitutionSink;
 
 /**
- * Replaces a class with the class of the same name under the package {@link #PREFIX}, if there is
- * one.
+ * Replaces a class with a substitute if a class of the same name exists under the package {@link
+ * #PREFIX}.
  */
 public final class SubstituteClasses implements SubstitutionPolicy {
 

@@ -73,8 +73,8 @@ public final class PageAssembler {
   }
 
   /**
-   * Wraps a script in a tag. Sequences that would end the script early can occur only inside string
-   * literals, so they can be escaped safely.
+   * Wraps a script in a {@code script} tag. Character sequences that would close the tag early can
+   * occur only inside string literals, so they can be escaped safely.
    */
   private static String scriptTag(String script) {
     String text = script.replace("</script", "<\\/script").replace("<!--", "<\\!--");

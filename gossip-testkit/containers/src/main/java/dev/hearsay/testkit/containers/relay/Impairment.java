@@ -12,7 +12,10 @@ public sealed interface Impairment {
     return new Delay(Duration.ZERO, 0);
   }
 
-  /** An impairment that holds data back until it is lifted, which mimics TCP retransmission. */
+  /**
+   * An impairment that holds data back until the impairment is lifted. This mimics the way TCP
+   * retransmits data after an outage.
+   */
   record Interruption() implements Impairment {}
 
   /**

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Forwards one direction of a connection in order, applying the current {@link Impairment}. One
- * thread reads and another writes. Once {@value #MAX_CHUNKS} chunks are buffered between them, the
- * sender has to wait. Both sockets are closed when either fails or when both directions reach the
- * end of the stream.
+ * thread reads and another writes. Once {@value #MAX_CHUNKS} chunks are buffered between the two
+ * threads, the sender has to wait. Both sockets are closed when either socket fails or when both
+ * directions reach the end of the stream.
  */
 final class Pipe {
   /** A typical TCP retransmission timeout. */

@@ -58,8 +58,8 @@ public final class Relay {
   private final Map<String, Target> targets = new ConcurrentHashMap<>();
 
   /**
-   * The nodes already reported as not running. Other nodes retry every second, so each is reported
-   * only once.
+   * The nodes that have already been reported as not running. Other nodes try to reconnect to such
+   * a node every second, so this set prevents the report from being repeated.
    */
   private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
 

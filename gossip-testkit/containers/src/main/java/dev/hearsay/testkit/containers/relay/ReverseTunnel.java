@@ -9,9 +9,10 @@ import java.net.Socket;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Lets containers connect to a node on the test host. The host opens all connections itself, so
- * this works wherever Docker runs and regardless of firewall rules. One idle connection is always
- * waiting at the {@link Relay}, which uses it when a peer connects to the node.
+ * Lets containers connect to a node on the test host. The host opens all connections itself, so the
+ * tunnel works wherever Docker runs and regardless of firewall rules. The tunnel always keeps one
+ * idle connection open to the {@link Relay}, and the relay uses that connection when a peer
+ * connects to the node.
  */
 public final class ReverseTunnel implements AutoCloseable {
   private final InetSocketAddress relay;

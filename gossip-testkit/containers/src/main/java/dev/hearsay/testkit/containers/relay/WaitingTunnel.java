@@ -22,8 +22,8 @@ final class WaitingTunnel implements Relay.Target {
   private final BlockingQueue<Socket> waiting = new ArrayBlockingQueue<>(1);
 
   /**
-   * Stores a new idle connection. Any connection still waiting belongs to an earlier node with the
-   * same name and is closed.
+   * Stores a new idle connection. If another connection is still waiting, this method closes it,
+   * because it belongs to an earlier node with the same name.
    */
   void offer(Socket tunnel) {
     while (!waiting.offer(tunnel)) {

@@ -23,8 +23,9 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how fast a new node fetches blocks from nodes that have them only in their ledgers, as
- * they would after a restart. All nodes run in this process and keep their block logs on disk.
+ * Measures how fast a new node fetches blocks from peers that have the blocks only in their ledgers
+ * and not in memory, as is the case after a restart. All nodes run in this process and keep their
+ * block logs on disk.
  */
 final class CatchUpRun implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay bench compare} command, which runs {@code bench dissemination} with several
- * strategies, or against another program, taking turns. Each run gets its own process, so that it
- * does not benefit from JIT compilation during an earlier run.
+ * strategies, or compares it with another program. The benchmarks take turns. Each run gets its own
+ * process, so that it does not benefit from JIT compilation during an earlier run.
  */
 @Command(
     name = "compare",
@@ -177,7 +177,10 @@ public final class CompareCommand implements Callable<Integer> {
     return new Program(strategy, STRATEGY + " " + strategy, host.command(words));
   }
 
-  /** Validates the options up front, so that individual runs do not fail on them. */
+  /**
+   * Validates the options up front, so that an invalid option does not cause an individual run to
+   * fail later.
+   */
   private void check(DisseminationOptions run) {
     UsageCheck.run(spec.commandLine(), run::check);
     Workload workload = run.workload();

@@ -18,8 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options of {@code hearsay bench dissemination}. Fields hold the values as typed, and methods
- * provide the values that require a lookup.
+ * The options of {@code hearsay bench dissemination}. Fields hold the values as the user typed
+ * them, and methods provide the values that require a lookup.
  */
 final class DisseminationOptions {
   @Option(

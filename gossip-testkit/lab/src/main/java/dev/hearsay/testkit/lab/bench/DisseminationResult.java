@@ -46,8 +46,8 @@ record DisseminationResult(
    * The resources used to disseminate the blocks.
    *
    * @param usage the resources used until half a second after the last block was published
-   * @param heapBytes the heap usage after garbage collection at the start, in each quarter and at
-   *     the end
+   * @param heapBytes the heap usage after garbage collection, measured at the start, in each
+   *     quarter of the measurement, and at the end
    */
   record Cost(ResourceMeter.Usage usage, List<Long> heapBytes) {
     Cost {

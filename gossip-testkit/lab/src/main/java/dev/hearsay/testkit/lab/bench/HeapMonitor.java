@@ -20,8 +20,8 @@ import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 
 /**
- * Measures heap usage after garbage collection in each part of a measurement, to show whether it
- * grows.
+ * Measures heap usage after garbage collection in each part of a measurement, to show whether heap
+ * usage grows.
  *
  * <p>The first and last values are exact, because they follow a full collection that this class
  * requests. In between, the monitor listens for the JVM's own collections. It takes the lowest

@@ -16,8 +16,9 @@ import java.util.List;
  * Measures the resources that the process and its nodes have used since the meter was created. This
  * class is not thread-safe.
  *
- * <p>Peak heap usage is the sum of the peaks of the heap's memory pools. These may occur at
- * different times, so the sum is an upper bound. It includes garbage.
+ * <p>Peak heap usage is the sum of the peaks of the heap's memory pools. These peaks may occur at
+ * different times, so the sum is an upper bound. The sum also includes garbage that has not been
+ * collected yet.
  */
 final class ResourceMeter {
   private final LocalNetwork network;

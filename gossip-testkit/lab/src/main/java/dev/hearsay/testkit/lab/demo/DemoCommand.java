@@ -48,7 +48,10 @@ import picocli.CommandLine.Spec;
 public final class DemoCommand implements Callable<Integer> {
   private static final int FAST = 10;
 
-  /** Enough for about a minute of activity with a hundred nodes. */
+  /**
+   * The number of events kept for the live map, which is enough for about a minute of activity with
+   * a hundred nodes.
+   */
   private static final int MAX_EVENTS = 50_000;
 
   private final LabHost host;
@@ -122,8 +125,8 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns a node's listeners. Events are logged only if there is no table, because log lines
-   * would garble it.
+   * Returns a node's listeners. Events are logged only if no table is being displayed, because log
+   * lines would garble the table.
    */
   private List<GossipMetrics> listeners(
       NodeSlot slot, Display display, AtomicBoolean finished, Closer closer) {

@@ -21,14 +21,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The options of {@code hearsay demo}. Fields hold the values as typed, and methods provide the
- * values that depend on several options.
+ * The options of {@code hearsay demo}. Fields hold the values as the user typed them, and methods
+ * provide the values that depend on several options.
  */
 final class DemoOptions {
   private static final int MAX_ORGS = 26;
   private static final Duration SHOWN_DURATION = Duration.ofMinutes(10);
 
-  /** One block per second. */
+  /** The default number of blocks when the live map is shown: one block per second. */
   private static final int SHOWN_BLOCKS = (int) SHOWN_DURATION.toSeconds();
 
   private final LabHost host;
@@ -163,8 +163,8 @@ final class DemoOptions {
   }
 
   /**
-   * Returns an option's value, or the live map's default if the map is enabled and the option was
-   * not given.
+   * Returns an option's value. If the live map is enabled and the option was not given, returns the
+   * default for the live map instead.
    */
   private <T> T orOnMap(String option, T value, T shown) {
     return web == null || isSpecified(option) ? value : shown;

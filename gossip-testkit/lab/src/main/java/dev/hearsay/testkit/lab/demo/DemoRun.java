@@ -155,8 +155,8 @@ final class DemoRun {
   }
 
   /**
-   * Returns whether the network has formed. Peers must also know each other in the channel, because
-   * blocks are pushed only to known peers.
+   * Returns whether the network has formed. This requires that nodes also know each other as
+   * channel peers, because blocks are pushed only to known channel peers.
    */
   private boolean hasFormed() {
     return formation instanceof Formation.Complete && network.channelProgress().isComplete();

@@ -18,10 +18,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Renders a snapshot as a table with one row per node, showing the nodes it knows, its traffic and
- * its ledger. The status and the response to the last command follow. The output always fits the
- * window and leaves the last line free for the prompt, omitting the least important content if
- * necessary.
+ * Renders a snapshot as a table with one row per node. Each row shows which other nodes that node
+ * knows, along with its traffic and its ledger height. The status and the response to the last
+ * command appear below the table. The output always fits the window and leaves the last line free
+ * for the prompt. If space is short, the least important content is omitted.
  */
 final class DemoTable {
   private static final int MIN_NAME = 8;
@@ -30,8 +30,8 @@ final class DemoTable {
   private static final int MIN_NODES = 3;
 
   /**
-   * In windows narrower than this, the status always takes two lines, so that the prompt does not
-   * move.
+   * The window width below which the status always takes two lines, so that the prompt does not
+   * move when the status wraps.
    */
   private static final int LONG_STATUS = 100;
 
@@ -224,7 +224,7 @@ final class DemoTable {
     }
   }
 
-  /** A column to the right of the matrix. */
+  /** A column to the right of the matrix that shows which nodes know each other. */
   private record Column(String title, int width, String meaning, Function<Running, String> value) {
     private static final Column ALIVE =
         new Column(

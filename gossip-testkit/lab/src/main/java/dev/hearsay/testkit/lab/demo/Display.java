@@ -23,7 +23,10 @@ interface Display {
    */
   List<String> explanation();
 
-  /** Returns whether the user can type commands. If so, the demo continues until it is ended. */
+  /**
+   * Returns whether the user can type commands. If so, the demo does not end automatically when its
+   * goal is met.
+   */
   boolean hasPrompt();
 
   /** Shows the response to a command until the next command is entered. */

@@ -22,7 +22,7 @@ final class Terminal {
 
   /**
    * Calls {@code Console.isTerminal}, which was added in Java 22. In earlier versions, a console
-   * exists only if it is a terminal.
+   * exists only if the process is attached to a terminal.
    */
   private static boolean isTerminal(Console console) {
     try {

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 
 /**
  * Redraws a table in place on a terminal, above the prompt. Text that the user is typing is
- * preserved, unless the window is resized, which redraws everything. The table uses ECMA-48 control
- * sequences, plus DEC sequences for the cursor.
+ * preserved, except when the window is resized and everything has to be redrawn. The table uses
+ * ECMA-48 control sequences, plus DEC sequences to save and restore the cursor.
  */
 final class TerminalTable implements Display {
   private static final String CLEAR = "\033[H\033[2J";
@@ -56,8 +56,8 @@ final class TerminalTable implements Display {
   }
 
   /**
-   * Clears each line before writing its text. Clearing afterward would erase the end of a line that
-   * fills the window.
+   * Clears each line before writing its text. Clearing afterward would erase the end of any line
+   * that spans the full width of the window.
    */
   private static String render(List<String> lines) {
     StringBuilder text = new StringBuilder();

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Aggregates block deliveries. Memory use does not depend on the number of deliveries, because
- * latencies are bucketed by microsecond, or by millisecond from one second upward. This class is
- * not thread-safe.
+ * latencies are counted in buckets. A bucket is one microsecond wide for latencies below one
+ * second, and one millisecond wide for longer ones. This class is not thread-safe.
  */
 final class DeliverySums {
   private static final long MICRO = TimeUnit.MICROSECONDS.toNanos(1);
@@ -96,8 +96,8 @@ final class DeliverySums {
   }
 
   /**
-   * Records that a node pulled a block that had already been recorded as missing. Its latency is
-   * unknown.
+   * Records that a node pulled a block that had already been recorded as missing. The latency of
+   * this delivery is unknown.
    */
   void pulledLate() {
     deliveries++;

@@ -25,7 +25,8 @@ public final class DeliveryTracker {
   private static final double NANOS_PER_MILLI = 1e6;
 
   /**
-   * The number of recent blocks that are never settled, because they may still be delivered again.
+   * The number of recent blocks whose details are always kept, because these blocks may still be
+   * delivered again. Older blocks are settled: their details are folded into totals.
    */
   private static final int MIN_UNSETTLED = 100;
 
@@ -167,8 +168,9 @@ public final class DeliveryTracker {
   }
 
   /**
-   * Folds the details of the oldest blocks into totals, so that memory use does not grow with the
-   * number of blocks. Blocks that a node is still missing are kept longer, but not forever.
+   * Settles the oldest blocks by folding their details into totals, so that memory use does not
+   * grow with the number of blocks. The details of blocks that a node is still missing are kept
+   * longer, but not forever.
    */
   public synchronized void settle() {
     int left = blocks.size();

@@ -9,7 +9,8 @@ import picocli.CommandLine.Option;
 
 /**
  * The options shared by commands that start their own network and publish blocks at a steady rate.
- * The block count means something different in each command, so each declares that option itself.
+ * The block count means something different in each command, so each command declares its own
+ * option for it.
  */
 public final class WorkloadOptions {
 

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds free TCP ports for servers that are about to start, and reserves them until it is closed.
- * The ports are below the ephemeral range, so an outgoing connection cannot take a stopped node's
- * port before the node restarts.
+ * Finds free TCP ports for servers that are about to start, and reserves the ports until this
+ * instance is closed. The ports are below the ephemeral range, so an outgoing connection cannot
+ * take a stopped node's port before the node restarts.
  *
- * <p>A port is reserved by binding the UDP port with the same number. This keeps other Hearsay
- * networks on the machine from choosing it, even in other processes, and the operating system
- * releases the reservation when the process exits. Programs that do not use {@code FreePorts} can
- * still take the port.
+ * <p>A port is reserved by binding the UDP port with the same number. Other Hearsay networks on the
+ * machine, even those in other processes, then fail to bind that UDP port and choose a different
+ * number. The operating system releases the reservation when the process exits. Programs that do
+ * not use {@code FreePorts} can still take the TCP port.
  */
 public final class FreePorts implements AutoCloseable {
   private static final int LOWEST = 20_000;

@@ -10,8 +10,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The services that the lab's commands need from the composition root: looking up adapters by name
- * and wiring nodes.
+ * The services that commands such as {@code demo}, {@code bench} and {@code simulate} need from the
+ * composition root: looking up adapters by name and wiring nodes.
  */
 public interface LabHost {
 
@@ -45,7 +45,7 @@ public interface LabHost {
    */
   String resolve(Kind kind, String name);
 
-  /** Prepares the wiring for one network. The caller must close it. */
+  /** Prepares the wiring for one network. The caller must close the wiring. */
   NodeWiring wiring(String transport, String crypto);
 
   /** Finds a dissemination strategy. */

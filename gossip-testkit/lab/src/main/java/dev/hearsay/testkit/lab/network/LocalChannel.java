@@ -60,8 +60,8 @@ final class LocalChannel {
 
   /**
    * Publishes a block through several nodes. A node that is missing earlier blocks receives those
-   * too, as it would from an orderer, because its whole organization may have been down when they
-   * were published.
+   * too, as it would from an orderer. This is necessary because the node's whole organization may
+   * have been down when the earlier blocks were published.
    *
    * @return a stage that completes when all of the nodes can accept another block
    */

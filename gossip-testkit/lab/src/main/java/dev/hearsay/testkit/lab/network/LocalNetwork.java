@@ -45,11 +45,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A network of nodes from several organizations, all in one process. All nodes join one channel.
- * The first node of each organization is its anchor peer and the bootstrap peer for its other
- * nodes.
+ * The first node of each organization is that organization's anchor peer and the bootstrap peer for
+ * the organization's other nodes.
  *
- * <p>The constructor generates keys and creates the nodes, {@link #start} starts them, and {@link
- * #close} stops them and deletes the keys. This class is not thread-safe.
+ * <p>The constructor generates keys and creates the nodes. {@link #start} starts the nodes, and
+ * {@link #close} stops them and deletes the keys. This class is not thread-safe.
  */
 public final class LocalNetwork implements AutoCloseable {
   /** The channel that all nodes join. */
@@ -127,8 +127,8 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Creates a slot whose two endpoints differ, so that tests can tell which one another node has
-   * learned.
+   * Creates a slot whose internal and external endpoints differ, so that tests can tell which of
+   * the two endpoints another node has learned.
    */
   private static NodeSlot slot(NetworkPlan.Organization organization, Member member, int port) {
     return new NodeSlot(
@@ -279,7 +279,10 @@ public final class LocalNetwork implements AutoCloseable {
             Map.of("transport", wiring.transport(), "dissemination", plan.strategies().name())));
   }
 
-  /** Returns whether all running nodes in its organization see {@code member} in the channel. */
+  /**
+   * Returns whether all running nodes in the organization of {@code member} see that member in the
+   * channel.
+   */
   public boolean isSeen(MemberProcess member) {
     return running().stream()
         .filter(node -> node.slot().org().equals(member.slot().org()))
@@ -293,8 +296,8 @@ public final class LocalNetwork implements AutoCloseable {
 
   /**
    * Pauses the node called {@code name}, as if its process had hung. Its links stay open, but it
-   * neither sends nor responds. If the node is publishing a block, it is paused afterward. Has no
-   * effect if the node is not running.
+   * neither sends nor responds. If a block is being published, this method waits for that to finish
+   * before pausing the node. Has no effect if the node is not running.
    */
   public void pause(String name) {
     published

@@ -50,7 +50,10 @@ public final class LocalNetworkOptions {
     this.orgs = orgs;
   }
 
-  /** Returns the number of organizations as typed. Each command enforces its own limits. */
+  /**
+   * Returns the number of organizations that the user specified, without validating it. Each
+   * command enforces its own limits.
+   */
   public int orgs() {
     return orgs;
   }

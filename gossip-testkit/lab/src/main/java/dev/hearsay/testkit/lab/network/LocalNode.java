@@ -39,8 +39,8 @@ public final class LocalNode {
   private final @Nullable NodeObserver observer;
 
   /**
-   * The node's channels. Without a block log, the same instance is kept across restarts, so that
-   * the node resumes at its previous height.
+   * The node's channels. If the node has no block log, the same instance is kept across restarts,
+   * so that the node resumes at its previous height.
    */
   private volatile ChannelManager channels;
 

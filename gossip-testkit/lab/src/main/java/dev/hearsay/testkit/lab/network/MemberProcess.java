@@ -20,13 +20,15 @@ import java.util.Map;
  * can be {@linkplain #suspend suspended} to simulate a hang, in which its connections stay open but
  * it never responds.
  *
- * <p>The member always exits together with this process, whatever the cause and even if it is
- * suspended. A shell waits for the pipe from this process to close, and then kills the member.
+ * <p>The member always exits when this process exits, whatever the cause and even if the member is
+ * suspended. To ensure this, a wrapper shell script waits for its input pipe from this process to
+ * close, and then kills the member.
  */
 public final class MemberProcess implements AutoCloseable {
   /**
    * The wrapper script. The first line of input suspends the member, and the end of input kills it.
-   * The member replaces the shell process, while the block in braces waits in the background.
+   * The member replaces the shell process through {@code exec}, while the commands in braces wait
+   * for input in the background.
    */
   private static final String SCRIPT =
       """

@@ -43,8 +43,8 @@ public final class NodeStatistics implements GossipMetrics {
   }
 
   /**
-   * Returns true, because demos and benchmarks print their results and log events only if they add
-   * a listener to do so.
+   * Returns true to turn off the default event log. Demos and benchmarks print their own results,
+   * and add a separate listener if they want events to be logged.
    */
   @Override
   public boolean replacesLog() {
@@ -64,8 +64,8 @@ public final class NodeStatistics implements GossipMetrics {
   }
 
   /**
-   * Returns the messages per second, averaged over the samples taken by calls to this method in the
-   * last three seconds.
+   * Takes a sample of the message count and returns the number of messages per second, averaged
+   * over the samples from the last three seconds.
    *
    * @param nowNanos the current time, from {@link System#nanoTime}
    */

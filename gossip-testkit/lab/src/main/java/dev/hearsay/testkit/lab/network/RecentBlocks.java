@@ -19,8 +19,8 @@ final class RecentBlocks {
   }
 
   /**
-   * Returns the retained blocks from the given number onward. The result always includes the last
-   * block.
+   * Returns the retained blocks from the given number onward. The result always includes the latest
+   * block, even if its number is lower.
    */
   List<Payload> from(long number) {
     List<Payload> left =

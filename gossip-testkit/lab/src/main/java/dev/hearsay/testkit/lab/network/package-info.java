@@ -5,8 +5,9 @@
  * keys, endpoints and links; only threads are shared.
  *
  * <p>{@link dev.hearsay.testkit.lab.network.LocalNetwork} creates, starts and stops the nodes of a
- * {@link dev.hearsay.testkit.lab.network.NetworkPlan}. The composition root in {@code bootstrap}
- * wires them, behind {@link dev.hearsay.testkit.lab.network.LabHost}.
+ * {@link dev.hearsay.testkit.lab.network.NetworkPlan}. The composition root in the {@code
+ * bootstrap} module wires the nodes, and this package reaches it through the {@link
+ * dev.hearsay.testkit.lab.network.LabHost} interface.
  */
 @InternalApi
 @NullMarked

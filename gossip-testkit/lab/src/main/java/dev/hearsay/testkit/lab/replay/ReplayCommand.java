@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * The {@code hearsay replay} command, which feeds a node's recorded inputs back to it on a single
- * thread.
+ * The {@code hearsay replay} command, which recreates a node and feeds it the inputs from a
+ * recording, on a single thread.
  */
 @Command(
     name = "replay",

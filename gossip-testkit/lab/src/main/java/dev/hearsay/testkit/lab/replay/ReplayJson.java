@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The result of a replay as JSON. Programs rely on the field names, so they never change. */
+/**
+ * The result of a replay as JSON. Programs rely on the field names, so the names must never change.
+ */
 final class ReplayJson {
   private ReplayJson() {}
 

@@ -107,7 +107,8 @@ final class RunJson {
   }
 
   /**
-   * Returns the number of effects for each requested kind of fault, including kinds that had none.
+   * Returns how many times each requested kind of fault had an effect, including kinds that never
+   * had one.
    */
   static Map<String, Long> faults(Collection<FaultKind> asked, Map<FaultKind, Long> injected) {
     Map<String, Long> json = new LinkedHashMap<>();

@@ -24,7 +24,7 @@ import java.util.concurrent.CountDownLatch;
 
 /** Records a simulation's events for the live map. */
 final class RunTimeline {
-  /** The maximum number of recorded events. Each takes about 200 bytes in the browser. */
+  /** The maximum number of recorded events. Each event takes about 200 bytes in the browser. */
   static final int MAX_EVENTS = 500_000;
 
   private final Simulation simulation;
@@ -36,8 +36,8 @@ final class RunTimeline {
   }
 
   /**
-   * Starts recording. Must be called before the nodes start. Only the first node's heartbeats are
-   * recorded.
+   * Starts recording. Must be called before the nodes start. Heartbeats are recorded only for the
+   * first node.
    */
   void listen() {
     SimulationObserver observer = new SimulationObserver(simulation, this::add);

@@ -22,16 +22,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The options of {@code hearsay simulate}. Fields hold the values as typed, and methods provide the
- * values that depend on several options.
+ * The options of {@code hearsay simulate}. Fields hold the values as the user typed them, and
+ * methods provide the values that depend on several options.
  */
 final class SimulateOptions {
   private static final Duration SHORTEST = Duration.ofSeconds(1);
   private static final Duration LONGEST = Duration.ofDays(10);
 
   /**
-   * The default duration for measurements on limited uplinks, which long idle periods would
-   * distort.
+   * The default duration for measurements on limited uplinks. It is short, because long idle
+   * periods would distort the measurements.
    */
   private static final Duration MEASUREMENT = Duration.ofMinutes(1);
 
@@ -163,7 +163,10 @@ final class SimulateOptions {
         "--plot and --json specify the same destination; one would overwrite the other");
   }
 
-  /** Returns the network and its faults. The seed in the result is used only for a single run. */
+  /**
+   * Returns the settings for the network and its faults. The seed in these settings is used only
+   * when a single seed is simulated.
+   */
   ScenarioSettings scenario() {
     boolean isMeasurement = links.links().areLimited() && faults.faults(commit).count() == 0;
     return new ScenarioSettings(

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Arranges the names of faults in lanes above a panel, so that they do not overlap. Names that do
- * not fit into {@value #MAX_LANES} lanes are omitted.
+ * Arranges the labels of faults in horizontal lanes above a panel, so that the labels do not
+ * overlap. Labels that do not fit into {@value #MAX_LANES} lanes are omitted.
  */
 final class FaultLanes {
   static final int MAX_LANES = 12;

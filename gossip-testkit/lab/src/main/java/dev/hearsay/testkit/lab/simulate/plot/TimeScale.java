@@ -11,7 +11,10 @@ sealed interface TimeScale {
   /** The maximum ratio of the longest to the shortest time for which a linear scale is used. */
   double MAX_LINEAR_RATIO = 100;
 
-  /** Returns a scale that includes both times. It is linear if they are not too far apart. */
+  /**
+   * Returns a scale that includes both times. The scale is linear if the times are not too far
+   * apart, and logarithmic otherwise.
+   */
   static TimeScale between(double shortest, double longest) {
     return longest <= shortest * MAX_LINEAR_RATIO
         ? new Linear(longest * 1.05)

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Substitute methods for {@link String}. TeaVM's own {@code format} pulls in the number, date and
- * currency formats of every locale, and its {@code split} pulls in regular expressions.
+ * Substitute methods for {@link String}. They keep the compiled code small: TeaVM's own {@code
+ * format} pulls in the number, date and currency formats of every locale, and its {@code split}
+ * pulls in the regular expression engine.
  */
 public final class StringMethods {
 

@@ -10,7 +10,10 @@ public final class CollectionsMethods {
 
   private CollectionsMethods() {}
 
-  /** Returns the map itself. Any code that modified it would already have failed on the JVM. */
+  /**
+   * Returns the map itself, without an unmodifiable wrapper. This is safe because any code that
+   * tried to modify the result would already have failed when run on the JVM.
+   */
   @SuppressWarnings("unchecked") // Callers never add to the map.
   public static <K, V> SortedMap<K, V> unmodifiableSortedMap(SortedMap<K, ? extends V> map) {
     return (SortedMap<K, V>) map;

@@ -49,7 +49,8 @@ public final class SplittableRandom {
     while (true) {
       int bits = nextInt() >>> 1;
       int number = bits % bound;
-      // Reject the incomplete last range below 2^31 and draw again, to avoid bias.
+      // To avoid bias, draw again if the bits fall in the last range below 2^31, which holds fewer
+      // than bound values.
       if (bits - number + last >= 0) {
         return number;
       }
