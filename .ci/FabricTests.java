@@ -14,11 +14,14 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 /**
  * A launcher for the interoperability tests whose tags match an expression, such as {@code
  * !nightly}. {@code .ci/fabric} runs it from source with the test class path of a completed build.
- * It prints the test failures and a summary line that begins with the first argument. The exit code
- * is 1 if any test failed or no test succeeded.
+ * The launcher prints the test failures, followed by a summary line that is prefixed with the first
+ * command-line argument. The exit code is 1 if any test failed or no test succeeded.
  */
 public final class FabricTests {
-  /** Runs one test class per processor at a time, each with its own network. */
+  /**
+   * The JUnit settings that run test classes in parallel, one per processor. Each class has its own
+   * network.
+   */
   private static final Map<String, String> PARALLEL =
       Map.of(
           "junit.jupiter.execution.parallel.enabled", "true",

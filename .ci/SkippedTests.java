@@ -56,8 +56,8 @@ public final class SkippedTests {
   }
 
   /**
-   * Returns the reason for a skipped test. A condition puts its reason in the message, and a failed
-   * assumption puts it in the stack trace.
+   * Returns the reason for a skipped test. A JUnit condition puts the reason in the report's {@code
+   * message} attribute, whereas a failed assumption puts it in the stack trace.
    */
   private static String reason(Element skip) {
     String text =

@@ -105,8 +105,8 @@ public record BcCrypto(
   }
 
   /**
-   * Logs a warning for each expired CA. Its members remain valid, but it cannot issue new
-   * certificates.
+   * Logs a warning for each expired CA. The certificates that such a CA has already issued remain
+   * valid, but it cannot issue new ones.
    */
   private static void warnAboutExpiredCas(MspConfiguration configuration, Instant now) {
     Stream.of(configuration.authorities(), configuration.tlsAuthorities())

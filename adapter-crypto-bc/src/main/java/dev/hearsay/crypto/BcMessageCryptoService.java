@@ -30,11 +30,15 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class BcMessageCryptoService implements MessageCryptoService {
 
-  /** Enough for the signers of one block. Additional signers are still validated. */
+  /**
+   * This cache size is enough for the signers of one block. Signers that do not fit in the cache
+   * are still validated.
+   */
   private static final int MAX_CACHED_SIGNERS = 100;
 
   /**
-   * A small cache is enough, because callers ask for a name soon after the identity is validated.
+   * A small cache is enough, because callers ask for a peer's name soon after its identity has been
+   * validated.
    */
   private static final int MAX_CACHED_NAMES = 1000;
 
@@ -47,7 +51,8 @@ public final class BcMessageCryptoService implements MessageCryptoService {
           MAX_CACHED_NAMES, MAX_CACHED_NAME_BYTES, name -> Character.BYTES * name.length());
 
   /**
-   * The earlier configurations used to verify older blocks, for channels whose ledger is behind.
+   * For each channel whose ledger is behind, the earlier configuration that is used to verify the
+   * older blocks.
    */
   private final Map<ChannelId, Past> past = new ConcurrentHashMap<>();
 
@@ -99,9 +104,9 @@ public final class BcMessageCryptoService implements MessageCryptoService {
   }
 
   /**
-   * {@inheritDoc} The author is validated again, because its certificate may have been revoked in
-   * the meantime. An author from another organization must be allowed to read one of the node's
-   * channels.
+   * {@inheritDoc} The author is validated again, because its certificate may have been revoked
+   * since it was last validated. An author from another organization must be allowed to read one of
+   * the node's channels.
    */
   @Override
   public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {

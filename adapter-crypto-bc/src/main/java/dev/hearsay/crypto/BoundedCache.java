@@ -13,7 +13,8 @@ import java.util.function.ToIntFunction;
  * used entries go into the young generation. When the young generation reaches half of either
  * limit, it replaces the old generation, whose entries are dropped.
  *
- * <p>Thread-safe and lock-free. Each thread can exceed the limits by one entry per generation.
+ * <p>Thread-safe and lock-free. Under concurrent use, the cache can exceed its limits by one entry
+ * per thread in each generation.
  */
 final class BoundedCache<K, V> {
 

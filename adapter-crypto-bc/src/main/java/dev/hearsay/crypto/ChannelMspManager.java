@@ -180,7 +180,8 @@ final class ChannelMspManager {
 
   /**
    * The signers of a message or block, used to evaluate policies. All of them are valid members.
-   * (Fabric also accepts an administrator whose certificate is listed but has been revoked.)
+   * (Fabric also accepts a signer whose certificate is listed as an admin certificate but has been
+   * revoked.)
    *
    * @param members the signers, without duplicates
    */

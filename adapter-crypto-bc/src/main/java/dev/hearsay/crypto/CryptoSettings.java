@@ -12,9 +12,9 @@ import java.util.List;
  * @param mspId the MSP ID of the node's organization ({@code peer.localMspId})
  * @param trusted the organizations that are trusted without a shared channel; empty in a Fabric
  *     network
- * @param maxCachedMembers the number of valid peer identities to cache per channel; the same number
- *     of other signers is cached too. An entry takes a few kilobytes, and fewer are cached if they
- *     are larger
+ * @param maxCachedMembers the number of valid peer identities to cache per channel. A second cache
+ *     of the same size holds other signers, such as clients and orderers. A typical entry takes a
+ *     few kilobytes; if the entries are larger than that, fewer of them are cached
  */
 public record CryptoSettings(
     Path mspFolder, String mspId, List<TrustedFolder> trusted, int maxCachedMembers) {
@@ -38,8 +38,8 @@ public record CryptoSettings(
   }
 
   /**
-   * Returns a copy of these settings in which the given organizations are the ones trusted without
-   * a channel.
+   * Returns a copy of these settings that uses the given list as the organizations to trust without
+   * a shared channel.
    */
   public CryptoSettings trusting(List<TrustedFolder> organizations) {
     return new CryptoSettings(mspFolder, mspId, organizations, maxCachedMembers);

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
- * The MSPs of several organizations, with one cache for valid members and another for other
- * signers.
+ * The MSPs of several organizations, with one cache for valid peer identities and another for other
+ * signers, such as clients and orderers.
  *
  * <p>Cached results never become stale, because MSPs are immutable and their results do not depend
  * on the current time. Only valid identities are cached, so invalid ones cannot evict them.
@@ -25,7 +25,10 @@ import java.util.function.BiFunction;
  */
 final class MspManager {
 
-  /** The memory budget per cache entry. A larger member uses up the budget of several entries. */
+  /**
+   * The memory budget per cache entry. A member that needs more memory uses up the budget of
+   * several entries.
+   */
   private static final int BYTES_PER_MEMBER = 4 << 10;
 
   private final Map<OrgId, Msp> msps = new TreeMap<>();

@@ -28,12 +28,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The registry of all organizations that a node trusts, which validates identities against their
- * MSPs. A node trusts its own organization, any organizations that are configured as trusted
- * without a channel, and the organizations of its channels.
+ * The registry of all organizations that a node trusts. It validates identities against the MSPs of
+ * those organizations. A node trusts its own organization, any organizations that are configured as
+ * trusted without a channel, and the organizations of its channels.
  *
- * <p>Thread-safe. A validation that is in progress when a channel's configuration changes uses the
- * previous configuration.
+ * <p>Thread-safe. If a channel's configuration changes while a validation is in progress, that
+ * validation uses the previous configuration.
  */
 public final class TrustRegistry implements ChannelConfigurations {
 
@@ -121,9 +121,9 @@ public final class TrustRegistry implements ChannelConfigurations {
 
   /**
    * Validates an identity. For an identity of the local organization, the local MSP has the final
-   * say if it can deserialize the identity. Otherwise, the first MSP that accepts the identity
-   * decides, with preference given to an MSP of a channel that the identity may read (identities
-   * §4).
+   * say if it can deserialize the identity. Otherwise, the result comes from the first MSP that
+   * accepts the identity. If several channels accept it, a channel that the identity may read takes
+   * precedence (identities §4).
    */
   Result validate(PeerIdentity identity) {
     return ParsedIdentity.parse(identity)

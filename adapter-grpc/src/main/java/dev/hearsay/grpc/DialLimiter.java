@@ -31,7 +31,8 @@ final class DialLimiter {
     boolean isNeeded();
 
     /**
-     * Starts the dial, which must call {@link DialLimiter#onEnd} exactly once when it completes.
+     * Starts the dial. When the dial completes, it must call {@link DialLimiter#onEnd} exactly
+     * once.
      */
     void start();
 

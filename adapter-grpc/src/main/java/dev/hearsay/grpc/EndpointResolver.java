@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * A name resolver for one endpoint and one gRPC channel. gRPC tries the resolved addresses in turn.
  *
  * <p>gRPC's built-in resolver has two problems. It rejects host names that {@link URI} cannot
- * parse, such as {@code peer0_org1}. It also gives the entire timeout to the first address, so an
- * unresponsive address hides the others.
+ * parse, such as {@code peer0_org1}. It also lets the first address use up the entire connect
+ * timeout, so if that address does not respond, the others are never tried.
  */
 final class EndpointResolver extends NameResolver {
 
@@ -66,7 +66,8 @@ final class EndpointResolver extends NameResolver {
 
   /**
    * Returns the gRPC authority for an endpoint. The port is omitted if {@link URI} cannot parse the
-   * host name, because gRPC would then treat the whole string as the host name.
+   * host name, because in that case gRPC would treat the whole {@code host:port} string as the host
+   * name.
    */
   private static String authorityOf(Endpoint endpoint) {
     boolean known = URI.create("//" + endpoint).getHost() != null;

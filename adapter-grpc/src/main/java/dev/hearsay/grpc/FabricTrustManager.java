@@ -27,12 +27,12 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A trust manager that extends the JDK's PKIX checks to also accept the certificates that Fabric,
- * like any Go program, accepts but the JDK rejects:
+ * A trust manager that extends the JDK's PKIX checks. It also accepts the following certificates,
+ * which the JDK rejects but Fabric, like any Go program, accepts:
  *
  * <ul>
- *   <li>certificates whose key usage does not include digital signature, which many OpenSSL
- *       tutorials produce
+ *   <li>certificates whose key usage does not include digital signature (many OpenSSL tutorials
+ *       produce such certificates)
  *   <li>certificates whose Netscape certificate type is for the opposite side of a connection
  *   <li>certificates that refer to the serial number of their CA's previous certificate
  * </ul>
@@ -96,7 +96,7 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
       for (X509Certificate certificate : path) {
         requirePurpose(certificate, purpose);
       }
-      // If a certificate is itself a trusted root, the JDK checks only the host name.
+      // Pass the certificate as its own trusted root, so that the JDK checks only the host name.
       check.by(trusting(List.of(chain[0])), new X509Certificate[] {chain[0]});
     }
   }
@@ -117,7 +117,8 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
    * if there is no such path.
    */
   private List<X509Certificate> pathToRoot(X509Certificate[] chain) {
-    // If a trust anchor has no certificate, the JDK does not compare serial numbers.
+    // Create the trust anchors without certificates, so that the JDK does not compare serial
+    // numbers.
     Set<TrustAnchor> authorities =
         roots.stream()
             .filter(FabricTrustManager::mayIssue)

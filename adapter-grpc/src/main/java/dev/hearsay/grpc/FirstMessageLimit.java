@@ -8,11 +8,11 @@ import io.grpc.StatusRuntimeException;
 
 /**
  * A size limit for the first message of a stream, which arrives before the sender is authenticated.
- * gRPC's own limit is the same for all messages.
+ * gRPC's own limit cannot serve this purpose, because it is the same for all messages.
  *
- * <p>gRPC reports each received chunk to its tracers, and if a tracer throws a status, closes the
- * stream with it. An oversized message is therefore cut off while it is still arriving. Only one
- * thread calls this class at a time.
+ * <p>gRPC reports each received chunk to its stream tracers. If a tracer throws a status exception,
+ * gRPC closes the stream with that status. An oversized message is therefore cut off while it is
+ * still arriving. Only one thread calls this class at a time.
  */
 final class FirstMessageLimit {
 

@@ -15,8 +15,8 @@ import io.grpc.Status;
  * gRPC server in the process, alongside other services.
  *
  * <p>While the node is running, the service answers pings from any client and turns each stream
- * into a link. Otherwise, it closes calls with {@code UNAVAILABLE}. Its handlers never block, so
- * the server may use a direct executor.
+ * into a link. When the node is not running, the service closes calls with {@code UNAVAILABLE}. Its
+ * handlers never block, so the server may use a direct executor.
  */
 public final class GossipGrpcService implements BindableService {
 

@@ -28,9 +28,9 @@ final class GossipStreamTracer extends ServerStreamTracer {
   }
 
   /**
-   * Returns a supplier for the closing status of the stream in the current gRPC context, to be read
-   * after the stream closes. If the server does not have this tracer, the status says only that the
-   * stream failed.
+   * Returns a supplier for the closing status of the stream in the current gRPC context. Call the
+   * supplier after the stream has closed. If this tracer was not added to the server, the status
+   * says only that the stream failed.
    */
   static Supplier<Status> closingStatusOfCurrentStream() {
     return CLOSING_STATUS.get();

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * the sender.
  *
  * <p>The node's TLS certificates are read once, when the transport is created, but the trusted CAs
- * can be replaced at any time. Links may be used from different threads, but each link from only
- * one thread at a time.
+ * can be replaced at any time. Different links may be used from different threads, but each link
+ * must be used by only one thread at a time.
  */
 public final class GrpcComm implements Comm, TlsTrust {
 
@@ -52,7 +52,10 @@ public final class GrpcComm implements Comm, TlsTrust {
   private final Map<Long, ManagedChannel> pings = new ConcurrentSkipListMap<>();
   private final AtomicLong lastNumber = new AtomicLong();
 
-  /** Held while the server is being started, so that a concurrent close does not miss it. */
+  /**
+   * Held while the server is being started, so that a concurrent close does not miss the new
+   * server.
+   */
   private final Lock binding = new ReentrantLock();
 
   private volatile @Nullable GrpcServer server;
@@ -122,9 +125,9 @@ public final class GrpcComm implements Comm, TlsTrust {
   }
 
   /**
-   * Starts the node's own server before the node itself, for a node that needs its port to build
-   * its endpoint. Until the node is started, the server tells callers that it is unavailable. Does
-   * nothing if the server is already running.
+   * Starts the node's own server before the node itself is started. Use this if you need to know
+   * the port to build the node's endpoint. Until the node is started, the server rejects calls as
+   * unavailable. Does nothing if the server is already running.
    *
    * @return the port
    * @throws CommException if the address cannot be bound
@@ -268,7 +271,7 @@ public final class GrpcComm implements Comm, TlsTrust {
       return callListener;
     }
 
-    /** Closes a client's connection, unless it belongs to the application's server. */
+    /** Closes a client's connection, unless the connection belongs to the application's server. */
     private void disconnect(ServerCall<?, ?> call) {
       GrpcServer own = server;
       SocketAddress client = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);

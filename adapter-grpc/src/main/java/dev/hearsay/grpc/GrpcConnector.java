@@ -55,7 +55,9 @@ final class GrpcConnector {
     return channels.newChannel(endpoint, tls == null ? null : tls.client());
   }
 
-  /** Returns the options for every call, which limit the size of the first response message. */
+  /**
+   * Returns the options to use for every call. They limit the size of the first response message.
+   */
   CallOptions callOptions() {
     return CallOptions.DEFAULT.withStreamTracerFactory(
         FirstMessageLimit.forResponses(settings.limits().sizes().first()));
@@ -73,9 +75,9 @@ final class GrpcConnector {
   }
 
   /**
-   * Runs {@code action} after the finish timeout, which is how long the remote node has to close a
-   * finished stream. Does nothing if the shared transports, and with them all connections, are
-   * closed.
+   * Runs {@code action} after the finish timeout, which is the time that the remote node is given
+   * to close a stream that this node has finished. Does nothing if the shared transports have been
+   * closed, because all connections are then closed too.
    */
   void afterFinishTimeout(Runnable action) {
     try {

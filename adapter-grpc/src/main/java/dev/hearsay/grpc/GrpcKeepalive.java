@@ -8,7 +8,7 @@ import java.time.Duration;
  * maximum age.
  *
  * @param clientInterval the idle time after which a client sends a keepalive ping; Fabric servers
- *     close connections that send more than one ping in 60 s
+ *     disconnect clients that send more than one ping in 60 s
  * @param clientTimeout how long the client waits for the response
  * @param serverInterval the idle time after which a server sends a keepalive ping
  * @param serverTimeout how long the server waits for the response

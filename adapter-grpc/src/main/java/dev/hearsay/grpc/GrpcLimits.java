@@ -35,14 +35,15 @@ public record GrpcLimits(Sizes sizes, Counts counts) {
    * decompression.
    *
    * @param receive the maximum size of a received message; a larger message closes the link
-   * @param send the maximum size of a sent message; a larger message is not sent and closes the
-   *     link
+   * @param send the maximum size of a sent message; a larger message is not sent, and the link is
+   *     closed
    * @param first the maximum size of a stream's first message, which arrives before the peer is
-   *     authenticated; a larger message closes the link while it is still arriving
-   * @param window the initial HTTP/2 flow control window of each stream and connection, which
-   *     bounds the received data that the node has not requested yet. A window grows up to 8 MiB if
-   *     throughput requires it, but the total growth of all windows in the process is limited to
-   *     1/16 of the heap
+   *     authenticated; if the message is larger, the link is closed while the message is still
+   *     arriving
+   * @param window the initial HTTP/2 flow control window of each stream and connection. The window
+   *     limits how much data can arrive before the node has requested it. A window grows up to 8
+   *     MiB if throughput requires it, but the total growth of all windows in the process is
+   *     limited to 1/16 of the heap
    */
   public record Sizes(int receive, int send, int first, int window) {
 

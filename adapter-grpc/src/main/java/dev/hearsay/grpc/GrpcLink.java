@@ -9,18 +9,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A gossip stream. The node loop calls {@link #request}, {@link #write}, {@link #finish} and {@link
- * #abort}, while gRPC calls the subclass's listener on its own threads.
+ * #abort}, while gRPC calls the subclass's listener from gRPC threads.
  *
  * <p>Sending on a gRPC call is not thread-safe, and either side can close a link at any time. All
- * sends therefore go through one {@link SynchronizationContext}, and all events go through another
- * in {@link LinkEvents}.
+ * sends therefore go through one {@link SynchronizationContext}, and all events go through a second
+ * one, which {@link LinkEvents} owns.
  */
 abstract sealed class GrpcLink permits InboundLink, OutboundLink {
 
   /**
    * A link is writable while it has fewer unsent bytes than this. With gRPC's default of 32 KiB,
-   * every part of a block would make the link unwritable and cost another round trip to the node
-   * loop.
+   * the link would become unwritable after each part of a large block, and each part would cost an
+   * extra round trip to the node loop.
    */
   static final int WRITABLE_BELOW_BYTES = 128 * 1024;
 
@@ -86,7 +86,8 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
 
   /**
    * Arranges for {@link #onReady} to report the link as writable. If the stream has become ready in
-   * the meantime, either this call or {@code onReady} reports it, but never both.
+   * the meantime, either this call or {@code onReady} reports that the link is writable, but never
+   * both.
    */
   private boolean isReadyNow() {
     awaitingWritable.set(true);

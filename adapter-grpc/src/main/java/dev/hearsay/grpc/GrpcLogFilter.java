@@ -7,9 +7,9 @@ import java.util.logging.Logger;
 
 /**
  * A filter that suppresses gRPC's log entries about errors caused by remote nodes: oversized
- * messages, failed TLS handshakes, invalid HTTP/2 and unknown host names. gRPC would log a stack
- * trace every time a remote node triggers one. The transport reports these errors as closed links
- * instead. All other gRPC entries are still logged.
+ * messages, failed TLS handshakes, invalid HTTP/2 and unknown host names. Without the filter, gRPC
+ * would log a stack trace every time a remote node triggered one of these errors. The transport
+ * reports them as closed links instead. All other gRPC entries are still logged.
  */
 final class GrpcLogFilter {
 

@@ -6,11 +6,12 @@ import java.time.Duration;
 /**
  * The settings for a node's connections to orderers (orderer delivery §3, §6).
  *
- * @param security TLS or plaintext, the same for all orderers. Only the node's client certificate
- *     and key are used; the trusted CAs come from the channel configuration
+ * @param security whether to use TLS or plaintext; the choice applies to all orderers. Of the TLS
+ *     settings, only the node's client certificate and key are used, because the trusted CAs come
+ *     from the channel configuration
  * @param connectTimeout the time allowed for connecting, including the TLS and HTTP/2 handshakes
  * @param keepaliveInterval the idle time after which a keepalive ping is sent. By default, orderers
- *     close connections that send more than one ping in 60 s
+ *     disconnect clients that send more than one ping in 60 s
  * @param keepaliveTimeout how long to wait for the response to a keepalive ping
  */
 public record GrpcOrdererSettings(

@@ -22,8 +22,8 @@ final class GrpcServer {
   private static final long SHUTDOWN_SECONDS = 5;
 
   /**
-   * The number of streams that a client may reset within the window before its connection is
-   * closed.
+   * The number of streams that a client may reset within {@code RESET_WINDOW_SECONDS}. If the
+   * client resets more, its connection is closed.
    */
   private static final int MAX_RESETS = 200;
 
@@ -141,7 +141,10 @@ final class GrpcServer {
     }
   }
 
-  /** A listening socket that closes connections over the limits as soon as it accepts them. */
+  /**
+   * A listening socket that immediately closes any accepted connection that exceeds the connection
+   * limits.
+   */
   private static final class ServerSocket extends NioServerSocketChannel {
 
     private final ConnectionLimiter limiter;

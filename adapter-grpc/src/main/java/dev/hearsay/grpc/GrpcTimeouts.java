@@ -13,8 +13,8 @@ import java.time.Duration;
  *     handshakes
  * @param idle how long a connection may stay open without a call; an open stream may be silent
  *     indefinitely
- * @param finish the time that the remote node has to read the last messages on a link that this
- *     node has finished, after which the connection is closed
+ * @param finish how long the remote node may take to read the remaining messages after this node
+ *     has finished sending on a link. When this time is up, the connection is closed
  */
 public record GrpcTimeouts(
     Duration dial, Duration ping, Duration establishment, Duration idle, Duration finish) {

@@ -36,8 +36,8 @@ public final class GrpcTransports implements AutoCloseable {
   private static final long SHUTDOWN_MILLIS = 2_000;
 
   /**
-   * The quiet period during shutdown. Closed connections still submit tasks, and gRPC logs an error
-   * for each rejected task.
+   * How long the event loops keep accepting tasks during shutdown. Closed connections still submit
+   * tasks, and gRPC would log an error for each task that is rejected.
    */
   private static final long QUIET_MILLIS = 50;
 
@@ -75,7 +75,8 @@ public final class GrpcTransports implements AutoCloseable {
    * Creates the resources with the given numbers of event loops and concurrent dials.
    *
    * @param dials the maximum number of concurrent dials and pings. The nodes in the process take
-   *     turns, and a dial's timeouts begin only when it starts
+   *     turns, and the time that a dial spends waiting for its turn does not count toward its
+   *     timeouts
    * @throws IllegalArgumentException if either number is not positive
    */
   public GrpcTransports(int threads, int dials) {
@@ -149,9 +150,9 @@ public final class GrpcTransports implements AutoCloseable {
   }
 
   /**
-   * Clears gRPC's thread-local state for the calling thread; gRPC recreates it when needed.
-   * Otherwise, a thread that outlives Hearsay's classes, as in a servlet container, would keep them
-   * in memory.
+   * Clears gRPC's thread-local state for the calling thread; gRPC recreates that state when needed.
+   * If the state were not cleared, a thread that outlives Hearsay, such as a thread of a servlet
+   * container, would keep Hearsay's classes in memory.
    */
   static void releaseThread() {
     if (!(Thread.currentThread() instanceof FastThreadLocalThread)) {

@@ -72,7 +72,10 @@ final class HttpsProxy {
 
   // ---- proxy selection
 
-  /** Returns whether {@code target} is reached through the proxy. The local machine never is. */
+  /**
+   * Returns whether {@code target} is reached through the proxy. The local machine is always
+   * reached directly.
+   */
   boolean isFor(Endpoint target) {
     String host = target.host().toLowerCase(Locale.ROOT);
     InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);

@@ -85,7 +85,8 @@ final class InboundLink extends GrpcLink {
 
   /**
    * Disconnects a client that has not read a closed stream to the end. gRPC sends the closing
-   * status after the pending messages, so such a client would keep the stream open.
+   * status only after the pending messages, so a client that stops reading would otherwise keep the
+   * stream open.
    */
   private void endUnreadStream() {
     if (!ended) {

@@ -29,8 +29,9 @@ public sealed interface Listen {
   /**
    * A server run by the host application, which adds {@link GrpcComm#service()} to it. With TLS,
    * the server must present the certificate from {@link TransportSecurity.MutualTls#server()} and
-   * request client certificates. A link that the node has closed still counts toward the link limit
-   * until the client has read everything or the server closes the connection.
+   * request client certificates. After the node closes a link, that link still counts toward the
+   * limit on inbound links until the client has read all pending messages or the server closes the
+   * connection.
    */
   record EmbeddersServer() implements Listen {}
 }

@@ -14,8 +14,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * A factory for JDK TLS contexts that use the same PEM files as the transport, for Hearsay's other
- * servers and clients.
+ * A factory for the JDK TLS contexts of Hearsay's other servers and clients. These contexts use the
+ * same PEM files as the gRPC transport.
  */
 @InternalApi
 public final class PemSslContext {

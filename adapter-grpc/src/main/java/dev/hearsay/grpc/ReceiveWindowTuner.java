@@ -20,11 +20,12 @@ import java.util.function.LongSupplier;
  * a stream's window, it must wait a round trip for the receiver to confirm that the data has been
  * read.
  *
- * <p>A window doubles, up to 8 MiB, if a full window of data arrives within a few round trips. It
- * does not grow while the node itself leaves data unread.
+ * <p>A window doubles, up to 8 MiB, if a full window of data arrives within a few round trips. The
+ * window does not grow while the node itself leaves data unread.
  *
- * <p>Windows are memory that remote nodes can fill, so their total growth is limited. gRPC's own
- * auto-tuning has no such limit and applies to all streams of a connection. Thread-safe.
+ * <p>Remote nodes can fill each window with data that this node must hold in memory, so the total
+ * growth of the windows is limited. gRPC's own auto-tuning is not used, because it has no such
+ * limit and applies to all streams of a connection. Thread-safe.
  */
 final class ReceiveWindowTuner {
 
@@ -35,7 +36,7 @@ final class ReceiveWindowTuner {
 
   /**
    * A window is large enough if filling it takes more than this many round trips. A window that is
-   * too small fills in two, because gRPC replenishes it half at a time.
+   * too small fills in two round trips, because gRPC replenishes half of it at a time.
    */
   private static final int ROUND_TRIPS = 3;
 
@@ -73,8 +74,8 @@ final class ReceiveWindowTuner {
   }
 
   /**
-   * A handler that installs the meter once gRPC has added its HTTP/2 handler, which happens after
-   * the TLS handshake.
+   * A handler that installs the {@code Meter} once gRPC has added its HTTP/2 handler. gRPC does so
+   * after the TLS handshake.
    */
   private final class Installer extends ChannelInboundHandlerAdapter {
 
@@ -156,8 +157,8 @@ final class ReceiveWindowTuner {
     }
 
     /**
-     * Sends a ping to measure the round trip. Fabric servers allow any number of pings as long as
-     * they send data in between.
+     * Sends a ping to measure the round-trip time. A Fabric server allows any number of pings as
+     * long as the server itself sends data between them.
      */
     private void ping(ChannelHandlerContext context) {
       pinged = true;

@@ -83,7 +83,8 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
 
   /**
    * Runs a verification, and makes sure that the remote side receives the unknown_ca alert if its
-   * CA is not trusted. BoringSSL sends internal_error for exceptions that have no error code.
+   * CA is not trusted. This requires an exception with an error code, because BoringSSL sends
+   * internal_error for exceptions that have none.
    */
   private static void verify(@Nullable SSLEngine engine, Verification verification)
       throws CertificateException {
@@ -137,8 +138,8 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
   }
 
   /**
-   * Returns no issuers, so that servers do not send a CA list. A client whose CA is not on such a
-   * list sends no certificate.
+   * Returns no issuers, so that a server does not send clients a list of the CAs that it accepts. A
+   * client whose CA was not on such a list would not send its certificate.
    */
   @Override
   public X509Certificate[] getAcceptedIssuers() {

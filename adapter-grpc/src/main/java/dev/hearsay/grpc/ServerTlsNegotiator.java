@@ -19,12 +19,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A negotiator that chooses the TLS library for each inbound connection. BoringSSL is faster, but
- * cannot verify client certificates with Ed25519 or P-521 keys. A client with such a key lists that
- * algorithm among the signature algorithms that it can verify. Any client that lists one of these
- * algorithms, which includes every Fabric peer, is therefore served with the JDK's TLS.
+ * A negotiator that chooses the TLS library for each inbound connection. BoringSSL is faster than
+ * the JDK's TLS, but cannot verify client certificates with Ed25519 or P-521 keys. A client with
+ * such a key lists the key's algorithm in its ClientHello, among the signature algorithms that it
+ * can verify. Any client that lists either of these algorithms, as every Fabric peer does, is
+ * therefore served with the JDK's TLS.
  *
- * <p>The negotiator also reports why a TLS handshake failed, which gRPC would only log.
+ * <p>The negotiator also reports why a TLS handshake failed, because gRPC would only log the
+ * reason.
  */
 final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
 
@@ -158,7 +160,7 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
           }
         }
         return false;
-      } catch (IndexOutOfBoundsException malformed) { // The TLS library reports it.
+      } catch (IndexOutOfBoundsException malformed) { // The TLS library will report the error.
         return false;
       }
     }

@@ -16,8 +16,9 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key manager that presents the node's only certificate to any remote side that supports its key
- * type, even to a server that lists other CAs. Gossip always needs the certificate (wire §8).
+ * A key manager that presents the node's only certificate to any remote side that supports the
+ * certificate's key type. It does so even if a server asks for a certificate from other CAs,
+ * because gossip always needs the certificate (wire §8).
  */
 final class SingleKeyManager extends X509ExtendedKeyManager {
 
@@ -61,9 +62,10 @@ final class SingleKeyManager extends X509ExtendedKeyManager {
   }
 
   /**
-   * Returns whether the client can verify this node's signatures. For an Ed25519 or P-521 key, the
-   * client must have announced support. The JDK would notice a mismatch only later, and then abort
-   * the handshake with an ambiguous alert.
+   * Returns whether the client can verify this node's signatures. If this node has an Ed25519 or
+   * P-521 key, the client must have announced support for that key type. Without this check, the
+   * JDK would notice a mismatch only later, and would then abort the handshake with an ambiguous
+   * alert.
    */
   private boolean isVerifiedBy(SSLSession handshake) {
     String algorithm =

@@ -17,7 +17,10 @@ final class StatusText {
   private static final int MAX_CAUSES = 10;
   private static final String TOO_LARGE = "essage exceeds maximum size";
 
-  /** In the full message, this text is followed by the first bytes that could not be parsed. */
+  /**
+   * The start of the error message for non-TLS input. In the full error message, this text is
+   * followed by the first bytes that could not be parsed.
+   */
   private static final String NOT_TLS = "not an SSL/TLS record";
 
   /**
@@ -38,7 +41,10 @@ final class StatusText {
   private static final Pattern INTERNAL_ERROR =
       Pattern.compile("alert.{0,80}internal_error", Pattern.CASE_INSENSITIVE);
 
-  /** gRPC's description for every connection failure. The cause has the details. */
+  /**
+   * gRPC's description for every connection failure. The details are in the exception that caused
+   * the status.
+   */
   private static final String IO_EXCEPTION = "io exception";
 
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\u2028\\u2029]+");

@@ -48,7 +48,7 @@ record TlsContexts(
     Bytes clientHash,
     List<ReplaceableTrustManager> trustManagers) {
 
-  /** The TLS 1.3 cipher suites, and the suites of Fabric servers that provide forward secrecy. */
+  /** The TLS 1.3 cipher suites, plus the forward-secret suites that Fabric servers support. */
   private static final List<String> CIPHERS =
       List.of(
           "TLS_AES_128_GCM_SHA256",
@@ -201,13 +201,16 @@ record TlsContexts(
   }
 
   /**
-   * A context that neither issues nor accepts session tickets, because a resumed session is not
-   * checked against CAs that have changed in the meantime. {@link ReplaceableTrustManager} blocks
-   * the other ways to resume a session.
+   * A context that neither issues nor accepts session tickets. A session that is resumed with a
+   * ticket is not verified again, even if the trusted CAs have changed in the meantime. {@link
+   * ReplaceableTrustManager} blocks the other ways to resume a session.
    */
   private static final class WithoutTickets extends DelegatingSslContext {
 
-    /** The JDK does not use tickets if their lifetime exceeds the one week that TLS allows. */
+    /**
+     * A session lifetime that disables tickets. The JDK does not use tickets if their lifetime
+     * exceeds the one week that TLS allows.
+     */
     private static final int EIGHT_DAYS = (int) Duration.ofDays(8).toSeconds();
 
     WithoutTickets(SslContext context) {

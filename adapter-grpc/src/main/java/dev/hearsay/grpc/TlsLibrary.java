@@ -18,9 +18,10 @@ import org.slf4j.LoggerFactory;
  * the JDK's TLS. BoringSSL uses half as much CPU time, but it cannot verify signatures made with
  * Ed25519 or P-521 keys, or with a certificate whose key usage does not include digital signature.
  *
- * <p>A node starts with BoringSSL. It switches to the JDK for all new connections once it
- * encounters such a key in its own certificate, a trusted CA or a server's certificate, or such a
- * key usage in its own certificate or a server's certificate.
+ * <p>A node starts with BoringSSL, and switches to the JDK for all new connections in either of two
+ * cases. The first is an Ed25519 or P-521 key in the node's own certificate, a trusted CA's
+ * certificate or a server's certificate. The second is a key usage without digital signature in the
+ * node's own certificate or a server's certificate.
  */
 final class TlsLibrary {
 
@@ -32,8 +33,8 @@ final class TlsLibrary {
   private static final int DIGITAL_SIGNATURE = 0;
 
   /**
-   * BoringSSL's name for the alert from a server that has no certificate that BoringSSL can verify.
-   * The JDK words its alerts differently.
+   * BoringSSL's name for the alert that a server sends when BoringSSL cannot verify any of that
+   * server's certificates. The JDK words its alerts differently.
    */
   private static final String NO_COMMON_ALGORITHM = "SSLV3_ALERT_HANDSHAKE_FAILURE";
 

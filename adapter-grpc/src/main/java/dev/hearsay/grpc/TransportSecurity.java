@@ -61,8 +61,9 @@ public sealed interface TransportSecurity {
   sealed interface ClientAuth {
 
     /**
-     * A policy that accepts any certificate, because the gossip handshake binds its hash to a
-     * verified identity. That handshake also rejects clients that have no certificate.
+     * A policy that accepts any client certificate, because the gossip handshake binds the
+     * certificate's hash to a verified identity. That handshake also rejects clients that have no
+     * certificate.
      */
     record HashOnly() implements ClientAuth {}
 

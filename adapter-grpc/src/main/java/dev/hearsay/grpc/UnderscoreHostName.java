@@ -10,9 +10,9 @@ import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host name verifier for servers whose names contain an underscore, such as {@code peer0_org1},
- * which is common with Docker Compose. The JDK verifies all other names, but rejects these no
- * matter what the certificate says.
+ * A host name verifier for servers whose names contain an underscore, such as {@code peer0_org1}.
+ * Such names are common with Docker Compose, but the JDK rejects them no matter what the
+ * certificate says. All other names are verified by the JDK.
  */
 final class UnderscoreHostName {
 

@@ -17,20 +17,21 @@ import dev.hearsay.domain.id.Bytes;
  * Hearsay calls protobuf's parsers only through this class.
  *
  * <p>An empty element takes two bytes on the wire but a hundred times as much on the heap. This
- * parser therefore first walks the fields without creating objects, and rejects input whose objects
- * would need more than {@value #BUDGET_PER_BYTE} times its size plus 4 MiB. Fabric nests serialized
- * messages in byte fields. To make them share one budget, parse all of them with the same instance.
+ * parser therefore first walks the fields without creating objects. It rejects the input if the
+ * objects would need more than {@value #BUDGET_PER_BYTE} times the input size plus 4 MiB. Fabric
+ * nests serialized messages in byte fields. To make the outer and nested messages share one budget,
+ * parse all of them with the same instance.
  *
- * <p>The byte fields of a parsed message are views of the input, which must never change. Not
- * thread-safe.
+ * <p>The byte fields of a parsed message are views of the input, so the input must never change.
+ * Not thread-safe.
  */
 @InternalApi
 public final class BoundedParser {
   private static final int BUDGET_PER_BYTE = 4;
 
   /**
-   * Large enough for dense but legitimate messages, such as a request for 10,000 private data
-   * entries.
+   * The fixed part of the budget. It is large enough for dense but legitimate messages, such as a
+   * request for 10,000 private data entries.
    */
   private static final long BASE_BUDGET = 4 << 20;
 
@@ -41,7 +42,10 @@ public final class BoundedParser {
   private static final int UNKNOWN_FIELD_COST = 512;
   private static final int EXCEPTION_COST = 8192;
 
-  /** Long strings are copied several times, during decoding and into messages that quote them. */
+  /**
+   * A long string is copied several times: during decoding, and again into any error message that
+   * quotes it.
+   */
   private static final int TEXT_COST_PER_BYTE = 8;
 
   private static final int SHORT_TEXT_BYTES = 64;
@@ -140,7 +144,7 @@ public final class BoundedParser {
     int values = 0;
     while (fields.next()) {
       requireDepth(depth + fields.openGroups());
-      // Protobuf copies a map entry's value each time the entry repeats it.
+      // Protobuf would copy a map entry's value again for each repetition of the value field.
       if (isMapEntry && fields.isLengthDelimited(MAP_VALUE) && ++values > 1) {
         throw new InvalidProtocolBufferException("a map entry has more than one value");
       }
@@ -162,8 +166,8 @@ public final class BoundedParser {
       throws InvalidProtocolBufferException {
     FieldDescriptor field = type.findFieldByNumber(current.number());
     if (field == null || field.getLiteType().getWireType() != current.wireType()) {
-      // Skipped fields are free. Anyone who relays a message can add such fields to its unsigned
-      // parts.
+      // Skipped fields are not charged to the budget, because anyone who relays a message can add
+      // such fields to its unsigned parts.
       spend(keepsUnknownFields ? UNKNOWN_FIELD_COST : 0);
       return;
     }

@@ -70,8 +70,8 @@ public final class EnvelopeCodec {
       var wire =
           BoundedParser.parseAlone(dev.hearsay.wire.gossip.Envelope.getDefaultInstance(), bytes);
       Envelope envelope = fromProto(wire);
-      // Queues account for an envelope by its weight, so it must not keep a much larger array
-      // alive.
+      // Queues count an envelope's memory use by its weight, so the envelope must not keep alive an
+      // array that is much larger than that weight.
       boolean isPadded = bytes.length() - envelope.weight() > MAX_FRAMING_BYTES;
       return new Decoded.Value<>(isPadded ? envelope.compact() : envelope);
     } catch (InvalidProtocolBufferException e) {

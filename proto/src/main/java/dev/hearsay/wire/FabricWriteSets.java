@@ -26,8 +26,8 @@ public final class FabricWriteSets implements WriteSets {
   private static final int HASH_BYTES = 32;
 
   /**
-   * Far longer than any real chaincode or collection name, because Fabric uses these names in file
-   * names.
+   * This limit is far above the length of any real chaincode or collection name. Real names are
+   * short because Fabric uses them in file names.
    */
   private static final int MAX_NAME_BYTES = 1024;
 

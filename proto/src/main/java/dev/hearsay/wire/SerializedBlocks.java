@@ -18,8 +18,9 @@ import java.util.Optional;
 public final class SerializedBlocks {
 
   /**
-   * The memory that callers allocate to examine one transaction. A real transaction is large enough
-   * to cover this cost, because it contains its creator's certificate.
+   * The memory that callers allocate to examine one transaction. The parser's budget grows with the
+   * input size, and a real transaction is large enough to cover this cost because it contains its
+   * creator's certificate.
    */
   private static final long TRANSACTION_COST = 768;
 

@@ -12,7 +12,7 @@ import dev.hearsay.wire.common.Payload;
 import dev.hearsay.wire.common.SignatureHeader;
 import java.util.function.UnaryOperator;
 
-/** An encoder for signed transactions and for requests to orderers, which have the same format. */
+/** An encoder for signed transactions and for requests to orderers. Both have the same format. */
 @InternalApi
 public final class SignedEnvelopes {
 

@@ -15,10 +15,10 @@ import java.util.Optional;
 /**
  * A view of a transaction, which is an {@code Envelope} with its {@code Payload} and headers.
  *
- * <p>Any client of a channel can put any number of fields into a transaction, and orderers sign the
- * block regardless. Rejecting such a block would stall the ledger, so transactions do not go
- * through the {@link BoundedParser}. Instead, this class reads the fields in place, in constant
- * memory.
+ * <p>Any client of a channel can put any number of fields into a transaction, and orderers still
+ * sign the block that contains it. Rejecting such a block would stall the ledger, so transactions
+ * do not go through the {@link BoundedParser}. Instead, this class reads the fields in place, in
+ * constant memory.
  *
  * @param payload the signed bytes, which consist of the headers and the data
  * @param signature the creator's signature

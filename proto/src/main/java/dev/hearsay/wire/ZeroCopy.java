@@ -47,7 +47,8 @@ public final class ZeroCopy {
   }
 
   static List<Bytes> toBytes(List<ByteString> list) {
-    // For an element with an empty list, creating a stream would cost more than all the other work.
+    // If the list is empty, creating a stream would cost more than all the other work of decoding
+    // the element that contains the list.
     return list.isEmpty() ? List.of() : list.stream().map(ZeroCopy::toBytes).toList();
   }
 

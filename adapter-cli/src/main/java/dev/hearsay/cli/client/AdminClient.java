@@ -53,7 +53,7 @@ public final class AdminClient implements AutoCloseable {
    */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Longer than the time after which a node closes an event stream. */
+  /** This timeout is longer than the time for which a node keeps an event stream open. */
   private static final Duration STREAM_TIMEOUT = Duration.ofMinutes(2);
 
   private final Duration queryTimeout;
@@ -75,8 +75,8 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
-   * Returns an empty TLS context for plaintext connections. Without it, the JDK would load all of
-   * its trusted CAs.
+   * Returns an empty TLS context for a client that makes only plaintext connections. Without an
+   * explicit context, the JDK would load all of its trusted CAs.
    */
   private static SSLContext emptySslContext() {
     try {
@@ -129,8 +129,8 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
-   * Streams the node's new events as they happen. Returns when the node closes the connection,
-   * which it does after a while, or when the stream times out.
+   * Streams the node's new events as they happen. Returns when the stream times out or when the
+   * node closes the connection. The node closes every event stream after a while.
    *
    * @param onEvent called for each event
    * @throws AdminException if the node does not respond
@@ -313,8 +313,8 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
-   * Returns whether this is the response for an unknown resource, which is plain text instead of
-   * JSON.
+   * Returns whether this is the response for an unknown resource. That response is plain text
+   * instead of JSON.
    */
   private static boolean isPlain(HttpResponse<?> response) {
     return response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND

@@ -35,8 +35,9 @@ import picocli.CommandLine.Spec;
  * It creates a chain of blocks signed with an orderer's key and sends them to running nodes, which
  * publish them within their organizations.
  *
- * <p>Several instances of the command may run concurrently. The node whose address sorts first
- * accepts only one block for each number, and the other instances continue from that block.
+ * <p>Several instances of the command may run concurrently. The node whose address sorts first acts
+ * as the arbiter: it accepts only one block for each block number. An instance whose block was not
+ * accepted continues the chain from the block that was.
  */
 @Command(
     name = "publish",

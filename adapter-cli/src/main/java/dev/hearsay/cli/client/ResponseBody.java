@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A response body that guards against a misbehaving server. The body must be complete within the
- * timeout, and no single read returns more than {@value #MAX_BYTES} bytes. The JDK's HTTP client
- * applies its timeout only to the headers.
+ * timeout, and no single read returns more than {@value #MAX_BYTES} bytes. This class enforces the
+ * timeout itself, because the JDK's HTTP client applies its own timeout only to the headers.
  */
 final class ResponseBody implements AutoCloseable {
   /** More than enough for the state of thousands of nodes. */

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The admin API client, and the {@code hearsay publish} command, which uses it to send test blocks.
+ * The admin API client and the {@code hearsay publish} command. The command uses the client to send
+ * test blocks.
  */
 @InternalApi
 @NullMarked

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay check} command, which reads a configuration the way {@code hearsay node} does
- * and prints a summary of the resulting node. It opens no ports and makes no connections.
+ * and prints a summary of the configured node. The command opens no ports and makes no connections.
  */
 @Command(
     name = "check",

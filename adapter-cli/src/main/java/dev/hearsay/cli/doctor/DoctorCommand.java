@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The {@code hearsay doctor} command, which looks for problems in a node's configuration and with
- * the peers that the configuration lists. It can be used while the node is running.
+ * The {@code hearsay doctor} command, which looks for problems in a node's configuration and tests
+ * the peers that the configuration lists. The command can be used while the node is running.
  */
 @Command(
     name = "doctor",
@@ -128,8 +128,8 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns whether the node's enrollment certificate has expired, which leaves it without an
-   * identity for contacting others.
+   * Returns whether the node's enrollment certificate has expired. If it has, the node has no
+   * identity with which to contact other nodes.
    */
   private boolean hasExpiredIdentity(NodeProfile settings) {
     return settings.certificates().stream()

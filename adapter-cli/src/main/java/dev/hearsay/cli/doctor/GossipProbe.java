@@ -38,9 +38,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A probe that asks peers for their identity, using the same handshake that Fabric peers use for
- * bootstrap and anchor peers (wire §7.1). The peer neither keeps the connection nor treats this
- * process as a member, so a running node with the same identity is not affected. Thread-safe, so
- * several peers can be probed concurrently.
+ * bootstrap and anchor peers (wire §7.1). A probed peer neither keeps the connection nor treats
+ * this process as a member, so probing does not affect a running node that has the same identity as
+ * the probe. Thread-safe, so several peers can be probed concurrently.
  */
 final class GossipProbe implements AutoCloseable {
   /** Longer than a dial, a ping and a handshake can take together. */
@@ -118,7 +118,9 @@ final class GossipProbe implements AutoCloseable {
     return ask(endpoint, true);
   }
 
-  /** Waits for the remote side's first message, then disconnects without sending anything. */
+  /**
+   * Connects to a peer, waits for its first message, and then disconnects without sending anything.
+   */
   Answer listen(Endpoint endpoint) throws InterruptedException {
     return ask(endpoint, false);
   }
@@ -167,8 +169,9 @@ final class GossipProbe implements AutoCloseable {
   }
 
   /**
-   * Returns the peer's reason for rejecting this node, or an empty string. A peer completes the
-   * stream if it accepts a probe, and otherwise fails the stream with the reason.
+   * Returns the peer's reason for rejecting this node, or an empty string. A peer that accepts a
+   * probe closes the stream normally. A peer that rejects it closes the stream with an error that
+   * gives the reason.
    */
   private String refusal(LinkId link) throws InterruptedException {
     return next(link) instanceof Event.Down down && down.end() == LinkEnd.FAILED

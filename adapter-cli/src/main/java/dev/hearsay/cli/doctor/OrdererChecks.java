@@ -50,8 +50,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The checks that ask each channel's orderers for the next block that the node needs. The orderers
  * are asked concurrently, until one of them sends a block that the node accepts. If the node is
- * running on this machine and never acts as leader, the checks also verify that another peer
- * delivers that block to it.
+ * running on this machine and never acts as leader, the checks also verify that the node receives
+ * that block from another peer.
  */
 final class OrdererChecks implements AutoCloseable {
   /** How long to wait for a response after connecting. */
@@ -60,7 +60,7 @@ final class OrdererChecks implements AutoCloseable {
   /** How long to wait for the next block from an orderer that has already responded. */
   private static final Duration NEXT_BLOCK = Duration.ofSeconds(1);
 
-  /** How long a new block may take to reach the node through peers that pull it. */
+  /** How long a new block may take to reach the node if peers have to pull it. */
   private static final Duration TRANSFER = Duration.ofSeconds(15);
 
   private static final Duration POLLING = Duration.ofMillis(500);
@@ -76,7 +76,7 @@ final class OrdererChecks implements AutoCloseable {
   /** The pending answers for each delivery, consumed by the requesting thread. */
   private final Map<Long, BlockingQueue<Answer>> answers = new ConcurrentHashMap<>();
 
-  /** The orderers of each channel whose answers were evaluated. */
+  /** For each channel, the orderers whose answers were evaluated. */
   private final Map<ChannelId, Set<String>> contacts = new LinkedHashMap<>();
 
   /**
@@ -114,8 +114,8 @@ final class OrdererChecks implements AutoCloseable {
   }
 
   /**
-   * Returns the addresses that were contacted: for each channel, the orderers up to the first that
-   * responded.
+   * Returns the addresses that were contacted. For each channel, the list includes the orderers up
+   * to and including the first one that responded.
    */
   List<String> contacts() {
     return contacts.values().stream().flatMap(Set::stream).distinct().toList();
@@ -278,9 +278,9 @@ final class OrdererChecks implements AutoCloseable {
   }
 
   /**
-   * Returns the ledger position to check from. This is the end of the node's ledger if the
-   * configuration in the channel's block file applies to its next block. Otherwise, it is the end
-   * of a ledger whose last block is the one in the file.
+   * Returns the ledger position to check from. If the configuration in the channel's block file is
+   * in effect on the running node, this is the end of the node's ledger. Otherwise, it is the
+   * position immediately after the block in that file.
    */
   private static LedgerInfo startingPoint(ChannelFile channel, Optional<Running> running) {
     BlockHeadline file = channel.headline();

@@ -69,7 +69,8 @@ final class PeerChecks implements AutoCloseable {
    * The result of contacting an address.
    *
    * @param identity the identity that the peer claimed, or null if no peer identified itself
-   * @param findings the problems with the contact, which apply only if this is the expected peer
+   * @param findings the problems found during the contact; they apply only if the peer at the
+   *     address is the expected one
    */
   private record Contact(@Nullable ParsedIdentity identity, List<Finding> findings) {
     static Contact failed(Problem mistake, String evidence) {
@@ -101,7 +102,9 @@ final class PeerChecks implements AutoCloseable {
     return contacts.keySet().stream().map(Endpoint::text).toList();
   }
 
-  /** An address to contact, and the check that verifies who should be there. */
+  /**
+   * An address to contact, and the check that verifies that the expected peer is at that address.
+   */
   private record Visit(Endpoint endpoint, Consumer<Contact> check) {}
 
   /**
@@ -338,7 +341,8 @@ final class PeerChecks implements AutoCloseable {
   private Contact unconnected(Endpoint endpoint, String detail) throws InterruptedException {
     TlsCertificate server;
     try (Socket socket = new Socket()) {
-      // A server that has presented a certificate once will do so again, even if it is slow.
+      // Wait longer for a server that has already presented a certificate, because it will do so
+      // again, even if it is slow.
       socket.setSoTimeout(detail.contains("TLS certificate") ? 4 * dialMillis() : dialMillis());
       try {
         socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), dialMillis());
@@ -385,8 +389,8 @@ final class PeerChecks implements AutoCloseable {
   }
 
   /**
-   * Retries a server whose certificate is fine. The first attempt may have timed out, because this
-   * process's first handshakes are slow and compete for the CPU.
+   * Retries a server whose certificate is valid. The first attempt may have timed out, because the
+   * first handshakes in this process are slow and compete with each other for the CPU.
    */
   private Contact retry(Endpoint endpoint) throws InterruptedException {
     return switch (probe.contact(endpoint)) {
@@ -436,7 +440,7 @@ final class PeerChecks implements AutoCloseable {
     return Contact.failed(
         Problem.TLS_ENDED_BY_PROXY,
         ("the TLS certificate at %s does not belong to any known organization (%s), and no peer"
-             + " identified itself: %s")
+                + " identified itself: %s")
             .formatted(endpoint, server, detail));
   }
 

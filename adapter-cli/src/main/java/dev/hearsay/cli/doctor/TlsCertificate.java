@@ -97,7 +97,8 @@ record TlsCertificate(List<X509Certificate> chain) {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has TLS", e);
     } catch (IOException e) {
-      // A server that aborts for lack of a client certificate has already presented its own.
+      // A server that aborts the handshake for lack of a client certificate has already presented
+      // its own certificate.
       if (presented.chain.isEmpty()) {
         throw e;
       }
@@ -157,8 +158,8 @@ record TlsCertificate(List<X509Certificate> chain) {
   }
 
   /**
-   * Returns whether one of {@code authorities}, each in PEM or DER, issued this certificate for a
-   * server.
+   * Returns whether one of {@code authorities} issued this certificate as a server certificate.
+   * Each authority may be PEM- or DER-encoded.
    */
   boolean isIssuedBy(Collection<Bytes> authorities) {
     List<X509Certificate> roots =

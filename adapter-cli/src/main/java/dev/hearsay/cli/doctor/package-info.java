@@ -2,7 +2,8 @@
 
 /**
  * The diagnostic commands. {@code hearsay check} reads a configuration without starting a node.
- * {@code hearsay doctor} looks for problems in the configuration and with the peers that it lists.
+ * {@code hearsay doctor} looks for problems in the configuration and tests the peers that the
+ * configuration lists.
  */
 @InternalApi
 @NullMarked

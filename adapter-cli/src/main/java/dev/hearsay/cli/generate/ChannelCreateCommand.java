@@ -94,9 +94,9 @@ public final class ChannelCreateCommand implements Callable<Integer> {
   }
 
   /**
-   * The options for an organization whose peers join the channel. The addresses are stored in an
-   * array, because with a list, all option groups after the first would share and modify the
-   * field's initial value.
+   * The options for an organization whose peers join the channel. The anchor addresses are stored
+   * in an array rather than a list. If the field were a list, every option group after the first
+   * would share and modify the same list, namely the field's initial value.
    */
   static final class Member {
     @Option(
@@ -170,7 +170,7 @@ public final class ChannelCreateCommand implements Callable<Integer> {
             capability == Capability.V3_0
                 ? "capability V3_0, required by the Ed25519 keys of %s%n"
                 : "capability V2_0, so the Ed25519 keys of %s will be rejected: they require"
-                      + " V3_0%n",
+                    + " V3_0%n",
             String.join(" and ", newerKeys));
       }
       algorithm.ifPresent(needed ->
@@ -192,8 +192,9 @@ public final class ChannelCreateCommand implements Callable<Integer> {
   }
 
   /**
-   * Rejects an address option that precedes the first of several organizations. Both that address
-   * and the address meant for the second organization would be assigned to the first.
+   * Rejects an address option that comes before the first organization option when several
+   * organizations are given. A user who writes each address before its organization would otherwise
+   * get the addresses of both the first and the second organization assigned to the first.
    */
   private void requireOrder(String organization, int organizations, String address) {
     List<String> given =

@@ -141,8 +141,8 @@ public record OrganizationFiles(String mspId, Path folder) {
   /**
    * Returns this organization as an orderer organization for a channel configuration.
    *
-   * @param endpoints the addresses of its orderers, in orderer name order; if empty, each orderer's
-   *     address is its name with port {@value #DEFAULT_PORT}
+   * @param endpoints the addresses of its orderers, in the order of the orderers' names; if the
+   *     list is empty, each orderer's address is its name with port {@value #DEFAULT_PORT}
    * @throws dev.hearsay.crypto.base.CryptoConfigurationException if an MSP file cannot be read
    * @throws SetupException if there are no orderers or the number of endpoints is wrong
    */

@@ -28,8 +28,8 @@ public interface SignatureAlgorithms extends Iterable<String> {
   List<SignatureAlgorithm> ofPlugins();
 
   /**
-   * Detects which algorithm nodes need in addition to Fabric's. This is for commands that are given
-   * keys but no configuration that specifies their algorithm.
+   * Detects which algorithm nodes need in addition to Fabric's. Use this in commands that are given
+   * keys but no configuration that names the keys' algorithm.
    *
    * @param authorities the root certificates of a network
    * @return the algorithm, or empty if none is needed or no plugin provides it

@@ -18,8 +18,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * A listener that prints one line for each block in the node's channels, in order. A block's sender
- * comes from the node's events, which are kept until the ledger reaches that block. Thread-safe.
+ * A listener that prints one line for each block in the node's channels, in order. The sender of a
+ * block is taken from the node's delivery event for that block, so each such event is kept until
+ * its block is committed. Thread-safe.
  *
  * <pre>mychannel #7 3f6b0475691109af 1 transaction, 2101 bytes, pushed by 5ed1bd12fe4a in 1.9 ms
  * </pre>

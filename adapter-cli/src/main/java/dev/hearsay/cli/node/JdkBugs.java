@@ -28,8 +28,8 @@ public enum JdkBugs {
   /**
    * Describes a bug.
    *
-   * @param fixedIn the first update of each Java release that fixes the bug, oldest first. Later
-   *     Java releases never had the bug
+   * @param fixedIn for each affected Java release, the first update that fixes the bug, oldest
+   *     first. Java releases after the last one listed never had the bug
    */
   JdkBugs(String effect, String issue, String... fixedIn) {
     this.effect = effect;

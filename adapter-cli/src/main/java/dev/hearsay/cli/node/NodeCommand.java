@@ -65,7 +65,7 @@ public final class NodeCommand implements Callable<Integer> {
               + " owner can read; it contains internal endpoints and blocks")
   private @Nullable Path recording;
 
-  /** Completes when the reader of the {@code --tail} output has gone away. */
+  /** Completes when the process that reads the {@code --tail} output has gone away. */
   private final CompletableFuture<Void> unread = new CompletableFuture<>();
 
   /** Creates the command. */
@@ -104,14 +104,16 @@ public final class NodeCommand implements Callable<Integer> {
       LOG.info("received a signal, shutting down");
       return ExitCodes.GOAL_MET;
     } catch (InterruptedException stopped) {
-      // An application that runs this command in a thread stops it by interrupting it.
+      // An application that runs this command in a thread stops the command by interrupting that
+      // thread.
       return ExitCodes.GOAL_MET;
     } catch (ExecutionException failure) {
       printError("hearsay: the node has stopped: " + reason(failure));
       return ExitCodes.GOAL_MISSED;
     } catch (RuntimeException failure) {
       if (end.isDone()) {
-        // Libraries that are loaded during JVM shutdown may refuse to work.
+        // The process is already stopping, and libraries that are loaded during JVM shutdown may
+        // refuse to work.
         return ExitCodes.GOAL_MET;
       }
       throw failure;

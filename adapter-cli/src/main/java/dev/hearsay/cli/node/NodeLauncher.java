@@ -61,6 +61,7 @@ public interface NodeLauncher {
      * Immediately switches to renewed keys and certificates, if there are any.
      *
      * @return a stage that completes when the node is using them or has determined that it cannot
+     *     use them
      */
     CompletionStage<Void> renew();
 

@@ -2,7 +2,7 @@
 
 /**
  * The {@code hearsay node} command. It does not know how a node is configured or wired; instead,
- * {@code bootstrap} passes in a {@link dev.hearsay.cli.node.NodeLauncher}.
+ * the {@code bootstrap} module passes in a {@link dev.hearsay.cli.node.NodeLauncher}.
  */
 @InternalApi
 @NullMarked

@@ -9,10 +9,12 @@ import java.util.Map;
 
 /**
  * A helper that expands a leading {@code ~} in a path from an option, a configuration file or an
- * environment variable. Shells do not expand it in {@code --out=~/x} or {@code NAME=~/x}.
+ * environment variable. Options need this too, because shells do not expand the tilde in {@code
+ * --out=~/x} or {@code NAME=~/x}.
  *
- * <p>An existing directory that is literally named {@code ~} takes precedence, unless the file
- * exists only in the home directory. {@code ./~} is never expanded.
+ * <p>An existing directory that is literally named {@code ~} takes precedence over the home
+ * directory, unless the requested file exists only in the home directory. {@code ./~} is never
+ * expanded.
  */
 public final class HomeDirectory {
   private final String home;

@@ -20,10 +20,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * The CLI's error handler. A user error is printed as one line on standard error, with exit code 2.
- * An unavailable HSM is also printed as one line, but with exit code 1, because a retry may
- * succeed. Any other exception is a bug, and is printed with its stack trace and exit code 1. An
- * {@link Error} is handled the same way, because threads left behind by the command would otherwise
- * keep the process alive.
+ * An error caused by an unavailable HSM is also printed as one line, but with exit code 1, because
+ * a retry may succeed. Any other exception is a bug; its stack trace is printed, and the exit code
+ * is 1. An {@link Error} is handled the same way as a bug, because threads left behind by the
+ * command would otherwise keep the process alive.
  */
 public final class OneLineErrors
     implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {

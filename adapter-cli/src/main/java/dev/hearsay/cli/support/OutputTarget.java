@@ -63,7 +63,10 @@ public sealed interface OutputTarget {
       }
     }
 
-    /** Deletes what was written, unless the path is not a regular file, such as a device. */
+    /**
+     * Deletes the file that was written. A path that is not a regular file, such as a device, is
+     * left alone.
+     */
     private void remove() {
       try {
         if (Files.isRegularFile(path)) {
@@ -113,7 +116,8 @@ public sealed interface OutputTarget {
 
   /**
    * Returns the writer for human-readable output. This is normally standard output. If one of the
-   * results goes to standard output, it is standard error instead, so that the two are not mixed.
+   * machine-readable results goes to standard output, the writer is standard error instead, so that
+   * the two kinds of output are not mixed.
    */
   static PrintWriter report(CommandLine command, OutputTarget... results) {
     return List.of(results).contains(new StandardOutput()) ? command.getErr() : command.getOut();

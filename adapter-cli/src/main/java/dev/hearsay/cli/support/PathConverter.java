@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** The converter for all options of type {@link Path}. It expands the {@link HomeDirectory}. */
+/**
+ * The converter for all options of type {@link Path}. It uses {@link HomeDirectory} to expand a
+ * leading {@code ~}.
+ */
 public final class PathConverter implements ITypeConverter<Path> {
 
   @Override

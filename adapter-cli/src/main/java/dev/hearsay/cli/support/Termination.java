@@ -78,9 +78,10 @@ public final class Termination implements AutoCloseable {
   }
 
   /**
-   * Halts the process with {@link ExitCodes#GOAL_MISSED} if the command fails and does not reach
-   * {@link #exitWith} within ten seconds, because cleanup or logging hangs or throws. This works
-   * even if the heap is exhausted, because everything is allocated up front.
+   * Halts the process with {@link ExitCodes#GOAL_MISSED} if the command fails and then does not
+   * reach {@link #exitWith} within ten seconds. That can happen if cleanup or logging hangs or
+   * throws. Halting works even if the heap is exhausted, because everything that it needs is
+   * allocated up front.
    *
    * @param hasFailed polled every second; must neither block nor allocate memory
    */
@@ -91,7 +92,8 @@ public final class Termination implements AutoCloseable {
             .formatted()
             .getBytes(StandardCharsets.US_ASCII);
     Runtime runtime = Runtime.getRuntime();
-    // Use separate threads, because writing blocks if no process is reading the stream.
+    // Print and halt on separate threads, because a write will block if no process is reading the
+    // stream.
     watch(hasFailed, FAILURE_TIMEOUT_SECONDS - 1, () -> err.write(message, 0, message.length));
     watch(hasFailed, FAILURE_TIMEOUT_SECONDS, () -> runtime.halt(ExitCodes.GOAL_MISSED));
   }
@@ -147,8 +149,9 @@ public final class Termination implements AutoCloseable {
   }
 
   /**
-   * Flushes pending output on another thread and waits at most a second. If nothing is reading a
-   * stream, a thread that writes to it holds the stream's lock indefinitely.
+   * Flushes pending output on another thread and waits at most a second. The flush may never
+   * return, because a thread that writes to a stream that nothing is reading holds the stream's
+   * lock indefinitely.
    */
   private void flush() {
     Thread flush =

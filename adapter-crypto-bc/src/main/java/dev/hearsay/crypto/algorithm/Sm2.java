@@ -8,12 +8,13 @@ import dev.hearsay.domain.id.Bytes;
 import org.bouncycastle.jcajce.spec.SM2ParameterSpec;
 
 /**
- * The SM2 signature algorithm with the SM3 hash, a Chinese national standard. All members of a
- * network must use the same user ID: either the default or the value of the environment variable
- * {@code SM2_USER_ID}.
+ * The SM2 signature algorithm with the SM3 hash, a Chinese national standard. SM2 takes a parameter
+ * called the user ID, which must be the same for all members of a network. It is read from the
+ * environment variable {@code SM2_USER_ID}, and has a default value if that variable is not set.
  *
  * <p>SM2 works only between Hearsay nodes. The SM2 forks of Fabric differ from Hearsay and from
- * each other in what they sign, how they hash PKI-IDs and blocks, and whether they use GM TLS.
+ * each other in what they sign, how they hash PKI-IDs and blocks, and whether they use GM TLS, the
+ * Chinese variant of TLS.
  */
 public final class Sm2 implements SignatureAlgorithmProvider {
 

@@ -21,8 +21,8 @@ public final class BlockHashes {
   private BlockHashes() {}
 
   /**
-   * Returns the header bytes that are hashed and signed: a DER SEQUENCE of the block number and
-   * both hashes.
+   * Returns the header bytes that are hashed and signed: a DER SEQUENCE of the block number, the
+   * previous block's hash and the data hash.
    *
    * @param number the block number (unsigned)
    */

@@ -34,9 +34,7 @@ public record BlockHeadline(
     int signatures,
     long lastConfiguration) {
 
-  /**
-   * The hashing algorithm names for which Fabric uses SHA-256, even though one of them says SHA3.
-   */
+  /** The algorithm names that Fabric treats as SHA-256, even though one of them contains "SHA3". */
   private static final Set<String> FABRIC_SHA256_NAMES = Set.of("SHA256", "SHA3_256");
 
   /**

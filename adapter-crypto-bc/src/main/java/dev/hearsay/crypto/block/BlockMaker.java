@@ -53,8 +53,8 @@ public final class BlockMaker {
   private static final int NONCE_BYTES = 24;
 
   /**
-   * The last configuration, transaction filter, orderer and commit hash entries, which are empty
-   * when a block is sent.
+   * The remaining metadata entries of a block: last configuration, transaction filter, orderer, and
+   * commit hash. All four are empty when a block is sent.
    */
   private static final List<ByteString> OTHER_METADATA =
       List.of(ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY, ByteString.EMPTY);
@@ -79,7 +79,8 @@ public final class BlockMaker {
   }
 
   /**
-   * Creates a block maker that signs with a node's crypto service, which can come from any adapter.
+   * Creates a block maker that signs with a node's crypto service. The service can come from any
+   * crypto adapter.
    *
    * @param hash the hash function that the network uses for blocks
    */
@@ -123,8 +124,8 @@ public final class BlockMaker {
   }
 
   private static BlockHeadline read(Path file, HashFunction function) {
-    // Limit the size, because reading needs twice as much memory and a device such as /dev/zero is
-    // endless.
+    // Limit the number of bytes read, because reading a file takes twice its size in memory, and
+    // because a device such as /dev/zero never ends.
     int limit = (int) Math.min(2L * MAX_PAYLOAD_BYTES, Runtime.getRuntime().maxMemory() / 4);
     try (InputStream in = Files.newInputStream(file)) {
       byte[] content = in.readNBytes(limit + 1);

@@ -31,8 +31,8 @@ import java.util.function.Function;
  * A verifier for the blocks of one channel. It checks the block number, the channel, the data hash
  * and the orderers' signatures.
  *
- * <p>It does not check that a block follows the previous block, because it does not know that
- * block's hash. Stateless.
+ * <p>It does not check that a block links to its predecessor, because it does not know the
+ * predecessor's hash. Stateless.
  */
 @InternalApi
 public final class FabricBlockVerifier {
@@ -41,9 +41,9 @@ public final class FabricBlockVerifier {
   static final int MAX_SIGNATURES = 256;
 
   /**
-   * The maximum combined size of the header and the metadata value, which every signature covers.
-   * Orderers sign about 100 bytes. Without a limit, a sender could force the node to hash megabytes
-   * per signature.
+   * The maximum combined size of the block header and the value in the signature metadata. Every
+   * signature covers both, and in a real orderer's block they total about 100 bytes. Without a
+   * limit, a sender could force the node to hash megabytes per signature.
    */
   static final int MAX_SIGNED_BYTES = 16 << 10;
 
@@ -78,8 +78,8 @@ public final class FabricBlockVerifier {
     MspValidation validate(PeerIdentity identity);
 
     /**
-     * Returns whether a signature may identify its signer by consenter number instead of by
-     * identity.
+     * Returns whether a signature may identify its signer by the consenter's numeric ID in the
+     * channel configuration, instead of including the signer's full identity.
      */
     boolean acceptsConsenterNumbers();
 

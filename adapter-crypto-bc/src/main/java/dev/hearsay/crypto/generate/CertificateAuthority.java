@@ -34,8 +34,8 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.operator.ContentSigner;
 
 /**
- * A certificate authority (CA) with its private key. It issues certificate revocation lists (CRLs)
- * and certificates, which have low-S signatures and random serial numbers.
+ * A certificate authority (CA) with its private key. It issues certificates and certificate
+ * revocation lists (CRLs). The certificates have low-S signatures and random serial numbers.
  */
 public final class CertificateAuthority {
 

@@ -138,7 +138,7 @@ public final class CryptoGenerator {
   }
 
   private Keys keys(SignatureAlgorithm algorithm) {
-    var ignored = libraries.with(algorithm); // Tests the algorithm.
+    var ignored = libraries.with(algorithm); // Throws if the algorithm fails its test.
     return new Keys(algorithm, algorithm, libraries.generatorFor(algorithm));
   }
 

@@ -32,7 +32,10 @@ public record GeneratorSettings(
   private static final Pattern NAME =
       Pattern.compile("(\\*\\.)?(?!-)[\\w-]{1,63}(?<!-)(\\.(?!-)[\\w-]{1,63}(?<!-))*+");
 
-  /** Matches a complete or truncated IP address. A top-level domain is never numeric. */
+  /**
+   * Matches a complete or truncated IP address. This cannot match a host name, because a top-level
+   * domain is never numeric.
+   */
   private static final Pattern NUMERIC = Pattern.compile("(.*\\.)?\\d+");
 
   private static final int MAX_NAME_LENGTH = 253;
@@ -56,7 +59,7 @@ public record GeneratorSettings(
       return text;
     }
     String name = ascii(text);
-    // Check the length first, because the pattern recurses for each label.
+    // Check the length first, because the regex engine recurses for each label of the name.
     if (name.length() > MAX_NAME_LENGTH
         || !NAME.matcher(name).matches()
         || NUMERIC.matcher(name).matches()) {

@@ -16,7 +16,10 @@ public enum KeyAlgorithm {
   /** Ed25519, which requires channel capability V3_0. */
   ED25519(Scheme.ED25519);
 
-  /** P-384 with a hash as long as the key. Unlike members, CAs may choose their hash function. */
+  /**
+   * ECDSA on P-384 with SHA-384, a hash that is as long as the key. Unlike members, CAs may choose
+   * their hash function.
+   */
   private static final SignatureAlgorithm P384_AUTHORITY =
       SignatureAlgorithm.named("p384").curve("secp384r1").signature("SHA384withECDSA").build();
 

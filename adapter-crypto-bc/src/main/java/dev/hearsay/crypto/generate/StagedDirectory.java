@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  *
  * <p>The files are first written to a hidden subdirectory that only its owner can read, and are
  * then moved into place. If several writers race, one of them succeeds. A writer that is killed
- * leaves its hidden subdirectory behind, but the directory is still considered empty.
+ * leaves its hidden subdirectory behind, but such leftovers do not count as content of the target
+ * directory.
  */
 final class StagedDirectory implements AutoCloseable {
 
@@ -67,8 +68,8 @@ final class StagedDirectory implements AutoCloseable {
   }
 
   /**
-   * Writes a private key that only the file's owner can read, if the file system supports
-   * permissions.
+   * Writes a private key. If the file system supports permissions, only the file's owner can read
+   * it.
    */
   void writePrivateKey(Path file, KeyPair keys) {
     FileAttribute<?>[] permissions =

@@ -33,7 +33,10 @@ import java.util.TreeSet;
  */
 public final class Msp {
 
-  /** The hash functions for identifiers, keyed by the names used in MSP configurations. */
+  /**
+   * The hash functions that compute the identifiers of members and CA chains, keyed by the names
+   * used in MSP configurations.
+   */
   private static final Map<String, HashFunction> IDENTITY_HASHES =
       Map.of(
           "", HashFunction.SHA256,
@@ -93,8 +96,8 @@ public final class Msp {
   }
 
   /**
-   * Returns whether the name refers to the hash function of a custom algorithm, such as SM3, which
-   * an MSP configuration may specify.
+   * Returns whether the name refers to the hash function of a custom signature algorithm. An MSP
+   * configuration may specify such a function, for example SM3.
    */
   private boolean isCustomHash(String name) {
     return !provider.hash().equals(HashFunction.SHA256) && name.equals(provider.hash().name());
@@ -220,7 +223,8 @@ public final class Msp {
                               + certificate.requiredLevel())));
     }
     ChainVerifier.Result chain = authorities.verifyChain(certificate);
-    // Fabric needs the issuer this early, to normalize an ECDSA signature to low S.
+    // Fabric already needs the issuer during deserialization, to normalize an ECDSA signature to
+    // low S.
     return certificate.isEcdsaSigned() && chain instanceof ChainVerifier.Invalid invalid
         ? new Deserialization.Failed(rejected(Step.DESERIALIZATION, certificate, invalid))
         : new Deserialization.Done(certificate, key.get(), chain);
@@ -301,8 +305,8 @@ public final class Msp {
   // ---- administrators
 
   /**
-   * Checks the admin certificates. At least one is required unless an organizational unit
-   * identifies administrators.
+   * Checks the admin certificates. At least one is required unless the MSP identifies
+   * administrators by an organizational unit.
    */
   private void checkAdmins(List<MspPart> listed) {
     if (listed.isEmpty() && !units.defines(Role.ADMIN)) {

@@ -137,8 +137,8 @@ final class MspAuthorities {
   }
 
   /**
-   * Returns the certifiers identifier of the members that a CA issues: a hash of the CA's chain,
-   * including the CA itself.
+   * Returns the certifiers identifier, which is shared by all certificates that a CA issues. It is
+   * a hash of the CA's certificate chain, including the CA's own certificate.
    *
    * @throws CryptoConfigurationException if {@code part} is not the certificate of one of the
    *     organization's CAs

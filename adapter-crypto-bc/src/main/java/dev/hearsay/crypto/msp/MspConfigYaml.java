@@ -48,7 +48,7 @@ public final class MspConfigYaml {
   private static final int MAX_LEVELS = 16;
   private static final int MAX_VALUES = 2_048;
 
-  /** A longer string counts as several values toward the limit. */
+  /** A string that is longer than this counts as several values toward {@code MAX_VALUES}. */
   private static final int CHARACTERS_PER_VALUE = 32;
 
   private static final String REQUIRED_UNITS = "OrganizationalUnitIdentifiers";
@@ -112,8 +112,8 @@ public final class MspConfigYaml {
   }
 
   /**
-   * Returns a role's certificate. Each path is read only once, because most files use the same
-   * certificate for all roles.
+   * Returns a role's certificate. Each path is read only once, because most {@code config.yaml}
+   * files use the same certificate for all roles.
    */
   private MspPart certificateOrNone(String path) {
     return roleCertificates.computeIfAbsent(path, optionalFiles);
@@ -163,15 +163,16 @@ public final class MspConfigYaml {
     } catch (CryptoConfigurationException tooLarge) {
       throw tooLarge;
     } catch (RuntimeException e) {
-      // The library throws a variety of exceptions for a value that does not match its tag.
+      // The YAML library throws a variety of exceptions for a value that does not match its YAML
+      // tag.
       throw invalid("is not valid YAML: " + e.getMessage());
     }
   }
 
   /**
-   * Limits the nesting depth and the number of values (with aliases expanded) before the library
-   * builds the document. The library recurses for each level, and expands aliases when it hashes or
-   * prints a value.
+   * Limits the nesting depth and the number of values (with aliases expanded) before the YAML
+   * library builds the document. Both limits are needed because the library recurses for each level
+   * of nesting, and expands aliases when it hashes or prints a value.
    */
   private void requireSmall(Iterable<Event> events) {
     record Open(CollectionStartEvent start, int valuesBefore) {}
@@ -183,7 +184,7 @@ public final class MspConfigYaml {
         values += sizes.getOrDefault(alias.getAlias(), 1);
       } else if (event instanceof CollectionStartEvent start) {
         open.push(new Open(start, values++));
-        // An alias inside the collection that it refers to would expand forever.
+        // If a collection contained an alias of itself, the alias would expand forever.
         start.getAnchor().ifPresent(anchor -> sizes.put(anchor, MAX_VALUES));
       } else if (event instanceof CollectionEndEvent) {
         Open closed = open.pop();

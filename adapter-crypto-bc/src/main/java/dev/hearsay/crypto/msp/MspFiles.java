@@ -25,12 +25,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A reader for the files of an MSP directory, which it reads in name order.
+ * A reader for the files of an MSP directory. Files are read in name order.
  *
  * <p>As in Fabric, a file that is unreadable or has no PEM block is skipped with a warning
- * (identities §3.7). There are two exceptions, which are errors: a required subdirectory has no
- * usable file left, or the file might be a CRL. Skipping a CRL would admit the members that it
- * revokes.
+ * (identities §3.7). In two cases, such a file is an error instead: if skipping it would leave a
+ * required subdirectory without a usable file, and if it might be a CRL. Skipping a CRL would admit
+ * the members that it revokes.
  *
  * @param folder the MSP directory
  */
@@ -84,8 +84,9 @@ record MspFiles(Path folder) {
   }
 
   /**
-   * Returns the private keys in the given {@code keystore} directory, which may be outside the MSP
-   * directory, and in the MSP's own keystore subdirectory. At least one key is required.
+   * Returns the private keys from two places: the given {@code keystore} directory, which may be
+   * outside the MSP directory, and the MSP's own keystore subdirectory. At least one key is
+   * required.
    */
   List<KeyFile> requiredKeys(Path keystore) {
     Content<KeyFile> keys = read(keystore, KeyFile::of);
@@ -93,7 +94,10 @@ record MspFiles(Path folder) {
     return (own.equals(keystore) ? keys : keys.with(read(own, KeyFile::of))).required(keystore);
   }
 
-  /** Returns the CRLs in a subdirectory, including every file that might be a damaged CRL. */
+  /**
+   * Returns the CRLs in a subdirectory. Any file that might be a damaged CRL is returned too,
+   * instead of being skipped.
+   */
   List<MspPart> revocationLists(String name) {
     List<MspPart> lists = new ArrayList<>();
     for (Path file : files(folder.resolve(name))) {

@@ -45,8 +45,8 @@ public sealed interface MspValidation {
   }
 
   /**
-   * The steps of validation. If several MSPs have the same ID, the step that failed determines
-   * whether a rejection is final.
+   * The steps of validation. If several MSPs have the same MSP ID, the step at which one of them
+   * rejects an identity determines whether the others are still consulted.
    */
   enum Step {
     /** The MSP cannot deserialize the identity, but another MSP might. */

@@ -33,8 +33,8 @@ final class OrganizationalUnitRules {
   private record RequiredUnit(String name, Bytes certifiersIdentifier) {}
 
   /**
-   * A unit that identifies a role. The certifiers identifier is empty if any of the organization's
-   * CAs may assign the role.
+   * An organizational unit that identifies a role. The certifiers identifier is the hash of the CA
+   * chain that may assign the role, or empty if any of the organization's CAs may assign it.
    */
   private record RoleUnit(Role role, Bytes certifiersIdentifier) {
 
@@ -91,7 +91,8 @@ final class OrganizationalUnitRules {
   }
 
   /**
-   * Returns one element for each role unit in the certificate, so a repeated unit appears twice.
+   * Returns the certificate's organizational units that identify a role. A unit that occurs twice
+   * in the certificate is returned twice.
    */
   private List<RoleUnit> roleUnits(Certificate certificate) {
     return certificate.organizationalUnits().stream()

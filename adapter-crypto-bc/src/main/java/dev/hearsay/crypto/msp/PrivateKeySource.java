@@ -8,8 +8,8 @@ import java.security.Provider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A source for a node's private key when the key is not stored in a file but, for example, in an
- * HSM.
+ * A source for a node's private key when the key is stored somewhere other than a file, such as in
+ * an HSM.
  */
 @FunctionalInterface
 public interface PrivateKeySource {
@@ -17,8 +17,8 @@ public interface PrivateKeySource {
   /**
    * Finds the private key that belongs to a certificate.
    *
-   * @param ski the subject key identifier that Fabric uses to look up the key: the SHA-256 hash of
-   *     the public key, which for ECDSA is an uncompressed point
+   * @param ski the subject key identifier that Fabric uses to look up the key. This is the SHA-256
+   *     hash of the public key; an ECDSA public key is hashed as an uncompressed point
    * @throws CryptoConfigurationException if the key does not exist or cannot be used
    */
   Found find(Bytes ski);

@@ -19,7 +19,7 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
  * The identity of a node, with its private key.
  *
  * @param identity the identity. Its certificate is normalized to low S and formatted the way Fabric
- *     formats it, so the bytes are always the same
+ *     formats it, so a given certificate always yields the same identity bytes
  * @param key the private key
  */
 public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {

@@ -7,8 +7,8 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * The one encoding in which a signature is accepted. Allowing several would let a third party
- * change a signature without invalidating it. Immutable.
+ * The only encoding in which a signature is accepted. Allowing several encodings would let a third
+ * party change a signature without invalidating it. Immutable.
  */
 sealed interface SignatureForm {
 

@@ -30,10 +30,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A factory for the identity keys that sign and verify. Each key uses the fastest available library
- * that supports its {@link Scheme}. A library is used for a scheme only after it has passed a
- * {@link KnownAnswer} test. The test runs when the scheme is first used, because most nodes need
- * only one scheme.
+ * A factory for the keys that create and verify the signatures of identities. Each key uses the
+ * fastest available library that supports the key's {@link Scheme}. A library must pass a {@link
+ * KnownAnswer} test for a scheme before it is used for that scheme. The test runs when the scheme
+ * is first used, because most nodes need only one scheme.
  *
  * <p>Thread-safe. Create one instance per process and share it, because loading the libraries takes
  * a noticeable fraction of a second.
@@ -63,7 +63,7 @@ public final class SignatureProvider {
    * and the JDK.
    *
    * @throws CryptoConfigurationException if the preferred library is not available or fails the
-   *     test for P-256 with SHA-256, which every Fabric network uses
+   *     test for P-256 with SHA-256, the scheme that every Fabric network uses
    */
   public static SignatureProvider select(ProviderPreference preference) {
     Map<ProviderPreference, Candidate> candidates = new LinkedHashMap<>();
@@ -190,8 +190,8 @@ public final class SignatureProvider {
     static final Provider PROVIDER = new BouncyCastleProvider();
 
     static {
-      // Bouncy Castle also stores its defaults in the loading thread, which may outlive these
-      // classes.
+      // Bouncy Castle also stores its defaults in thread-local variables of the thread that loads
+      // it. Clear them, because that thread may outlive these classes.
       CryptoServicesRegistrar.clearThreadProperty(Property.DSA_DEFAULT_PARAMS);
       CryptoServicesRegistrar.clearThreadProperty(Property.DH_DEFAULT_PARAMS);
     }
@@ -236,7 +236,9 @@ public final class SignatureProvider {
     return BouncyCastle.PROVIDER;
   }
 
-  /** Returns the provider that generates keys for a scheme and signs certificates with them. */
+  /**
+   * Returns the provider that generates keys for a scheme and uses those keys to sign certificates.
+   */
   public Provider generatorFor(Scheme scheme) {
     return library(scheme)
         .filter(library -> scheme != Scheme.ED25519)

@@ -99,8 +99,8 @@ public final class Certificate {
   }
 
   /**
-   * Limits the size of an algorithm identifier, because it is kept as an object that is much larger
-   * than its encoding.
+   * Limits the size of an algorithm identifier, because the identifier is kept as a parsed object,
+   * which takes much more memory than its encoding.
    */
   static void requireSmall(AlgorithmIdentifier algorithm) throws IOException {
     if (!DerLimit.ALGORITHM.allows(Bytes.wrap(algorithm.getEncoded()))) {
@@ -247,9 +247,9 @@ public final class Certificate {
   }
 
   /**
-   * Returns this certificate with its ECDSA signature normalized to low S, which is the form that
-   * identifies it in policies. The certificate is returned unchanged if the signature is not ECDSA
-   * or the issuer's key is on an unsupported curve.
+   * Returns this certificate with its ECDSA signature normalized to low S. Policies identify a
+   * certificate by this normalized form. The certificate is returned unchanged if the signature is
+   * not ECDSA or the issuer's key is on an unsupported curve.
    */
   public Certificate withLowS(Certificate issuerCertificate) {
     Optional<Curve> curve = Curve.of(issuerCertificate.publicKey());

@@ -54,8 +54,8 @@ public final class CertificateSignatureVerifier {
   private final SignatureProvider libraries;
 
   /**
-   * Creates a verifier that uses the identity signature library where possible, the JDK for RSA,
-   * and Bouncy Castle for everything else.
+   * Creates a verifier. Where possible, it uses the same library that verifies the signatures of
+   * identities. Otherwise, it uses the JDK for RSA and Bouncy Castle for everything else.
    */
   public CertificateSignatureVerifier(SignatureProvider libraries) {
     this.libraries = libraries;
@@ -80,8 +80,9 @@ public final class CertificateSignatureVerifier {
 
   /**
    * Checks that nodes can verify a CA's signatures. If the CA uses a non-Fabric algorithm and its
-   * certificate is self-signed, that signature must also be valid. An invalid signature means that
-   * this node uses different algorithm parameters, such as another user ID.
+   * certificate is self-signed, the signature on that certificate must also be valid. An invalid
+   * signature means that this node uses different algorithm parameters than the CA did, such as a
+   * different SM2 user ID.
    *
    * @param where the file or configuration section that contains the CA certificate
    * @throws CryptoConfigurationException if nodes cannot verify the CA's signatures
@@ -134,9 +135,9 @@ public final class CertificateSignatureVerifier {
   }
 
   /**
-   * Verifies an RSA signature with the JDK, which limits the modulus, the exponent and the salt.
-   * Bouncy Castle would test the modulus for primality and allocate as much salt as the sender's
-   * PSS parameters ask for.
+   * Verifies an RSA signature with the JDK, which limits the sizes of the modulus, the exponent and
+   * the salt. Bouncy Castle would test the modulus for primality and allocate as much memory for
+   * the salt as the sender's PSS parameters ask for.
    */
   private static boolean verifyRsa(
       SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 
 /**
  * A verifier that builds and checks the chain from a certificate to a root CA, following the rules
- * of a Fabric peer (identities §3.5). These rules differ from PKIX in two ways: validity periods
- * are checked as of one second after the certificate's own {@code notBefore}, and a certificate
- * with more than one chain is invalid.
+ * of a Fabric peer (identities §3.5). These rules differ from PKIX in two ways. First, validity
+ * periods are checked not against the current time but against the leaf certificate's {@code
+ * notBefore} time plus one second. Second, a certificate with more than one chain is invalid.
  *
  * <p>Revocation is not checked here; the organization's MSP rejects revoked certificates afterward.
- * A search verifies at most {@value #MAX_SIGNATURES} signatures, so CAs that certify each other in
- * a cycle cannot slow down a node. Immutable and thread-safe.
+ * The search for a chain verifies at most {@value #MAX_SIGNATURES} signatures, so CAs that certify
+ * each other in a cycle cannot slow down a node. Immutable and thread-safe.
  */
 public final class ChainVerifier {
 
@@ -192,9 +192,9 @@ public final class ChainVerifier {
   }
 
   /**
-   * Rejects a certificate that has no alternative names and whose common name looks like a host
-   * name, if a CA in the chain has name constraints. Name constraints apply only to alternative
-   * names.
+   * Checks the common name if a CA in the chain has name constraints. A certificate is rejected if
+   * it has no alternative names and its common name looks like a host name. Name constraints apply
+   * only to alternative names, so that host name would escape them.
    */
   private static Optional<String> problemWithCommonName(List<Certificate> chain) {
     Certificate leaf = chain.getFirst();

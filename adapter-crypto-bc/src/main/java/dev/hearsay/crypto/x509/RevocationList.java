@@ -64,8 +64,8 @@ public final class RevocationList {
   }
 
   /**
-   * Parses the entries by hand, because Bouncy Castle would need too much memory for them. Bouncy
-   * Castle parses everything else.
+   * Parses a CRL. Its entries are parsed by hand, because Bouncy Castle would need too much memory
+   * for them. Bouncy Castle parses everything else.
    */
   private static RevocationList parse(Bytes signed, Bytes algorithm, Bytes signature)
       throws IOException {

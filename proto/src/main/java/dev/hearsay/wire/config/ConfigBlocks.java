@@ -52,11 +52,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A reader for the channel configuration in a configuration block. This is either the genesis block
- * or a later block with a configuration update, which also contains the complete new configuration.
+ * A reader for the channel configuration in a configuration block. Such a block is either the
+ * genesis block or a later block that contains a configuration update along with the complete new
+ * configuration.
  *
- * <p>The reader performs the same checks as a Fabric peer that builds a configuration (channel
- * configuration §7), so both reject the same configurations. It does not verify signatures.
+ * <p>The reader performs the same checks as a Fabric peer does when it builds a configuration
+ * (channel configuration §7), so both reject the same configurations. The reader does not verify
+ * signatures.
  */
 public final class ConfigBlocks {
 
@@ -101,13 +103,13 @@ public final class ConfigBlocks {
           "V2_5");
 
   /**
-   * The hashing algorithm names that are always rejected. Other names are allowed, because Fabric
-   * has SHA256 and SHA3_256 and its forks add others. Whether the node supports the function
-   * becomes apparent when it verifies blocks.
+   * The hashing algorithm names that are always rejected. All other names are allowed, because
+   * Fabric supports SHA256 and SHA3_256, and its forks add more. Whether this node supports the
+   * named hash function becomes apparent only when the node verifies blocks.
    */
   private static final Set<String> BROKEN_HASH_FUNCTIONS = Set.of("", "MD5", "SHA1");
 
-  /** The hash tree width that means that block data is hashed as a flat list. */
+  /** The special hash tree width that indicates that block data is hashed as a flat list. */
   private static final int FLAT = -1;
 
   /**
@@ -147,10 +149,11 @@ public final class ConfigBlocks {
   /**
    * Reads the endpoints of a channel's orderers from a block that {@link #read} accepts.
    *
-   * <p>Each orderer organization lists its own endpoints, which are verified against its own TLS
-   * CAs. The channel's global orderer addresses are used only if no organization lists any
-   * endpoints, and are then verified against the CAs of all orderer organizations. Duplicates and
-   * addresses that are not {@code host:port} are skipped.
+   * <p>Each orderer organization lists its own endpoints, and the orderers at those endpoints are
+   * verified against that organization's TLS CAs. The channel's global orderer addresses are used
+   * only if no organization lists any endpoints. In that case, the orderers are verified against
+   * the CAs of all orderer organizations. Duplicates and addresses that are not {@code host:port}
+   * are skipped.
    *
    * @return the ordering service, or empty if the block is not a configuration block
    * @throws UnusableConfigException in the same cases as {@link #read}
@@ -238,8 +241,8 @@ public final class ConfigBlocks {
     List<Organization> members = organizations(application, APPLICATION_ORG_VALUES);
     List<Organization> orderers = organizations(orderer, ORDERER_ORG_VALUES);
     checkMsps(members, orderers);
-    // Read the orderers now, so that an accepted configuration cannot fail later when they are
-    // needed.
+    // Read the orderer endpoints now, so that reading them later cannot fail for a configuration
+    // that has been accepted.
     var ignored = orderingService(root);
     PolicyGroup policies = new PolicyReader(found.parser()).read(root.path(), root.wire());
     return new ChannelConfig(
@@ -271,7 +274,8 @@ public final class ConfigBlocks {
   }
 
   /**
-   * Returns the level that a channel's capabilities enable. If there are several, the newest wins.
+   * Returns the level that a channel's capabilities enable. If they enable several levels, the
+   * newest one is returned.
    */
   private static ChannelLevel level(Set<String> capabilities) {
     requireKnown(
@@ -459,7 +463,8 @@ public final class ConfigBlocks {
         organizations.stream()
             .flatMap(org -> organization(org, ORDERER_ORG_VALUES).stream())
             .flatMap(org -> org.tlsCertificates().stream())
-            // The orderers share this kind of list instead of each making a copy.
+            // An unmodifiable list can be shared by all Orderer objects, which would otherwise each
+            // copy it.
             .collect(Collectors.toUnmodifiableList());
     return addresses.stream()
         .map(Endpoint::new)

@@ -21,15 +21,15 @@ import java.util.List;
 final class ConfigTrees {
 
   /**
-   * The limit on the total length of all names. The names for 500 organizations take 200,000
-   * characters.
+   * The limit on the total length of all element names. In a configuration with 500 organizations,
+   * the names total 200,000 characters.
    */
   private static final int MAX_CHARACTERS = 4 << 20;
 
   private final List<ConfigElement> elements = new ArrayList<>();
   private int characters;
 
-  /** An element's message without its modification policy and its members. */
+  /** The protobuf message of an element, without its modification policy and its members. */
   private record Remainder(Message message) implements ConfigElement.Data {}
 
   private ConfigTrees() {}

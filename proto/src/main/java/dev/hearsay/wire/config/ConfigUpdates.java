@@ -61,8 +61,9 @@ public final class ConfigUpdates {
   }
 
   /**
-   * The read set and write set of an update for one group. If members are added, removed or
-   * renamed, the group gets a new version and lists all its members.
+   * The read set and write set of an update for one group. If any of the group's subgroups, values
+   * or policies are added, removed or renamed, the group gets a new version and the update lists
+   * all of its members.
    */
   private static final class ReadWriteSets {
     private final ConfigGroup.Builder read = ConfigGroup.newBuilder();

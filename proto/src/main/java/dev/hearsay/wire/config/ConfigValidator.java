@@ -37,8 +37,9 @@ public final class ConfigValidator {
   }
 
   /**
-   * Works like {@link #validate}, but for the case that blocks between the two are missing. If the
-   * missing blocks contain configurations, the later configuration only has to be newer and usable.
+   * Works like {@link #validate}, but for use when blocks are missing between {@code current} and
+   * {@code later}. If the missing blocks contain configurations, the configuration in {@code later}
+   * only has to be usable and newer than the current one.
    */
   public Optional<ConfigVerdict> validateAfterGap(Bytes current, Bytes later) {
     return rules.validateAfterGap(current, later).map(ConfigValidator::verdict);

@@ -93,7 +93,7 @@ public final class GenesisBlocks {
   private static final String ORDERER_CAPABILITY = "V2_0";
   private static final String RAFT = "etcdraft";
 
-  /** The hash tree width that means that block data is hashed as a flat list. */
+  /** The special hash tree width that indicates that block data is hashed as a flat list. */
   private static final int FLAT = -1;
 
   private GenesisBlocks() {}

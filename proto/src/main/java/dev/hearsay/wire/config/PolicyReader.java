@@ -63,8 +63,8 @@ final class PolicyReader {
   }
 
   /**
-   * Builds a member's path and charges it to the budget, because every member repeats its group's
-   * name.
+   * Builds the path of a policy or subgroup and charges it to the memory budget, because every such
+   * path repeats the path of the enclosing group.
    */
   private String path(String group, String member) {
     try {

@@ -26,8 +26,8 @@ final class SignedUpdates {
   private static final String MALFORMED = "last_update is malformed";
 
   /**
-   * Each signature can take milliseconds to verify. A majority of 500 organizations needs 251
-   * signatures.
+   * The number of signatures is limited because each one can take milliseconds to verify. The limit
+   * is generous: even a majority of 500 organizations needs only 251 signatures.
    */
   private static final int MAX_SIGNATURES = 1000;
 

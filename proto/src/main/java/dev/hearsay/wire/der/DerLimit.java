@@ -4,14 +4,15 @@ package dev.hearsay.wire.der;
 import dev.hearsay.domain.id.Bytes;
 
 /**
- * A limit on the structure of ASN.1 data, checked before a library parses the data. Bouncy Castle
- * and the JDK allocate hundreds of bytes for a two-byte value, recurse into nested values and sort
- * sets in quadratic time.
+ * A limit on the structure of ASN.1 data, checked before a library parses the data. The limit is
+ * needed because Bouncy Castle and the JDK allocate hundreds of bytes for a two-byte value, recurse
+ * into nested values and sort sets in quadratic time.
  *
  * <p>Data is within a limit if it has no more values than the limit allows, at most {@value
  * #MAX_DEPTH} nesting levels and at most {@value #MAX_SET_SIZE} values per SET. The content of
- * standard X.509 extensions is included, because the libraries parse it. Other strings are opaque
- * and can be any size. The check reads only tags and lengths and does not validate the data.
+ * standard X.509 extensions counts toward the limit, because the libraries parse that content.
+ * Other ASN.1 strings are opaque and can be any size. The check reads only tags and lengths and
+ * does not validate the data.
  */
 public enum DerLimit {
   /** The limit for a key or signature algorithm, including its parameters. */
@@ -31,8 +32,8 @@ public enum DerLimit {
 
   /**
    * Libraries tolerate some malformed data, such as a line break after a certificate or an invalid
-   * non-critical extension. This many malformed bytes are harmless, however a library interprets
-   * them.
+   * non-critical extension. Up to this many malformed bytes are harmless, no matter how a library
+   * interprets them.
    */
   private static final int MAX_MALFORMED_BYTES = 256;
 
@@ -116,7 +117,8 @@ public enum DerLimit {
     }
 
     /**
-     * Charges bytes that cannot be scanned as the maximum number of values that they could hold.
+     * Accounts for bytes that cannot be scanned, by counting the maximum number of values that they
+     * could hold toward the limit.
      */
     int malformed(int from, int to) {
       remaining -= (to - from) / 2;

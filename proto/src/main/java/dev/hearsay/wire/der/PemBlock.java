@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A PEM block, which is labeled, base64-encoded DER.
+ * A PEM block: base64-encoded DER data with a label.
  *
  * <p>Peers must agree on identities and on whom they trust, so {@link #first} and {@link #only}
  * find a block if and only if Fabric would. {@link PemFile} is more lenient, and is used for files

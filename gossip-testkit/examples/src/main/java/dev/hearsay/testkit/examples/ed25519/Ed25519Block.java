@@ -33,7 +33,10 @@ record Ed25519Block(
   /** Higher than Fabric's limit on the number of consenters. */
   private static final int MAX_SIGNATURES = 256;
 
-  /** Every signature covers a copy of this metadata. Orderers write less than a kilobyte. */
+  /**
+   * The signed metadata is limited because it is copied for every signature. Orderers write less
+   * than a kilobyte of it.
+   */
   private static final int MAX_SIGNED_METADATA_BYTES = 8 << 10;
 
   /** Decodes a block with or without its data, or returns empty if the bytes are not a block. */

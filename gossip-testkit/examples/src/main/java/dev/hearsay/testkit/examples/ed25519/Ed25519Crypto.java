@@ -106,7 +106,7 @@ public final class Ed25519Crypto
 
   /**
    * Validates an identity. An organization may have a different MSP in each channel, so the
-   * identity is valid if one of them accepts it and none has revoked it.
+   * identity is valid if at least one of those MSPs accepts it and none has revoked it.
    */
   private IdentityVerdict validate(Ed25519Identity identity) {
     IdentityVerdict result =
@@ -153,8 +153,8 @@ public final class Ed25519Crypto
   }
 
   /**
-   * {@inheritDoc} The author is validated again, because its certificate may have been revoked in
-   * the meantime.
+   * {@inheritDoc} The author is validated again, because its certificate may have been revoked
+   * since it was last validated.
    */
   @Override
   public boolean verify(ValidatedIdentity author, Bytes signature, Bytes message) {

@@ -32,8 +32,8 @@ import java.util.stream.Stream;
  * The MSP of one organization, which decides whether an identity is a member. Thread-safe.
  *
  * <p>An MSP consists of the organization's root certificates and the CRLs that those roots signed.
- * In a channel configuration, they are stored in Fabric's {@code MSPConfig}. In an MSP directory,
- * they are the files in {@code cacerts} and {@code crls}.
+ * In a channel configuration, the certificates and CRLs are stored in Fabric's {@code MSPConfig}.
+ * In an MSP directory, they are the files in {@code cacerts} and {@code crls}.
  */
 final class Ed25519Msp {
 
@@ -117,7 +117,10 @@ final class Ed25519Msp {
         Ed25519Roles.NONE);
   }
 
-  /** Returns the roles of a valid member. Only a channel's MSPs assign roles other than member. */
+  /**
+   * Returns the roles of a valid member. Only an MSP from a channel configuration assigns any role
+   * other than {@code MEMBER}.
+   */
   Set<Role> rolesOf(Ed25519Identity member) {
     return roles.rolesOf(member.certificate());
   }
@@ -160,8 +163,9 @@ final class Ed25519Msp {
   }
 
   /**
-   * Returns whether a root issued the certificate. The check uses the start of the validity period
-   * as the date, because the port ignores expiration.
+   * Returns whether a root issued the certificate. The check is performed as of the start of the
+   * certificate's validity period, because identity validation in the crypto port ignores
+   * expiration.
    */
   private boolean isIssuedByRoot(X509Certificate certificate) {
     try {

@@ -14,9 +14,9 @@ import java.util.List;
 
 /**
  * A strategy in which each node sends each new block to the member with the next higher PKI-ID,
- * wrapping around from the highest to the lowest. Every node receives exactly one copy, but a block
- * takes as many hops as there are nodes to reach the last one. A dead member also cuts off all
- * nodes after it until they pull the block.
+ * wrapping around from the highest to the lowest. Every node receives exactly one copy, but the
+ * number of hops needed to reach the last node equals the number of nodes. In addition, a dead
+ * member breaks the ring, and the nodes after it do not get the block until they pull it.
  *
  * @param self the PKI-ID of the local node
  * @param batching how blocks are batched

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * A transport over TLS sockets. Each link and each ping uses its own connection, on which both
  * sides present a certificate.
  *
- * <p>Flow control mirrors the {@link Comm} port: a message waits in the queue of its {@link
+ * <p>Flow control works as in the {@link Comm} port: a message waits in the queue of its {@link
  * TlsLink} until the remote side requests it. A receiver that requests one message at a time
  * therefore receives one message per round trip.
  */

@@ -82,8 +82,8 @@ final class TlsContext {
   }
 
   /**
-   * Creates a context that trusts the given roots. A new context has no sessions, so sessions that
-   * the previous roots allowed cannot be resumed.
+   * Creates a context that trusts the given roots. A new context has no cached sessions, so
+   * sessions that were established under the previous roots cannot be resumed.
    */
   private SSLContext contextTrusting(List<X509Certificate> roots) {
     try {

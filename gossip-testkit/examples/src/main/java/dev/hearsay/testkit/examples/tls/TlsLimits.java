@@ -6,7 +6,8 @@ package dev.hearsay.testkit.examples.tls;
  *
  * <p>The number of received messages needs no limit, because the node requests each message.
  *
- * @param messageBytes the maximum message size; a larger message is not read and closes its link
+ * @param messageBytes the maximum message size; a larger message is not read, and its link is
+ *     closed
  * @param firstMessageBytes the maximum size of a link's first message, whose sender is not yet
  *     authenticated
  * @param unsentBytes the number of bytes that a link queues before {@link TlsComm#write} returns

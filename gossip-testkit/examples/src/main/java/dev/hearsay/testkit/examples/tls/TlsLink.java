@@ -28,11 +28,11 @@ final class TlsLink {
     /** The listener has been notified that the link is up. */
     UP,
     /**
-     * This node will finish the link when its queue is empty. The listener is notified only when
-     * the link goes down.
+     * This node will finish the link when the send queue is empty. The listener receives no further
+     * events until the link goes down.
      */
     FINISHING,
-    /** This node is aborting the link. The listener has been notified that it is down. */
+    /** This node is aborting the link. The listener has been notified that the link is down. */
     ABORTING,
     /** The connection is closed. The listener has been notified that the link is down. */
     DOWN
