@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 
 /**
  * The adapters of one kind, by name, including both built-in adapters and those from {@link
- * Plugins}. A built-in name takes precedence, and looking it up opens no JAR. Names are
- * case-insensitive, and hyphens and underscores are interchangeable.
+ * Plugins}. A built-in adapter takes precedence over a plugin with the same name and is found
+ * without opening any JARs. Names are case-insensitive, and hyphens and underscores are
+ * interchangeable.
  *
  * @param <P> the service interface through which plugins provide the adapters
  * @param <T> the type that the caller needs from an adapter, regardless of its origin

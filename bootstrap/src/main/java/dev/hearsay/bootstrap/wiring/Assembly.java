@@ -40,8 +40,9 @@ public final class Assembly {
   }
 
   /**
-   * Creates the node of a {@link HearsayModule} without starting it. Get the {@link NodeStartup}
-   * from the returned injector. An adapter is not created if all its ports are overridden.
+   * Creates a node from a {@link HearsayModule} but does not start the node. Get the {@link
+   * NodeStartup} from the returned injector. An adapter is not created if all its ports are
+   * overridden.
    *
    * @throws RuntimeException the exception thrown by the first adapter that could not be created
    * @throws CreationException if a binding is missing or duplicated, which is a bug

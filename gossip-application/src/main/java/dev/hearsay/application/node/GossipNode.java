@@ -178,9 +178,7 @@ public final class GossipNode implements DrivenNode {
     environment.timers().schedule(IDENTITY_RETRY_DELAY, new Input.IntroductionDue());
   }
 
-  /**
-   * Stops the components that generate messages first, and then the components that transmit them.
-   */
+  /** Stops the components that generate messages before stopping those that transmit them. */
   private void stop() {
     stopped = true;
     components.channels.stop(now);

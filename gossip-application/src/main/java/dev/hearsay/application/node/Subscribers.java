@@ -79,7 +79,7 @@ final class Subscribers {
   }
 
   /**
-   * Adds a subscriber to verified messages.
+   * Registers a subscriber that receives verified messages.
    *
    * @param past the blocks in the subscriber's channel that were already delivered
    */

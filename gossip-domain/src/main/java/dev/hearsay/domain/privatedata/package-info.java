@@ -2,7 +2,7 @@
 
 /**
  * The rules for storing private data: what is kept, for how long, and what is evicted first.
- * Implementations of {@link dev.hearsay.domain.port.TransientStore} provide the tables.
+ * Implementations of {@link dev.hearsay.domain.port.TransientStore} provide the underlying storage.
  */
 @InternalApi
 @NullMarked
