@@ -167,7 +167,7 @@ class DoctorCommandTest {
   void findsKeepalivePingsThatPeersDoNotAllow() {
     configuration().with("peer.keepalive.client.interval", "10s");
 
-    examineWithoutChannel().assertFound(Problem.KEEPALIVE_TOO_FREQUENT, "after 10 s");
+    examineWithoutChannel().assertFound(Problem.KEEPALIVE_TOO_FREQUENT, "every 10 s");
   }
 
   /** It is no mistake of the node, so scripts that look at the exit code go on. */

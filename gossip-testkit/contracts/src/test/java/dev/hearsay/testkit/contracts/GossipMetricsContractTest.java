@@ -96,7 +96,7 @@ class GossipMetricsContractTest {
 
     assertThatThrownBy(contract::theCallerNeverWaits)
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("wait");
+        .hasMessageContaining("blocked");
     blocked.countDown();
   }
 
