@@ -93,7 +93,8 @@ public final class Linters {
       return files
           .filter(file -> file.toString().endsWith(".java"))
           .filter(file -> file.startsWith(tests) || file.startsWith(module.resolve("main")))
-          // A package that also has tests would otherwise have two package-info files.
+          // Skip the package-info files of the tests. Otherwise, a package with both main and test
+          // sources would have two of them.
           .filter(file -> !(file.startsWith(tests) && file.endsWith("package-info.java")))
           .toList();
     }

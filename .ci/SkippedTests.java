@@ -17,8 +17,8 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * A tool that prints one line for each reason why Maven skipped tests, along with the affected
- * classes. {@code .ci/run} runs it from source in the root directory.
+ * A tool that reports why Maven skipped tests. It prints one line for each reason, along with the
+ * affected classes. {@code .ci/run} runs it from source in the root directory.
  */
 public final class SkippedTests {
   /**

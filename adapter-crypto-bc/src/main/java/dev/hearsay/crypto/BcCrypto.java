@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cryptography of one node: implementations of three domain ports that share the same set of
- * trusted organizations.
+ * The cryptography of one node. It consists of implementations of three domain ports, all of which
+ * trust the same organizations.
  *
  * @param service validates identities, verifies signatures and blocks, and signs messages
  * @param advisor determines which organization an identity belongs to

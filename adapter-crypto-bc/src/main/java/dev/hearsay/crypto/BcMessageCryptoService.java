@@ -51,8 +51,8 @@ public final class BcMessageCryptoService implements MessageCryptoService {
           MAX_CACHED_NAMES, MAX_CACHED_NAME_BYTES, name -> Character.BYTES * name.length());
 
   /**
-   * For each channel whose ledger is behind, the earlier configuration that is used to verify the
-   * older blocks.
+   * The earlier configuration of each channel whose ledger is behind. It is used to verify the
+   * channel's older blocks.
    */
   private final Map<ChannelId, Past> past = new ConcurrentHashMap<>();
 

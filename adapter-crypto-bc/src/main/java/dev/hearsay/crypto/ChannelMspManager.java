@@ -107,8 +107,8 @@ final class ChannelMspManager {
   }
 
   /**
-   * Returns the member with this identity, or empty if the identity is invalid or may not read the
-   * channel.
+   * Returns the member with this identity, or empty if the identity is invalid or is not allowed to
+   * read the channel.
    */
   Optional<Member> reader(PeerIdentity identity) {
     return member(identity).filter(this::mayRead);

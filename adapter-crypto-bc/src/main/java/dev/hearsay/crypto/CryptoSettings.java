@@ -38,7 +38,7 @@ public record CryptoSettings(
   }
 
   /**
-   * Returns a copy of these settings that uses the given list as the organizations to trust without
+   * Returns a copy of these settings in which the given organizations are the ones trusted without
    * a shared channel.
    */
   public CryptoSettings trusting(List<TrustedFolder> organizations) {

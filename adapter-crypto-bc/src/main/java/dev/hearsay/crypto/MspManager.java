@@ -26,8 +26,8 @@ import java.util.function.BiFunction;
 final class MspManager {
 
   /**
-   * The memory budget per cache entry. A member that needs more memory uses up the budget of
-   * several entries.
+   * The memory budget per cache entry. A cached member that needs more memory than this uses up the
+   * budget of several entries.
    */
   private static final int BYTES_PER_MEMBER = 4 << 10;
 

@@ -122,8 +122,8 @@ public final class TrustRegistry implements ChannelConfigurations {
   /**
    * Validates an identity. For an identity of the local organization, the local MSP has the final
    * say if it can deserialize the identity. Otherwise, the result comes from the first MSP that
-   * accepts the identity. If several channels accept it, a channel that the identity may read takes
-   * precedence (identities §4).
+   * accepts the identity. If several channels accept the identity, a channel that it is allowed to
+   * read takes precedence (identities §4).
    */
   Result validate(PeerIdentity identity) {
     return ParsedIdentity.parse(identity)
@@ -186,7 +186,10 @@ public final class TrustRegistry implements ChannelConfigurations {
       };
     }
 
-    /** Ranks a rejection, so that the most specific of several rejections is reported. */
+    /**
+     * Ranks a rejection by how specific it is. If there are several rejections, the most specific
+     * one is reported.
+     */
     private static int priority(Rejected rejected) {
       return switch (rejected.reason()) {
         case REVOKED_IDENTITY -> 2;

@@ -21,8 +21,8 @@ final class ConnectionLimiter {
   }
 
   /**
-   * Counts a new connection until it closes. If the connection would exceed a limit, reports a
-   * rejection and returns false.
+   * Counts a new connection toward the limits for as long as it is open. If the connection would
+   * exceed a limit, this method reports a rejection and returns false.
    */
   boolean admit(Channel connection) {
     String host = TlsBinding.host(connection.remoteAddress());

@@ -20,12 +20,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single block delivery from an orderer. It uses a dedicated connection, which is closed when the
- * delivery ends.
+ * A single delivery of blocks from an orderer. The delivery uses a dedicated connection, which is
+ * closed when the delivery ends.
  *
- * <p>The call always reads one response ahead of the blocks that have been requested, so that it
- * notices the orderer's final status even when no block is requested. If that extra response is a
- * block, the block is held here until it is requested. All state is confined to a {@link
+ * <p>The call always reads one more response than the number of blocks requested, so that it
+ * notices the orderer's final status even when no request is outstanding. If that extra response is
+ * a block, the block is held here until it is requested. All state is confined to a {@link
  * SynchronizationContext}.
  */
 final class DeliverCall {
@@ -105,7 +105,7 @@ final class DeliverCall {
     opened.open(signed);
   }
 
-  /** Allows {@code blocks} more blocks to be passed to the listener. */
+  /** Allows the given number of additional blocks to be passed to the listener. */
   void request(int blocks) {
     context.execute(() -> {
       permitted += blocks;

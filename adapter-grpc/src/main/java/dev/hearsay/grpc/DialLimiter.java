@@ -47,7 +47,7 @@ final class DialLimiter {
     this.maxWaiting = maxWaiting;
   }
 
-  /** Starts {@code dial} immediately, or queues it until it is the turn of {@code node}. */
+  /** Starts {@code dial} immediately, or queues it until {@code node} gets its turn. */
   void submit(Object node, Dial dial) {
     context.execute(() -> add(node, dial));
   }

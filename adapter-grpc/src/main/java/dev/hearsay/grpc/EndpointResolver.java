@@ -74,7 +74,9 @@ final class EndpointResolver extends NameResolver {
     return known ? endpoint.text() : endpoint.host();
   }
 
-  /** Creates a socket whose connect timeout is one address's share of the total timeout. */
+  /**
+   * Creates a socket whose connect timeout is the total timeout divided by the number of addresses.
+   */
   NioSocketChannel newSocket() {
     NioSocketChannel socket = new NioSocketChannel();
     var ignored =

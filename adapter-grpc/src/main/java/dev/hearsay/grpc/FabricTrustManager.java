@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A trust manager that extends the JDK's PKIX checks. It also accepts the following certificates,
- * which the JDK rejects but Fabric, like any Go program, accepts:
+ * which the JDK rejects but which Fabric and other Go programs accept:
  *
  * <ul>
  *   <li>certificates whose key usage does not include digital signature (many OpenSSL tutorials
@@ -149,8 +149,8 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
   }
 
   /**
-   * Returns whether a root can currently issue certificates. Roots with name constraints are
-   * excluded here.
+   * Returns whether a root can currently issue certificates. Returns false for a root that has name
+   * constraints.
    */
   private static boolean mayIssue(X509Certificate root) {
     boolean[] usage = root.getKeyUsage();

@@ -25,7 +25,10 @@ final class FirstMessageLimit {
     this.maxBytes = maxBytes;
   }
 
-  /** Returns a factory for tracers that limit the first response to this node's calls. */
+  /**
+   * Returns a factory for tracers that limit the size of the first response message in each call
+   * that this node makes.
+   */
   static ClientStreamTracer.Factory forResponses(int maxBytes) {
     return new ClientStreamTracer.Factory() {
       @Override

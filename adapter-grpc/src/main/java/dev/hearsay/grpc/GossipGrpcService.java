@@ -51,8 +51,9 @@ public final class GossipGrpcService implements BindableService {
    * limits the first message of a stream to {@link GrpcLimits.Sizes#first()} and records why
    * streams were closed. It ignores the streams of other services.
    *
-   * <p>Without the tracer, unauthenticated clients can make this process buffer first messages up
-   * to the server's own limit, and failed links are reported without a reason.
+   * <p>Without the tracer, an unauthenticated client can make this process buffer a first message
+   * as large as the server's own size limit allows. In addition, failed links are reported without
+   * a reason.
    */
   public ServerStreamTracer.Factory streamEndings() {
     return tracers;

@@ -141,8 +141,8 @@ final class GossipMethods {
     }
 
     /**
-     * Returns a copy of the encoded envelope, for callers that read the stream instead of draining
-     * it.
+     * Returns a copy of the encoded envelope, for callers that read the stream instead of calling
+     * {@code drainTo}.
      */
     private InputStream copied() {
       InputStream existing = copy;

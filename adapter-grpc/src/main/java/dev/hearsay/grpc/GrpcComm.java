@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The gRPC transport of one node, compatible with Fabric peers.
  *
- * <p>Received messages are passed to the listener on the threads of {@link GrpcTransports}.
- * Messages that the node has not requested yet wait in bounded HTTP/2 flow control windows or at
- * the sender.
+ * <p>Received messages are passed to the listener on the threads of {@link GrpcTransports}. Until
+ * the node requests a message, the message is either buffered within the bounded HTTP/2 flow
+ * control window or held back by the sender.
  *
  * <p>The node's TLS certificates are read once, when the transport is created, but the trusted CAs
  * can be replaced at any time. Different links may be used from different threads, but each link
@@ -125,9 +125,9 @@ public final class GrpcComm implements Comm, TlsTrust {
   }
 
   /**
-   * Starts the node's own server before the node itself is started. Use this if you need to know
-   * the port to build the node's endpoint. Until the node is started, the server rejects calls as
-   * unavailable. Does nothing if the server is already running.
+   * Starts the node's own server before the node itself is started. Use this method if you need the
+   * port number in order to construct the node's endpoint. Until the node is started, the server
+   * rejects calls as unavailable. This method does nothing if the server is already running.
    *
    * @return the port
    * @throws CommException if the address cannot be bound

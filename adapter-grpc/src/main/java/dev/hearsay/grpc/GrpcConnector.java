@@ -75,9 +75,9 @@ final class GrpcConnector {
   }
 
   /**
-   * Runs {@code action} after the finish timeout, which is the time that the remote node is given
-   * to close a stream that this node has finished. Does nothing if the shared transports have been
-   * closed, because all connections are then closed too.
+   * Runs {@code action} after the finish timeout. That timeout is how long the remote node has to
+   * close a stream once this node has finished sending on it. Does nothing if the shared transports
+   * have been closed, because all connections are then closed too.
    */
   void afterFinishTimeout(Runnable action) {
     try {

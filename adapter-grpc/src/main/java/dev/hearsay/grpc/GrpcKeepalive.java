@@ -43,8 +43,8 @@ public record GrpcKeepalive(
   }
 
   /**
-   * Returns {@link #minInterval} minus 10%, so that network jitter does not disconnect clients that
-   * ping at exactly that interval.
+   * Returns {@link #minInterval} minus 10%. The margin keeps clients that ping at exactly the
+   * minimum interval from being disconnected because of network jitter.
    */
   Duration toleratedInterval() {
     return minInterval.minus(minInterval.dividedBy(10));

@@ -24,7 +24,10 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
    */
   static final int WRITABLE_BELOW_BYTES = 128 * 1024;
 
-  /** Upper bound for the tags and lengths of an encoded envelope. */
+  /**
+   * An upper bound on the bytes taken up by the field tags and length prefixes of an encoded
+   * envelope.
+   */
   private static final int MAX_OVERHEAD_BYTES = 64;
 
   private final LinkEvents events;
@@ -47,7 +50,7 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
    */
   abstract boolean isReady();
 
-  /** Allows {@code messages} more messages to be received. */
+  /** Allows the given number of additional messages to be received. */
   abstract void request(int messages);
 
   /** Closes the stream after all pending messages are sent. Called within {@link #sends()}. */
@@ -85,9 +88,9 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
   }
 
   /**
-   * Arranges for {@link #onReady} to report the link as writable. If the stream has become ready in
-   * the meantime, either this call or {@code onReady} reports that the link is writable, but never
-   * both.
+   * Returns whether the stream is ready, and otherwise arranges for {@link #onReady} to report when
+   * the link becomes writable. If the stream becomes ready during this call, either this method or
+   * {@code onReady} reports that the link is writable, but never both.
    */
   private boolean isReadyNow() {
     awaitingWritable.set(true);

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client that fetches blocks from Fabric orderers. Each delivery has its own connection, so
- * deliveries do not delay each other. Like Fabric's client, it connects through the proxy set in
- * the process's environment variables.
+ * deliveries do not delay each other. Like Fabric's client, this client connects through the proxy
+ * set in the process's environment variables.
  *
- * <p>Blocks are passed to the listener on the threads of {@link GrpcTransports}. Blocks that have
- * not been requested yet wait in bounded HTTP/2 flow control windows or at the orderer.
+ * <p>Blocks are passed to the listener on the threads of {@link GrpcTransports}. Until a block is
+ * requested, it is either buffered within the bounded HTTP/2 flow control window or held back by
+ * the orderer.
  */
 public final class GrpcOrdererClient implements OrdererClient {
 

@@ -50,7 +50,7 @@ public final class GrpcTransports implements AutoCloseable {
   private final EndpointResolver.Hosts hosts;
   private final ReceiveWindowTuner windows;
 
-  @SuppressWarnings("unused") // The reference keeps the filter in effect.
+  @SuppressWarnings("unused") // Holding this reference keeps the filter in effect.
   private final GrpcLogFilter logFilter = new GrpcLogFilter();
 
   /**

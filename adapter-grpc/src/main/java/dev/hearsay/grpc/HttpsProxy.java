@@ -110,8 +110,8 @@ final class HttpsProxy {
   }
 
   /**
-   * Returns whether an IP address or a network such as {@code 10.0.0.0/8} matches the given
-   * address.
+   * Returns whether the given address matches a {@code NO_PROXY} entry that is either an IP address
+   * or a network such as {@code 10.0.0.0/8}.
    */
   private static boolean contains(String exception, byte[] address) {
     Matcher parts = NETWORK.matcher(exception);

@@ -20,10 +20,11 @@ final class InboundLink extends GrpcLink {
   private volatile boolean ended;
 
   /**
-   * Creates a link for {@code call}. This must happen while gRPC is calling the stream's handler.
+   * Creates a link for {@code call}. The link must be created while gRPC is calling the stream's
+   * handler.
    *
-   * @param onStreamEnd runs once when gRPC has released the stream, which may be after the link has
-   *     been reported down
+   * @param onStreamEnd runs once, after gRPC has released the stream; this may happen after the
+   *     link has been reported down
    * @param disconnect closes the stream's connection
    */
   InboundLink(
@@ -84,7 +85,7 @@ final class InboundLink extends GrpcLink {
   }
 
   /**
-   * Disconnects a client that has not read a closed stream to the end. gRPC sends the closing
+   * Disconnects a client that has not finished reading a closed stream. gRPC sends the closing
    * status only after the pending messages, so a client that stops reading would otherwise keep the
    * stream open.
    */

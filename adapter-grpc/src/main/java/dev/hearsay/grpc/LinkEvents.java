@@ -60,7 +60,10 @@ final class LinkEvents {
     calls.execute(() -> reportDown(cause, detail));
   }
 
-  /** Reports the link as down, with the cause {@link LinkEnd#DIAL_FAILED} if it was never up. */
+  /**
+   * Reports the link as down. If the link was never up, the reported cause is {@link
+   * LinkEnd#DIAL_FAILED}.
+   */
   void downOrDialFailed(LinkEnd cause, String detail) {
     calls.execute(() -> reportDown(up ? cause : LinkEnd.DIAL_FAILED, detail));
   }

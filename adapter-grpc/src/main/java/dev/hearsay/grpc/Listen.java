@@ -8,7 +8,8 @@ public sealed interface Listen {
    * A server that the node runs itself.
    *
    * @param host the address to bind, or {@code 0.0.0.0} for all interfaces
-   * @param port the port, or 0 to pick a free port, which {@link GrpcComm#bind()} returns
+   * @param port the port, or 0 to pick a free port; {@link GrpcComm#bind()} returns the port that
+   *     was picked
    */
   record OwnServer(String host, int port) implements Listen {
 
@@ -27,11 +28,11 @@ public sealed interface Listen {
   }
 
   /**
-   * A server run by the host application, which adds {@link GrpcComm#service()} to it. With TLS,
-   * the server must present the certificate from {@link TransportSecurity.MutualTls#server()} and
-   * request client certificates. After the node closes a link, that link still counts toward the
-   * limit on inbound links until the client has read all pending messages or the server closes the
-   * connection.
+   * A server that the host application runs. The application adds {@link GrpcComm#service()} to
+   * this server. With TLS, the server must present the certificate from {@link
+   * TransportSecurity.MutualTls#server()} and request client certificates. After the node closes a
+   * link, that link still counts toward the limit on inbound links until the client has read all
+   * pending messages or the server closes the connection.
    */
   record EmbeddersServer() implements Listen {}
 }

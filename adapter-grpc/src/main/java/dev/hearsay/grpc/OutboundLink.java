@@ -83,7 +83,7 @@ final class OutboundLink extends GrpcLink {
   }
 
   /**
-   * Half-closes the stream, then discards incoming messages until the remote node also closes it.
+   * Half-closes the stream, then discards incoming messages until the remote node closes its side.
    */
   @Override
   void closeAfterSending() {

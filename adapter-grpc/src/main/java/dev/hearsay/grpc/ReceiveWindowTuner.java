@@ -31,7 +31,7 @@ final class ReceiveWindowTuner {
 
   private static final int LARGEST = 8 * 1024 * 1024;
 
-  /** The ping payload, chosen to differ from gRPC's own pings. */
+  /** The ping payload, chosen to differ from the payloads of gRPC's own pings. */
   private static final long PING = 0x6865617273617931L;
 
   /**
@@ -91,7 +91,8 @@ final class ReceiveWindowTuner {
   }
 
   /**
-   * A listener that measures one stream of a connection at a time, on the connection's event loop.
+   * A listener that measures the throughput of one stream at a time. It runs on the connection's
+   * event loop.
    */
   private final class Meter extends Http2FrameListenerDecorator {
 

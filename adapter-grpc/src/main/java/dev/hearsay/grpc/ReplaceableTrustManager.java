@@ -83,8 +83,8 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
 
   /**
    * Runs a verification, and makes sure that the remote side receives the unknown_ca alert if its
-   * CA is not trusted. This requires an exception with an error code, because BoringSSL sends
-   * internal_error for exceptions that have none.
+   * CA is not trusted. To produce that alert, the exception must carry an error code, because
+   * BoringSSL sends internal_error for exceptions without one.
    */
   private static void verify(@Nullable SSLEngine engine, Verification verification)
       throws CertificateException {
@@ -138,8 +138,9 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
   }
 
   /**
-   * Returns no issuers, so that a server does not send clients a list of the CAs that it accepts. A
-   * client whose CA was not on such a list would not send its certificate.
+   * Returns an empty array, so that the server does not send clients a list of the CAs that it
+   * accepts. If the server sent such a list, a client whose CA was not on it would not send its
+   * certificate.
    */
   @Override
   public X509Certificate[] getAcceptedIssuers() {

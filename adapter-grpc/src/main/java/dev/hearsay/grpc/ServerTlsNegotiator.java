@@ -125,7 +125,7 @@ final class ServerTlsNegotiator implements InternalProtocolNegotiator.ProtocolNe
         context.fireUserEventTriggered(start);
       }
       SslHandler tls = pipeline.get(SslHandler.class);
-      if (tls != null) { // Null if the connection is already closed.
+      if (tls != null) { // The handler is null if the connection is already closed.
         String host = TlsBinding.host(context.channel().remoteAddress());
         var ignored =
             tls.handshakeFuture().addListener(handshake -> report(host, handshake.cause()));

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A key manager that presents the node's only certificate to any remote side that supports the
- * certificate's key type. It does so even if a server asks for a certificate from other CAs,
- * because gossip always needs the certificate (wire §8).
+ * certificate's key type. It presents the certificate even if a server asks for one that was issued
+ * by a different CA, because gossip always needs the certificate (wire §8).
  */
 final class SingleKeyManager extends X509ExtendedKeyManager {
 

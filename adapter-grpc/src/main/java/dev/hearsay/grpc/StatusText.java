@@ -42,8 +42,8 @@ final class StatusText {
       Pattern.compile("alert.{0,80}internal_error", Pattern.CASE_INSENSITIVE);
 
   /**
-   * gRPC's description for every connection failure. The details are in the exception that caused
-   * the status.
+   * gRPC's description for every connection failure. The details are in the exception that is
+   * attached to the status as its cause.
    */
   private static final String IO_EXCEPTION = "io exception";
 

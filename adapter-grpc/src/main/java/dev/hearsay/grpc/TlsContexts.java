@@ -60,8 +60,9 @@ record TlsContexts(
           "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
 
   /**
-   * Netty passes the private key through an in-memory key store. The default type, PKCS12, would
-   * run 10,000 hash rounds on the password, which noticeably delays startup.
+   * The type of the in-memory key store through which Netty passes the private key. The default
+   * type, PKCS12, would run 10,000 hash rounds on the password, which would noticeably delay
+   * startup.
    */
   private static final String KEY_STORE_TYPE = "JKS";
 
@@ -209,7 +210,7 @@ record TlsContexts(
 
     /**
      * A session lifetime that disables tickets. The JDK does not use tickets if their lifetime
-     * exceeds the one week that TLS allows.
+     * exceeds one week, the maximum that TLS allows.
      */
     private static final int EIGHT_DAYS = (int) Duration.ofDays(8).toSeconds();
 

@@ -16,12 +16,13 @@ import org.slf4j.LoggerFactory;
 /**
  * The choice of TLS library for a node: either BoringSSL, which gRPC bundles for most platforms, or
  * the JDK's TLS. BoringSSL uses half as much CPU time, but it cannot verify signatures made with
- * Ed25519 or P-521 keys, or with a certificate whose key usage does not include digital signature.
+ * Ed25519 or P-521 keys. It also cannot verify signatures if the signer's certificate has a key
+ * usage that does not include digital signature.
  *
- * <p>A node starts with BoringSSL, and switches to the JDK for all new connections in either of two
- * cases. The first is an Ed25519 or P-521 key in the node's own certificate, a trusted CA's
- * certificate or a server's certificate. The second is a key usage without digital signature in the
- * node's own certificate or a server's certificate.
+ * <p>A node starts with BoringSSL. It switches to the JDK for all new connections if it finds an
+ * Ed25519 or P-521 key in its own certificate, a trusted CA's certificate or a server's
+ * certificate. It also switches if its own certificate or a server's certificate has a key usage
+ * that does not include digital signature.
  */
 final class TlsLibrary {
 
@@ -38,7 +39,7 @@ final class TlsLibrary {
    */
   private static final String NO_COMMON_ALGORITHM = "SSLV3_ALERT_HANDSHAKE_FAILURE";
 
-  /** BoringSSL's error when it rejects a server certificate because of its key usage. */
+  /** The error that BoringSSL reports when a server certificate has an unsuitable key usage. */
   private static final String NOT_FOR_SIGNATURES = "KEY_USAGE_BIT_INCORRECT";
 
   private final AtomicBoolean boringSsl = new AtomicBoolean(OpenSsl.isAvailable());

@@ -38,8 +38,8 @@ public sealed interface TransportSecurity {
     }
 
     /**
-     * Returns settings that use one certificate for both roles, allow TLS 1.2 and 1.3, and accept
-     * any client certificate.
+     * Returns settings that use one certificate for both the server and client roles, allow TLS 1.2
+     * and 1.3, and accept any client certificate.
      */
     public static MutualTls of(KeyFiles files, List<Path> roots) {
       return new MutualTls(

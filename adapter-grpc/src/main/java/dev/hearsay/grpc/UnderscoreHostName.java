@@ -24,8 +24,8 @@ final class UnderscoreHostName {
   private UnderscoreHostName() {}
 
   /**
-   * Returns the host that a client is connecting to if its name contains an underscore, or {@code
-   * null} otherwise.
+   * Returns the name of the host that a client is connecting to, or {@code null} if the name does
+   * not contain an underscore.
    */
   static @Nullable String dialedBy(@Nullable SSLEngine client) {
     String host = client == null ? null : client.getPeerHost();

@@ -107,7 +107,8 @@ public final class BoundedParser {
       payFor(type, bytes);
       return build(type, bytes);
     } catch (InvalidProtocolBufferException rejected) {
-      // Charge for the exception, because some callers continue after a malformed part.
+      // Charge the exception's memory to the budget, because some callers keep parsing after a
+      // malformed part.
       budget -= EXCEPTION_COST;
       throw rejected;
     }
@@ -167,7 +168,7 @@ public final class BoundedParser {
     FieldDescriptor field = type.findFieldByNumber(current.number());
     if (field == null || field.getLiteType().getWireType() != current.wireType()) {
       // Skipped fields are not charged to the budget, because anyone who relays a message can add
-      // such fields to its unsigned parts.
+      // such fields to the unsigned parts of the message.
       spend(keepsUnknownFields ? UNKNOWN_FIELD_COST : 0);
       return;
     }

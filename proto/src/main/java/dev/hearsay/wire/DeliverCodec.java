@@ -40,13 +40,16 @@ public final class DeliverCodec {
   private static final long HEADER_WITH_SIG = 1;
 
   /**
-   * The {@code SeekPosition} field that specifies a block, and the block number field nested in it.
+   * The {@code SeekPosition} field that specifies a block, and the nested field that holds the
+   * block number.
    */
   private static final int SPECIFIED = 3;
 
   private static final int NUMBER = 1;
 
-  /** The largest possible block number, because block numbers are unsigned. */
+  /**
+   * The largest possible block number. Block numbers are unsigned, so -1 represents the maximum.
+   */
   private static final long NO_END = -1;
 
   /** The field numbers of {@code DeliverResponse}. */

@@ -28,7 +28,8 @@ public final class EnvelopeCodec {
   private static final int BUFFER_BYTES = 64;
 
   /**
-   * An upper bound for the tags and lengths of an envelope that has no unknown or repeated fields.
+   * An upper bound on the bytes taken up by the tags and lengths of an envelope that has no unknown
+   * or repeated fields.
    */
   private static final int MAX_FRAMING_BYTES = 64;
 
@@ -70,8 +71,8 @@ public final class EnvelopeCodec {
       var wire =
           BoundedParser.parseAlone(dev.hearsay.wire.gossip.Envelope.getDefaultInstance(), bytes);
       Envelope envelope = fromProto(wire);
-      // Queues count an envelope's memory use by its weight, so the envelope must not keep alive an
-      // array that is much larger than that weight.
+      // Queues use an envelope's weight as an estimate of its memory use, so the envelope must not
+      // hold on to an array that is much larger than that weight.
       boolean isPadded = bytes.length() - envelope.weight() > MAX_FRAMING_BYTES;
       return new Decoded.Value<>(isPadded ? envelope.compact() : envelope);
     } catch (InvalidProtocolBufferException e) {

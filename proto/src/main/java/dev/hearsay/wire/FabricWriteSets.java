@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * A reader for transaction write sets in Fabric's ledger format. Private data writes are stored in
- * a {@code KVRWSet}, and their hashes are stored in the block's transaction. The constants are
- * protobuf field numbers.
+ * a {@code KVRWSet}, and their hashes are stored in the corresponding transaction in the block. The
+ * constants in this class are protobuf field numbers.
  */
 public final class FabricWriteSets implements WriteSets {
   private static final int HASH_BYTES = 32;

@@ -26,7 +26,7 @@ public final class ProtobufCodec implements MessageCodec {
   /**
    * The maximum number of known fields in one message, including the fields of nested messages. A
    * membership response that lists 40,000 peers stays below this limit. For small messages, the
-   * memory budget imposes a lower limit.
+   * memory budget imposes a stricter limit.
    */
   public static final int MAX_PARTS = 1 << 18;
 

@@ -19,8 +19,8 @@ public final class SerializedBlocks {
 
   /**
    * The memory that callers allocate to examine one transaction. The parser's budget grows with the
-   * input size, and a real transaction is large enough to cover this cost because it contains its
-   * creator's certificate.
+   * input size. A real transaction contains its creator's certificate, so it is large enough to add
+   * at least this much to the budget.
    */
   private static final long TRANSACTION_COST = 768;
 
@@ -80,7 +80,7 @@ public final class SerializedBlocks {
   }
 
   /**
-   * Summarizes a parsed block, or returns empty if it has no header, no metadata or no readable
+   * Summarizes a parsed block, or returns empty if the block lacks a header, metadata or a readable
    * transaction.
    *
    * @throws InvalidProtocolBufferException if the block's signatures are malformed

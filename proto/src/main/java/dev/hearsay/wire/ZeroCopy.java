@@ -47,8 +47,8 @@ public final class ZeroCopy {
   }
 
   static List<Bytes> toBytes(List<ByteString> list) {
-    // If the list is empty, creating a stream would cost more than all the other work of decoding
-    // the element that contains the list.
+    // For an empty list, creating a stream would cost more than all the rest of the work of
+    // decoding the enclosing element.
     return list.isEmpty() ? List.of() : list.stream().map(ZeroCopy::toBytes).toList();
   }
 

@@ -49,7 +49,8 @@ public final class AdminClient implements AutoCloseable {
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Longer than a query's timeout, because publishing waits until the node can accept the block.
+   * This timeout is longer than the query timeout, because publishing waits until the node can
+   * accept the block.
    */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -61,7 +62,7 @@ public final class AdminClient implements AutoCloseable {
   private final String scheme;
   private final HttpClient http;
 
-  /** Creates a client for the node that has this {@code hearsay.adminAddress}. */
+  /** Creates a client for the node whose {@code hearsay.adminAddress} is the given endpoint. */
   public AdminClient(Endpoint node) {
     this(node, QUERY_TIMEOUT);
   }
@@ -313,8 +314,8 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
-   * Returns whether this is the response for an unknown resource. That response is plain text
-   * instead of JSON.
+   * Returns whether a response indicates an unknown resource. Such a response is plain text instead
+   * of JSON.
    */
   private static boolean isPlain(HttpResponse<?> response) {
     return response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND

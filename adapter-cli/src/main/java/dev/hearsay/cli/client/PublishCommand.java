@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
  * publish them within their organizations.
  *
  * <p>Several instances of the command may run concurrently. The node whose address sorts first acts
- * as the arbiter: it accepts only one block for each block number. An instance whose block was not
- * accepted continues the chain from the block that was.
+ * as the arbiter: it accepts only one block for each block number. If an instance's block is
+ * rejected, that instance continues the chain from the block that was accepted.
  */
 @Command(
     name = "publish",

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * timeout itself, because the JDK's HTTP client applies its own timeout only to the headers.
  */
 final class ResponseBody implements AutoCloseable {
-  /** More than enough for the state of thousands of nodes. */
+  /** This limit is more than enough for the state of thousands of nodes. */
   private static final int MAX_BYTES = 16 << 20;
 
   private final InputStream in;

@@ -12,8 +12,8 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 
 /**
- * A helper that runs checks concurrently, so that several unresponsive targets take no longer than
- * one.
+ * A helper that runs checks concurrently, so that waiting for several unresponsive targets takes no
+ * longer than waiting for one.
  */
 final class ConcurrentChecks {
   /** The maximum number of concurrent checks. Additional checks are queued. */

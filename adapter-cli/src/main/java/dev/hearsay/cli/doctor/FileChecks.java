@@ -25,7 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The checks for problems that are visible in a node's files, without any network access. */
+/**
+ * The checks for problems that can be detected from a node's files alone, without any network
+ * access.
+ */
 final class FileChecks {
   /** The tolerated clock skew between the machines of a network. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
@@ -69,7 +72,7 @@ final class FileChecks {
   /**
    * Checks a certificate's validity period.
    *
-   * @param noticeDate the time after which its upcoming expiration is reported
+   * @param noticeDate the time after which the certificate's upcoming expiration is reported
    */
   private void checkDates(String name, Path file, Instant noticeDate) {
     TlsCertificate.in(file)
@@ -124,7 +127,7 @@ final class FileChecks {
         add(
             Problem.OTHER_CONFIGURATION,
             ("%s does not accept this node's certificate: the CAs that it lists for %s differ from"
-                 + " the CAs in %s, or the organization's peers do not have read access")
+                    + " the CAs in %s, or the organization's peers do not have read access")
                 .formatted(channel.file(), own(), settings.mspFolder()));
       }
     }
@@ -141,8 +144,8 @@ final class FileChecks {
       add(
           Problem.KEEPALIVE_TOO_FREQUENT,
           ("this node sends a keepalive ping every %s s (peer.keepalive.client.interval); peers"
-               + " with the same configuration allow only one every %s s"
-               + " (peer.keepalive.minInterval)")
+                  + " with the same configuration allow only one every %s s"
+                  + " (peer.keepalive.minInterval)")
               .formatted(
                   keepalive.clientInterval().toSeconds(), keepalive.minInterval().toSeconds()));
     }
@@ -207,7 +210,7 @@ final class FileChecks {
         add(
             Problem.TLS_ROOTS_MISSING,
             ("in the configuration of channel %s, none of the TLS CAs of %s issued this node's"
-                 + " certificate %s")
+                    + " certificate %s")
                 .formatted(channel.channel(), own(), server));
       }
     }

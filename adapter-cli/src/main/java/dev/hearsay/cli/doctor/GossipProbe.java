@@ -43,7 +43,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * the probe. Thread-safe, so several peers can be probed concurrently.
  */
 final class GossipProbe implements AutoCloseable {
-  /** Longer than a dial, a ping and a handshake can take together. */
+  /**
+   * This timeout is longer than the maximum combined duration of a dial, a ping and a handshake.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   private final MessageCryptoService crypto;
@@ -111,8 +113,7 @@ final class GossipProbe implements AutoCloseable {
   }
 
   /**
-   * Connects to a peer and presents this node's identity, so that the peer either accepts or
-   * rejects it.
+   * Connects to a peer and presents this node's identity, to find out whether the peer accepts it.
    */
   Answer contact(Endpoint endpoint) throws InterruptedException {
     return ask(endpoint, true);
@@ -169,9 +170,9 @@ final class GossipProbe implements AutoCloseable {
   }
 
   /**
-   * Returns the peer's reason for rejecting this node, or an empty string. A peer that accepts a
-   * probe closes the stream normally. A peer that rejects it closes the stream with an error that
-   * gives the reason.
+   * Returns the peer's reason for rejecting this node, or an empty string if the peer did not
+   * reject it. A peer that accepts a probe closes the stream normally. A peer that rejects a probe
+   * closes the stream with an error that gives the reason.
    */
   private String refusal(LinkId link) throws InterruptedException {
     return next(link) instanceof Event.Down down && down.end() == LinkEnd.FAILED

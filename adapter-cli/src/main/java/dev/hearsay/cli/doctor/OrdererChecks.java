@@ -60,7 +60,7 @@ final class OrdererChecks implements AutoCloseable {
   /** How long to wait for the next block from an orderer that has already responded. */
   private static final Duration NEXT_BLOCK = Duration.ofSeconds(1);
 
-  /** How long a new block may take to reach the node if peers have to pull it. */
+  /** How long a new block may take to reach the node if peers have to pull the block. */
   private static final Duration TRANSFER = Duration.ofSeconds(15);
 
   private static final Duration POLLING = Duration.ofMillis(500);
@@ -96,7 +96,8 @@ final class OrdererChecks implements AutoCloseable {
   /**
    * The state that the node reports if it is running on this machine.
    *
-   * @param hasFile whether the configuration in the channel's block file is in effect on the node
+   * @param hasFile whether the node is currently using the configuration from the channel's block
+   *     file
    */
   private record Running(LedgerInfo ledger, boolean hasFile) {}
 
@@ -237,7 +238,7 @@ final class OrdererChecks implements AutoCloseable {
         .orderers();
   }
 
-  /** Checks that the node would receive and accept blocks as a leader. */
+  /** Checks that the node would receive and accept blocks if it were a leader. */
   private Optional<Finding> check(ChannelFile channel, Optional<Running> running)
       throws InterruptedException {
     LedgerInfo end = startingPoint(channel, running);
@@ -278,9 +279,9 @@ final class OrdererChecks implements AutoCloseable {
   }
 
   /**
-   * Returns the ledger position to check from. If the configuration in the channel's block file is
-   * in effect on the running node, this is the end of the node's ledger. Otherwise, it is the
-   * position immediately after the block in that file.
+   * Returns the ledger position at which the check starts. If the running node is using the
+   * configuration from the channel's block file, this position is the end of the node's ledger.
+   * Otherwise, it is the position immediately after the block in that file.
    */
   private static LedgerInfo startingPoint(ChannelFile channel, Optional<Running> running) {
     BlockHeadline file = channel.headline();

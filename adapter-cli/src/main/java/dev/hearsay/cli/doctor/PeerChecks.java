@@ -102,9 +102,7 @@ final class PeerChecks implements AutoCloseable {
     return contacts.keySet().stream().map(Endpoint::text).toList();
   }
 
-  /**
-   * An address to contact, and the check that verifies that the expected peer is at that address.
-   */
+  /** An address to contact, together with a check that the expected peer is at that address. */
   private record Visit(Endpoint endpoint, Consumer<Contact> check) {}
 
   /**
@@ -205,7 +203,7 @@ final class PeerChecks implements AutoCloseable {
                 "a process is listening on %s, but the node is not reachable at its endpoint %s"
                     .formatted(node.settings().listen(), finding.evidence()));
         case ENDPOINT_NOT_IN_CERTIFICATE, CERTIFICATE_ENDS, CLOCK_OFF -> {
-          // The file checks have already reported this.
+          // FileChecks has already reported these problems.
         }
         default -> findings.add(finding);
       }
@@ -238,7 +236,10 @@ final class PeerChecks implements AutoCloseable {
     }
   }
 
-  /** Records a contact's problems, only once per address. */
+  /**
+   * Records the problems found while contacting an address. They are recorded only once per
+   * address.
+   */
   private void report(Endpoint endpoint, String role, Contact contact) {
     if (reported.add(endpoint)) {
       contact
@@ -316,7 +317,7 @@ final class PeerChecks implements AutoCloseable {
 
   /**
    * Returns the problem with this node's TLS certificate, or empty if the remote side did not
-   * reject it.
+   * reject the certificate.
    */
   private Optional<Contact> certificateRefused(Endpoint endpoint, String detail) {
     if (TlsCertificate.isRefusedAsClient(node.settings().transport().security(), detail)) {
@@ -341,8 +342,8 @@ final class PeerChecks implements AutoCloseable {
   private Contact unconnected(Endpoint endpoint, String detail) throws InterruptedException {
     TlsCertificate server;
     try (Socket socket = new Socket()) {
-      // Wait longer for a server that has already presented a certificate, because it will do so
-      // again, even if it is slow.
+      // Wait longer if the server has presented a certificate before. Such a server may be slow,
+      // but it will present the certificate again.
       socket.setSoTimeout(detail.contains("TLS certificate") ? 4 * dialMillis() : dialMillis());
       try {
         socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), dialMillis());
@@ -389,8 +390,9 @@ final class PeerChecks implements AutoCloseable {
   }
 
   /**
-   * Retries a server whose certificate is valid. The first attempt may have timed out, because the
-   * first handshakes in this process are slow and compete with each other for the CPU.
+   * Contacts a server again after its certificate has turned out to be valid. The first attempt may
+   * have timed out, because the first handshakes in this process are slow and compete with each
+   * other for the CPU.
    */
   private Contact retry(Endpoint endpoint) throws InterruptedException {
     return switch (probe.contact(endpoint)) {

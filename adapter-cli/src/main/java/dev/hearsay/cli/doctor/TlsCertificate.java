@@ -43,8 +43,8 @@ record TlsCertificate(List<X509Certificate> chain) {
   private static final String ANY_USAGE = "2.5.29.37.0";
 
   /**
-   * Matches the errors for a rejected client certificate. Some libraries report a certificate with
-   * the wrong purpose as an internal error.
+   * Matches the errors for a rejected client certificate. Some libraries report an internal error
+   * if the certificate was issued for the wrong purpose.
    */
   private static final Pattern REFUSED =
       Pattern.compile(
@@ -76,8 +76,8 @@ record TlsCertificate(List<X509Certificate> chain) {
   }
 
   /**
-   * Fetches a server's certificate by performing a TLS handshake that sends no client certificate
-   * and trusts any server.
+   * Fetches a server's certificate by performing a TLS handshake in which this side trusts any
+   * server and does not send a client certificate.
    *
    * @param socket a connected socket, which the caller must close
    * @throws IOException if the server does not speak TLS
@@ -241,8 +241,8 @@ record TlsCertificate(List<X509Certificate> chain) {
   }
 
   /**
-   * Returns whether a host looks like an IP address, which needs no lookup and never matches a
-   * certificate's DNS names.
+   * Returns whether a host looks like an IP address. An IP address does not need a DNS lookup and
+   * never matches a certificate's DNS names.
    */
   private static boolean looksLikeAddress(String host) {
     return host.contains(":") || host.matches("[0-9.]+");

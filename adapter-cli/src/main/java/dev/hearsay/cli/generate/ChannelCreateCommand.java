@@ -192,9 +192,9 @@ public final class ChannelCreateCommand implements Callable<Integer> {
   }
 
   /**
-   * Rejects an address option that comes before the first organization option when several
-   * organizations are given. A user who writes each address before its organization would otherwise
-   * get the addresses of both the first and the second organization assigned to the first.
+   * If several organizations are given, rejects an address option that comes before the first
+   * organization option. Without this check, if a user wrote each address before its organization,
+   * the addresses of the first two organizations would all be assigned to the first one.
    */
   private void requireOrder(String organization, int organizations, String address) {
     List<String> given =

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * The identity key algorithms available to commands, both Fabric's and those added by plugins.
- * Iterating yields their names, for use in help text.
+ * Iterating over this object yields the algorithm names, for use in help text.
  */
 public interface SignatureAlgorithms extends Iterable<String> {
 
@@ -28,8 +28,8 @@ public interface SignatureAlgorithms extends Iterable<String> {
   List<SignatureAlgorithm> ofPlugins();
 
   /**
-   * Detects which algorithm nodes need in addition to Fabric's. Use this in commands that are given
-   * keys but no configuration that names the keys' algorithm.
+   * Detects which algorithm, other than Fabric's standard ones, the nodes of a network need. Use
+   * this in commands that are given keys without a configuration that names the keys' algorithm.
    *
    * @param authorities the root certificates of a network
    * @return the algorithm, or empty if none is needed or no plugin provides it

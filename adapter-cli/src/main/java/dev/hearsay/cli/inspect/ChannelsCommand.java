@@ -54,7 +54,7 @@ public final class ChannelsCommand extends StateCommand {
     return isLeader ? "leader" : "";
   }
 
-  /** Adds a sentence about a fact, unless the node did not report that fact. */
+  /** Adds a sentence that describes a value reported by the node, unless the value is empty. */
   private static void add(List<String> sentences, String form, String channel, String fact) {
     if (!fact.isEmpty()) {
       sentences.add(PrintableText.of(form.formatted(channel, fact)));

@@ -12,27 +12,27 @@ import org.jspecify.annotations.Nullable;
  */
 record JsonObject(Map<String, Object> fields) {
 
-  /** Returns a field as text, or an empty string if it is absent. */
+  /** Returns a field as text, or an empty string if the field is absent. */
   String text(String name) {
     Object value = fields.get(name);
     return value == null ? "" : value.toString();
   }
 
-  /** Returns the objects in a list field, or an empty list if it is absent. */
+  /** Returns the objects in a list field, or an empty list if the field is absent. */
   List<JsonObject> objects(String name) {
     return fields.get(name) instanceof List<?> list
         ? list.stream().map(JsonObject::of).toList()
         : List.of();
   }
 
-  /** Returns a nested object, or an object with no fields if it is absent. */
+  /** Returns a nested object, or an object with no fields if the nested object is absent. */
   JsonObject object(String name) {
     return of(fields.get(name));
   }
 
   /**
    * Formats a nested object's fields like {@code mychannel 5, other 7}, or returns an empty string
-   * if it is absent.
+   * if the nested object is absent.
    */
   String pairs(String name) {
     return String.join(
@@ -47,7 +47,7 @@ record JsonObject(Map<String, Object> fields) {
     return new JsonObject(value instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of());
   }
 
-  /** Returns the first digits of the {@code id} field, which is how logs identify a peer. */
+  /** Returns the first digits of the {@code id} field. Logs use these digits to identify a peer. */
   String shortId() {
     String id = text("id");
     return id.substring(0, Math.min(12, id.length()));

@@ -28,8 +28,8 @@ final class HangUpSignal implements AutoCloseable {
 
   /**
    * Runs {@code action} on every SIGHUP until the returned handler is closed. This has no effect on
-   * platforms without SIGHUP, or if the process was started with the signal ignored, as {@code
-   * nohup} does.
+   * platforms without SIGHUP, or if the process was started with the signal ignored, for example by
+   * {@code nohup}.
    */
   static HangUpSignal on(Runnable action) {
     return new HangUpSignal(action);

@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Known JDK bugs that can hang a node or make it misbehave. Both were introduced in Java 24. */
+/**
+ * Two known JDK bugs that can hang a node or make it misbehave. Both were introduced in Java 24.
+ */
 public enum JdkBugs {
   /** A thread waits for a lock that is already free. */
   STUCK_THREAD("node threads can hang forever", "JDK-8373120", "25.0.4", "26.0.1"),

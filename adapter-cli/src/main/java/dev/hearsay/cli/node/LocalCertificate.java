@@ -18,7 +18,7 @@ public record LocalCertificate(Use use, Path file, Instant end) {
 
   /** The purpose of a certificate. */
   public enum Use {
-    /** The node's identity, which authenticates it to every recipient of its messages. */
+    /** The node's identity, which authenticates the node to every recipient of its messages. */
     ENROLLMENT("enrollment", "other peers reject this node, and it declares them dead"),
 
     /**
@@ -57,8 +57,8 @@ public record LocalCertificate(Use use, Path file, Instant end) {
   }
 
   /**
-   * Returns whether the certificate has expired at the given time, so that others no longer accept
-   * it.
+   * Returns whether the certificate has expired at the given time. Others no longer accept an
+   * expired certificate.
    */
   public boolean isEndedAt(Instant now) {
     return now.isAfter(end);

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /**
  * The {@code hearsay node} command, which runs a node until the process is stopped. If a bug stops
  * the node, the process exits with {@link ExitCodes#GOAL_MISSED} so that a supervisor can restart
- * it.
+ * the process.
  */
 @Command(
     name = "node",
@@ -169,7 +169,7 @@ public final class NodeCommand implements Callable<Integer> {
   /**
    * Prints a line. The node keeps running if printing fails.
    *
-   * @return false if the reader has gone away
+   * @return false if the process that reads the output has gone away
    */
   private static boolean print(PrintWriter where, String line) {
     try {

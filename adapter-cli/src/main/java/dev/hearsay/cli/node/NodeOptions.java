@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     the node chooses a file, unless {@code hearsay.ledger} is off
  * @param recording the new file in which to record the node's inputs, or null for no recording
  * @param tails the listeners that print the channels' blocks
- * @param stop a future that completes when the process is told to stop. If startup is still waiting
- *     for an HSM at that point, it gives up
+ * @param stop a future that completes when the process is told to stop. If the node is still
+ *     waiting for an HSM at that point, startup is abandoned
  */
 public record NodeOptions(
     List<ChannelFile> channels,

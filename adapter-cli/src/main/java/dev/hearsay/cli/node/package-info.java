@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The {@code hearsay node} command. It does not know how a node is configured or wired; instead,
- * the {@code bootstrap} module passes in a {@link dev.hearsay.cli.node.NodeLauncher}.
+ * The {@code hearsay node} command. The command does not know how a node is configured or wired. It
+ * leaves that to a {@link dev.hearsay.cli.node.NodeLauncher}, which the {@code bootstrap} module
+ * passes in.
  */
 @InternalApi
 @NullMarked

@@ -15,7 +15,10 @@ import picocli.CommandLine.IFactory;
 public final class CommandFactory implements IFactory {
   private final List<Object> services;
 
-  /** Creates a factory that looks up each service by an interface that it implements. */
+  /**
+   * Creates a factory for the given services. Each service is looked up by one of the interfaces
+   * that it implements.
+   */
   public CommandFactory(Object... services) {
     this.services = List.of(services);
   }

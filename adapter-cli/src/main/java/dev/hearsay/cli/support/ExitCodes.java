@@ -14,8 +14,8 @@ public final class ExitCodes {
   public static final int WRONG_USAGE = 2;
 
   /**
-   * The reader of the output has gone away. Shells report this code for programs that are killed by
-   * SIGPIPE.
+   * The process that reads the output has gone away. Shells report this code for programs that are
+   * killed by SIGPIPE.
    */
   public static final int READER_GONE = 141;
 

@@ -9,8 +9,8 @@ import java.util.Map;
 
 /**
  * A helper that expands a leading {@code ~} in a path from an option, a configuration file or an
- * environment variable. Options need this too, because shells do not expand the tilde in {@code
- * --out=~/x} or {@code NAME=~/x}.
+ * environment variable. Even command-line options need this expansion, because shells do not expand
+ * the tilde in {@code --out=~/x} or {@code NAME=~/x}.
  *
  * <p>An existing directory that is literally named {@code ~} takes precedence over the home
  * directory, unless the requested file exists only in the home directory. {@code ./~} is never

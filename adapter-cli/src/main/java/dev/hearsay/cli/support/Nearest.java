@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** A helper that finds the candidate most similar to a misspelled word. */
 public final class Nearest {
-  /** Longer words are truncated to this length before comparison, which bounds the work. */
+  /** Longer words are truncated to this length to limit the cost of comparing them. */
   private static final int MAX_LENGTH = 100;
 
   private Nearest() {}

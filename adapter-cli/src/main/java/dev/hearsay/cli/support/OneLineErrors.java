@@ -45,7 +45,8 @@ public final class OneLineErrors
     try {
       return new RunLast().execute(parsed);
     } catch (LostOutputException help) {
-      // This happened while printing help. Exceptions from commands go to the handler below.
+      // The exception was thrown while printing help. Exceptions from commands go to the handler
+      // below.
       return help.report(errorsOf(parsed));
     } catch (OutOfMemoryError failed) {
       errorsOf(parsed)

@@ -148,7 +148,7 @@ public sealed interface OutputTarget {
   }
 
   /**
-   * Writes {@code text}, which is not computed if there is no destination.
+   * Writes the supplied text. If there is no destination, the supplier is not called.
    *
    * @param out standard output
    * @throws SetupException if the file cannot be written

@@ -9,8 +9,8 @@ import java.nio.charset.Charset;
 
 /**
  * The stream through which commands write to standard output. {@link System#out} swallows errors,
- * so a command would keep running after its reader has gone. This stream stops the command with a
- * {@link LostOutputException} instead.
+ * so a command that used it would keep running after the process reading the output had exited.
+ * This stream stops the command with a {@link LostOutputException} instead.
  */
 public final class ResultStream extends OutputStream {
   private final OutputStream out;

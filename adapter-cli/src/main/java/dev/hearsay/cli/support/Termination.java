@@ -79,9 +79,9 @@ public final class Termination implements AutoCloseable {
 
   /**
    * Halts the process with {@link ExitCodes#GOAL_MISSED} if the command fails and then does not
-   * reach {@link #exitWith} within ten seconds. That can happen if cleanup or logging hangs or
-   * throws. Halting works even if the heap is exhausted, because everything that it needs is
-   * allocated up front.
+   * reach {@link #exitWith} within ten seconds. The command can get stuck like this if cleanup or
+   * logging hangs or throws. Halting works even if the heap is exhausted, because everything that
+   * it needs is allocated up front.
    *
    * @param hasFailed polled every second; must neither block nor allocate memory
    */
@@ -110,8 +110,8 @@ public final class Termination implements AutoCloseable {
   }
 
   /**
-   * Waits until the command has finished or has been in a failed state for the given number of
-   * seconds, and returns whether it is stuck.
+   * Waits until the command has either finished or spent the given number of seconds in a failed
+   * state. Returns true in the second case, meaning that the command is stuck.
    */
   private boolean isStuck(BooleanSupplier hasFailed, int seconds) {
     int failing = 0;
@@ -150,8 +150,8 @@ public final class Termination implements AutoCloseable {
 
   /**
    * Flushes pending output on another thread and waits at most a second. The flush may never
-   * return, because a thread that writes to a stream that nothing is reading holds the stream's
-   * lock indefinitely.
+   * return: if nothing is reading a stream, a thread that writes to that stream holds its lock
+   * indefinitely.
    */
   private void flush() {
     Thread flush =

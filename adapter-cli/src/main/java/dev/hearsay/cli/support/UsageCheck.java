@@ -15,8 +15,8 @@ public final class UsageCheck {
   private UsageCheck() {}
 
   /**
-   * Returns a value that validates itself on construction. The supplier must report an invalid
-   * value by throwing an {@link IllegalArgumentException} or a {@link SetupException} whose
+   * Creates and returns a value whose constructor performs validation. The supplier must report an
+   * invalid value by throwing an {@link IllegalArgumentException} or a {@link SetupException} whose
    * one-line message identifies the option.
    *
    * @throws ParameterException with that message if the value is invalid

@@ -97,13 +97,13 @@ public final class BlockMaker {
   }
 
   /**
-   * Creates a block maker that continues a channel after an existing block, signing with the key of
-   * one of the channel's orderers.
+   * Creates a block maker that continues a channel's chain from an existing block. It signs with
+   * the key of one of the channel's orderers.
    *
    * @param mspId the MSP ID of the orderer's organization, such as {@code OrdererMSP}
    * @param member the orderer's directory, which contains its {@code msp} directory
-   * @param block a file that contains the channel's latest block, which is initially the genesis
-   *     block
+   * @param block a file that contains the channel's latest block (for a new channel, the genesis
+   *     block)
    * @throws CryptoConfigurationException if a directory or file cannot be used; the message is a
    *     single line
    */

@@ -44,8 +44,8 @@ public final class ConfigUpdateMaker {
   }
 
   /**
-   * Creates an update maker that signs with the crypto services of nodes. The services can come
-   * from any crypto adapter.
+   * Creates an update maker that signs with the given crypto services. The services can come from
+   * any crypto adapter.
    */
   public static ConfigUpdateMaker of(
       List<? extends MessageCryptoService> administrators, RandomGenerator random) {

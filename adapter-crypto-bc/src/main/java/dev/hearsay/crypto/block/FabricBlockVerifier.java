@@ -41,9 +41,9 @@ public final class FabricBlockVerifier {
   static final int MAX_SIGNATURES = 256;
 
   /**
-   * The maximum combined size of the block header and the value in the signature metadata. Every
-   * signature covers both, and in a real orderer's block they total about 100 bytes. Without a
-   * limit, a sender could force the node to hash megabytes per signature.
+   * The maximum combined size of the block header and the value field of the signature metadata.
+   * Every signature covers both, and in a block from a real orderer they total about 100 bytes.
+   * Without a limit, a sender could force the node to hash megabytes per signature.
    */
   static final int MAX_SIGNED_BYTES = 16 << 10;
 
@@ -106,10 +106,10 @@ public final class FabricBlockVerifier {
 
   /**
    * Returns the minimum ledger height (unsigned) at which a block can be verified. At that height,
-   * the ledger contains the configuration that the block needs.
+   * the ledger contains the configuration that is needed to verify the block.
    *
    * @param claimedNumber the claimed block number, as in {@link #verify}
-   * @return the height, or 0 if the block is invalid under any signing policy
+   * @return the height, or 0 if the block is invalid regardless of the signing policy
    */
   public long verifiableFrom(long claimedNumber, Bytes serialized) {
     try {
@@ -152,8 +152,8 @@ public final class FabricBlockVerifier {
   }
 
   /**
-   * Returns the reason why a block is invalid regardless of who signed it, or empty if there is
-   * none.
+   * Checks a block for problems that do not depend on who signed it. Returns a description of the
+   * problem, or empty if there is none.
    */
   private static Optional<String> problemWithContent(
       long claimedNumber, Block block, Function<Block, Optional<String>> checkOfData)

@@ -127,7 +127,7 @@ public final class CertificateAuthority {
     }
   }
 
-  /** Creates an intermediate CA with the same owner and key algorithm. */
+  /** Creates an intermediate CA that has the same owner and key algorithm as this CA. */
   public CertificateAuthority intermediate(CertificateRequest self, KeyPair subordinateKeys) {
     return new CertificateAuthority(
         owner, issue(self), name(owner, self), subordinateKeys, algorithm);

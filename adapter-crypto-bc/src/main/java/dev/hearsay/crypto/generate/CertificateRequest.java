@@ -102,8 +102,9 @@ public record CertificateRequest(
   }
 
   /**
-   * Returns the key usage for a TLS certificate. Only RSA keys get key encipherment, which is
-   * forbidden for elliptic curves (RFC 8813), Ed25519 (RFC 8410) and ML-DSA (RFC 9881).
+   * Returns the key usage for a TLS certificate. The key encipherment usage is set only for RSA
+   * keys, because it is forbidden for elliptic curves (RFC 8813), Ed25519 (RFC 8410) and ML-DSA
+   * (RFC 9881).
    */
   private static KeyUsage tlsUsage(SubjectPublicKeyInfo key) {
     boolean isRsa = key.getAlgorithm().getAlgorithm().equals(PKCSObjectIdentifiers.rsaEncryption);

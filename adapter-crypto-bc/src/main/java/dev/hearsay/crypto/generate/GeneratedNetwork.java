@@ -15,8 +15,8 @@ public record GeneratedNetwork(
     Path folder, List<Organization> peerOrganizations, List<Organization> ordererOrganizations) {
 
   /**
-   * The name of the file in an organization's directory that holds its MSP ID. Fabric's layout does
-   * not store the MSP ID.
+   * The name of the file that holds an organization's MSP ID. The file is in the organization's
+   * directory. Fabric's own layout does not store the MSP ID.
    */
   public static final String MSP_ID_FILE = "mspid";
 

@@ -28,7 +28,10 @@ public record GeneratorSettings(
     KeyAlgorithm algorithm,
     List<String> hosts) {
 
-  /** Matches host names, also allowing the underscores that are common in container networks. */
+  /**
+   * Matches host names. Underscores are allowed, because they are common in the host names of
+   * container networks.
+   */
   private static final Pattern NAME =
       Pattern.compile("(\\*\\.)?(?!-)[\\w-]{1,63}(?<!-)(\\.(?!-)[\\w-]{1,63}(?<!-))*+");
 
@@ -59,7 +62,8 @@ public record GeneratorSettings(
       return text;
     }
     String name = ascii(text);
-    // Check the length first, because the regex engine recurses for each label of the name.
+    // Check the length first, because the regex engine recurses for each dot-separated label in the
+    // name.
     if (name.length() > MAX_NAME_LENGTH
         || !NAME.matcher(name).matches()
         || NUMERIC.matcher(name).matches()) {

@@ -45,7 +45,7 @@ public enum KeyAlgorithm {
                 option, "'" + value + "' is not a key algorithm", "use p256, p384 or ed25519"));
   }
 
-  /** Returns the name of this algorithm as an option value. */
+  /** Returns the command-line option value that selects this algorithm. */
   public String option() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  *
  * <p>The files are first written to a hidden subdirectory that only its owner can read, and are
  * then moved into place. If several writers race, one of them succeeds. A writer that is killed
- * leaves its hidden subdirectory behind, but such leftovers do not count as content of the target
- * directory.
+ * leaves its hidden subdirectory behind, but such leftovers are ignored when checking whether the
+ * target directory is empty.
  */
 final class StagedDirectory implements AutoCloseable {
 

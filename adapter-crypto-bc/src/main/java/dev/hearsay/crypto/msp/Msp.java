@@ -53,7 +53,9 @@ public final class Msp {
   private final OrganizationalUnitRules units;
   private final HashFamily hashFamily;
 
-  /** The listed admin certificates, normalized to low S. */
+  /**
+   * The admin certificates that the configuration lists, with their signatures normalized to low S.
+   */
   private final Set<Bytes> admins = new TreeSet<>();
 
   private Msp(MspConfiguration configuration, ChannelLevel level, SignatureProvider provider) {
@@ -74,7 +76,7 @@ public final class Msp {
     this.authorities = MspAuthorities.of(configuration.authorities(), revocations, signatures);
     var ignored =
         MspAuthorities.of(
-            configuration.tlsAuthorities(), revocations, signatures); // Validation only.
+            configuration.tlsAuthorities(), revocations, signatures); // Only validates the TLS CAs.
     this.identityHash = identityHash(configuration.hashes().identity(), where);
     this.units = OrganizationalUnitRules.of(configuration.units(), authorities, identityHash);
     this.hashFamily = hashFamily(configuration.hashes().signatureFamily(), where);
@@ -223,8 +225,8 @@ public final class Msp {
                               + certificate.requiredLevel())));
     }
     ChainVerifier.Result chain = authorities.verifyChain(certificate);
-    // Fabric already needs the issuer during deserialization, to normalize an ECDSA signature to
-    // low S.
+    // Fabric needs the issuer as early as deserialization, in order to normalize an ECDSA signature
+    // to low S.
     return certificate.isEcdsaSigned() && chain instanceof ChainVerifier.Invalid invalid
         ? new Deserialization.Failed(rejected(Step.DESERIALIZATION, certificate, invalid))
         : new Deserialization.Done(certificate, key.get(), chain);
@@ -293,7 +295,10 @@ public final class Msp {
         certifiersIdentifier(chain));
   }
 
-  /** Returns the certificate normalized to low S, or unchanged if none of the CAs issued it. */
+  /**
+   * Returns the certificate with its signature normalized to low S. If none of this MSP's CAs
+   * issued the certificate, it is returned unchanged.
+   */
   Certificate withLowS(Certificate certificate) {
     return authorities.verifyChain(certificate)
                 instanceof ChainVerifier.Valid(List<Certificate> chain)

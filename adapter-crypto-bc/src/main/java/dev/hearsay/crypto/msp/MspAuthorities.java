@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The CAs of an organization, with their CRLs. All CA certificates are validated and normalized to
- * low S on construction. Immutable.
+ * The CAs of an organization, with their CRLs. The CA certificates are validated on construction,
+ * and their signatures are normalized to low S. Immutable.
  */
 final class MspAuthorities {
 
@@ -137,8 +137,8 @@ final class MspAuthorities {
   }
 
   /**
-   * Returns the certifiers identifier, which is shared by all certificates that a CA issues. It is
-   * a hash of the CA's certificate chain, including the CA's own certificate.
+   * Returns a CA's certifiers identifier, which is a hash of the CA's certificate chain, including
+   * its own certificate. All certificates that the CA issues share this identifier.
    *
    * @throws CryptoConfigurationException if {@code part} is not the certificate of one of the
    *     organization's CAs

@@ -36,8 +36,8 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
  * A parser for an MSP's {@code config.yaml}, which defines required organizational units and
- * NodeOUs. Unlike Fabric, it rejects unknown keys, because a misspelled key would silently disable
- * roles.
+ * NodeOUs. Unlike Fabric, this parser rejects unknown keys, because a misspelled key would silently
+ * disable roles.
  */
 @InternalApi
 public final class MspConfigYaml {

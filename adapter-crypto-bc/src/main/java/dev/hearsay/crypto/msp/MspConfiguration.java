@@ -52,7 +52,7 @@ public record MspConfiguration(
   /**
    * The rules for the organizational units in certificates.
    *
-   * @param required the units of which a member must have at least one; empty if none is required
+   * @param required a member must belong to at least one of these units, unless the list is empty
    * @param rolesEnforced whether a member must have exactly one role
    * @param roles the unit that identifies each role
    */

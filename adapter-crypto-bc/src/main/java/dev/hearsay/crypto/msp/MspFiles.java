@@ -169,7 +169,7 @@ record MspFiles(Path folder) {
     return new Content<>(parts, skipped);
   }
 
-  /** The usable files of a subdirectory, and the errors for the others. */
+  /** The usable files in a subdirectory, and the errors for the files that were skipped. */
   private record Content<T>(List<T> parts, List<CryptoConfigurationException> skipped) {
 
     List<T> optional() {
@@ -210,7 +210,10 @@ record MspFiles(Path folder) {
     }
   }
 
-  /** Rejects a file in which a byte order mark, added by an editor, hides the first PEM line. */
+  /**
+   * Rejects a file if an editor has added a byte order mark that prevents the first PEM line from
+   * being recognized.
+   */
   private static MspPart withoutByteOrderMark(MspPart part) {
     if (startsWithByteOrderMark(part.content()) && PemBlock.first(part.content()).isEmpty()) {
       throw new CryptoConfigurationException(

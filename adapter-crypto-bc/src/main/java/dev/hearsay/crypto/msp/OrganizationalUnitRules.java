@@ -83,8 +83,8 @@ final class OrganizationalUnitRules {
   }
 
   /**
-   * Returns the roles that the certificate's units identify. If roles are enforced, a certificate
-   * that passed {@link #check} has exactly one.
+   * Returns the roles indicated by the certificate's organizational units. If roles are enforced, a
+   * certificate that passed {@link #check} has exactly one role.
    */
   Set<Role> rolesOf(Certificate certificate) {
     return roleUnits(certificate).stream().map(RoleUnit::role).collect(Collectors.toSet());

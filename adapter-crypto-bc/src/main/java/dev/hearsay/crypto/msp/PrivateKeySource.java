@@ -28,7 +28,7 @@ public interface PrivateKeySource {
    *
    * @param key the key
    * @param signer the provider that signs with the key, or null to use a registered provider that
-   *     accepts it
+   *     accepts the key
    */
   record Found(PrivateKey key, @Nullable Provider signer) {}
 }

@@ -16,10 +16,10 @@ import java.util.function.Function;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /**
- * The identity of a node, with its private key.
+ * The identity of a node, together with the node's private key.
  *
- * @param identity the identity. Its certificate is normalized to low S and formatted the way Fabric
- *     formats it, so a given certificate always yields the same identity bytes
+ * @param identity the identity. Its certificate has a low-S signature and is formatted as in
+ *     Fabric, so a given certificate always yields the same identity bytes
  * @param key the private key
  */
 public record SigningIdentity(ValidatedIdentity identity, SigningKey key) {

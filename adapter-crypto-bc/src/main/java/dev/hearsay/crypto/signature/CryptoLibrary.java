@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the name to use in logs
  * @param signatures the provider for signatures and ECDSA keys
  * @param edwardsKeys the provider for Ed25519 keys. Not every library can parse these keys, but
- *     each accepts keys parsed by the others
+ *     every library accepts keys that another one has parsed
  */
 record CryptoLibrary(String name, Supplier<Provider> signatures, Supplier<Provider> edwardsKeys) {
 

@@ -33,8 +33,8 @@ record CustomAlgorithm(
   private static final Bytes OTHER_MESSAGE = Bytes.utf8("another message");
 
   /**
-   * Tests an algorithm by generating a key, signing and verifying. This also reveals the
-   * identifiers that certificates use for the algorithm.
+   * Tests an algorithm by generating a key, creating a signature and verifying it. The test also
+   * reveals the identifiers that certificates use for the algorithm.
    *
    * @throws CryptoConfigurationException if the library fails the test
    */

@@ -174,7 +174,7 @@ public final class SignatureAlgorithm {
       return keys("EC", new ECGenParameterSpec(curve));
     }
 
-    /** Sets the key type for keys that are not defined by a curve, such as {@code ML-DSA-65}. */
+    /** Sets the key type, such as {@code ML-DSA-65}, for keys that are not defined by a curve. */
     public Builder keys(String type) {
       keyType = type;
       return this;
@@ -223,8 +223,8 @@ public final class SignatureAlgorithm {
     }
 
     /**
-     * Sets the object identifier that certificates use for the signature algorithm. This is needed
-     * only if it cannot be found automatically.
+     * Sets the object identifier that certificates use for the signature algorithm. Call this
+     * method only if the identifier cannot be determined automatically.
      */
     public Builder identifier(String oid) {
       identifier = oid;

@@ -27,7 +27,10 @@ sealed interface SignatureForm {
     return this;
   }
 
-  /** An opaque signature, for which the library itself accepts only one form. */
+  /**
+   * The form of an opaque signature. The library itself accepts only one encoding of such a
+   * signature.
+   */
   record Raw() implements SignatureForm {
     @Override
     public boolean isMetBy(Bytes signature) {

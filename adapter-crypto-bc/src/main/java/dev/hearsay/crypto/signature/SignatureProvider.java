@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A factory for the keys that create and verify the signatures of identities. Each key uses the
  * fastest available library that supports the key's {@link Scheme}. A library must pass a {@link
- * KnownAnswer} test for a scheme before it is used for that scheme. The test runs when the scheme
- * is first used, because most nodes need only one scheme.
+ * KnownAnswer} test for a scheme before it is used for that scheme. Because most nodes need only
+ * one scheme, each test is deferred until its scheme is first used.
  *
  * <p>Thread-safe. Create one instance per process and share it, because loading the libraries takes
  * a noticeable fraction of a second.
@@ -110,12 +110,12 @@ public final class SignatureProvider {
   }
 
   /**
-   * Adds an algorithm, unless Fabric already supports it. The algorithm's hash function is then
-   * used for PKI-IDs and blocks. Members with other key types are still accepted.
+   * Adds an algorithm, unless Fabric already supports it. The hash function of an added algorithm
+   * is used for PKI-IDs and blocks. Members with other key types are still accepted.
    *
    * @return a provider that also creates keys for this algorithm
    * @throws CryptoConfigurationException if the algorithm's library cannot generate keys, sign and
-   *     verify as described
+   *     verify in the way that the algorithm specifies
    */
   public SignatureProvider with(SignatureAlgorithm algorithm) {
     if (Scheme.of(algorithm).isPresent()) {
@@ -229,8 +229,8 @@ public final class SignatureProvider {
   }
 
   /**
-   * Returns the Bouncy Castle provider, which supports all certificate and key algorithms,
-   * regardless of which library is used for signing.
+   * Returns the Bouncy Castle provider, even if another library is used for signing. Bouncy Castle
+   * supports all certificate and key algorithms.
    */
   public Provider bouncyCastle() {
     return BouncyCastle.PROVIDER;

@@ -20,7 +20,7 @@ public final class VerificationKey {
   /**
    * Returns whether {@code signature} is a valid signature of {@code message}. As in Fabric, ECDSA
    * signatures must have a low S value and be canonical DER. Otherwise, a third party could change
-   * them without invalidating them.
+   * a signature without invalidating it.
    */
   public boolean verify(Bytes signature, Bytes message) {
     return supported.form().isMetBy(signature) && isCorrect(signature, message);

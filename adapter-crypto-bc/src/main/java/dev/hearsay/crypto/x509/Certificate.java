@@ -51,7 +51,9 @@ public final class Certificate {
           X9ObjectIdentifiers.ecdsa_with_SHA384.getId(),
           X9ObjectIdentifiers.ecdsa_with_SHA512.getId());
 
-  /** The format to which Bouncy Castle normalizes every date form that Fabric accepts. */
+  /**
+   * The date format. Bouncy Castle converts all the date formats that Fabric accepts to this one.
+   */
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("uuuuMMddHHmmss'GMT'XXX", Locale.ROOT)
           .withResolverStyle(ResolverStyle.STRICT);
@@ -220,7 +222,7 @@ public final class Certificate {
     return extensions;
   }
 
-  /** Returns the bytes that the issuer signed, which are the encoded TBSCertificate. */
+  /** Returns the encoded TBSCertificate, which is the part that the issuer signed. */
   Bytes signedPart() {
     return signedPart;
   }
@@ -239,8 +241,8 @@ public final class Certificate {
   }
 
   /**
-   * Returns false only if the signature is an ECDSA signature that is not canonical DER. A high S
-   * value is allowed.
+   * Returns true unless the signature is an ECDSA signature that is not encoded as canonical DER. A
+   * high S value is allowed.
    */
   public boolean hasCanonicalSignature() {
     return !isEcdsaSigned() || EcdsaSignature.parse(signature).isPresent();

@@ -136,8 +136,8 @@ public final class CertificateSignatureVerifier {
 
   /**
    * Verifies an RSA signature with the JDK, which limits the sizes of the modulus, the exponent and
-   * the salt. Bouncy Castle would test the modulus for primality and allocate as much memory for
-   * the salt as the sender's PSS parameters ask for.
+   * the salt. Bouncy Castle is not used, because it would test the modulus for primality and
+   * allocate as much memory for the salt as the sender's PSS parameters specify.
    */
   private static boolean verifyRsa(
       SubjectPublicKeyInfo key, AlgorithmIdentifier algorithm, Bytes message, Bytes signature) {

@@ -181,8 +181,8 @@ public final class ChainVerifier {
   }
 
   /**
-   * Checks the extended key usage. Fabric requires every certificate to allow server
-   * authentication, even client certificates.
+   * Checks the extended key usage. Fabric requires all certificates, even client certificates, to
+   * allow server authentication.
    */
   private static Optional<String> problemWithKeyUsage(List<Certificate> chain) {
     return chain.stream()
@@ -192,9 +192,9 @@ public final class ChainVerifier {
   }
 
   /**
-   * Checks the common name if a CA in the chain has name constraints. A certificate is rejected if
-   * it has no alternative names and its common name looks like a host name. Name constraints apply
-   * only to alternative names, so that host name would escape them.
+   * If a CA in the chain has name constraints, checks the common name. A certificate is rejected if
+   * it has no alternative names and its common name looks like a host name. Such a host name would
+   * bypass the name constraints, which apply only to alternative names.
    */
   private static Optional<String> problemWithCommonName(List<Certificate> chain) {
     Certificate leaf = chain.getFirst();

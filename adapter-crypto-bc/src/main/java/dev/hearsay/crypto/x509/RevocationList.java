@@ -49,7 +49,7 @@ public final class RevocationList {
 
   /**
    * Parses a PEM- or DER-encoded CRL, or returns empty if it is malformed. The CRL can have any
-   * number of entries, but the rest of it must be within its {@link DerLimit}.
+   * number of entries, but everything other than the entries must be within the {@link DerLimit}.
    */
   public static Optional<RevocationList> parse(Bytes encoded) {
     Bytes der = PemBlock.first(encoded).map(PemBlock::content).orElseGet(encoded::compact);

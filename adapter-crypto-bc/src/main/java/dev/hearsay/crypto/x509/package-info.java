@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * X.509 certificates, chains and CRLs, parsed and verified the way a Fabric peer does.
+ * X.509 certificates, chains and CRLs. They are parsed and verified in the same way as in a Fabric
+ * peer.
  *
  * <ul>
  *   <li>{@link dev.hearsay.crypto.x509.ChainVerifier} verifies certificate chains.

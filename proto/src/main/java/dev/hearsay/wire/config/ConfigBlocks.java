@@ -109,7 +109,7 @@ public final class ConfigBlocks {
    */
   private static final Set<String> BROKEN_HASH_FUNCTIONS = Set.of("", "MD5", "SHA1");
 
-  /** The special hash tree width that indicates that block data is hashed as a flat list. */
+  /** The special value of the hash tree width that means block data is hashed as a flat list. */
   private static final int FLAT = -1;
 
   /**
@@ -187,7 +187,7 @@ public final class ConfigBlocks {
     }
   }
 
-  /** A configuration, with the parser to use for its values and policies. */
+  /** A configuration, together with the parser to use for its values and policies. */
   private record Found(ChannelId channel, Config config, BoundedParser parser) {
 
     static Found of(FabricConfigTransaction transaction) {
@@ -241,8 +241,8 @@ public final class ConfigBlocks {
     List<Organization> members = organizations(application, APPLICATION_ORG_VALUES);
     List<Organization> orderers = organizations(orderer, ORDERER_ORG_VALUES);
     checkMsps(members, orderers);
-    // Read the orderer endpoints now, so that reading them later cannot fail for a configuration
-    // that has been accepted.
+    // Read the orderer endpoints now, so that a later read cannot fail once the configuration has
+    // been accepted.
     var ignored = orderingService(root);
     PolicyGroup policies = new PolicyReader(found.parser()).read(root.path(), root.wire());
     return new ChannelConfig(
@@ -295,8 +295,8 @@ public final class ConfigBlocks {
   }
 
   /**
-   * Rejects unknown capabilities, which mean that this version of Hearsay is too old for the
-   * channel.
+   * Rejects unknown capabilities. An unknown capability means that this version of Hearsay is too
+   * old for the channel.
    */
   private static void requireKnown(
       String kind, Set<String> capabilities, Collection<String> known) {
@@ -337,7 +337,9 @@ public final class ConfigBlocks {
     orderer.value("ChannelRestrictions", ChannelRestrictions.getDefaultInstance());
   }
 
-  /** Checks the orderer addresses. With V3_0, they must be listed per organization. */
+  /**
+   * Checks the orderer addresses. At capability level V3_0, they must be listed per organization.
+   */
   private static void checkOrdererAddresses(Group root, Group orderer, ChannelLevel level) {
     boolean hasGlobalAddresses = hasAddresses(root, "OrdererAddresses");
     if (level == ChannelLevel.V3_0 && hasGlobalAddresses) {
@@ -360,8 +362,8 @@ public final class ConfigBlocks {
   }
 
   /**
-   * Checks that an organization that is both an application and an orderer organization uses the
-   * same MSP for both.
+   * Checks that an organization uses the same MSP in both roles if it is both an application
+   * organization and an orderer organization.
    */
   private static void checkMsps(List<Organization> members, List<Organization> orderers) {
     for (Organization member : members) {
@@ -463,8 +465,8 @@ public final class ConfigBlocks {
         organizations.stream()
             .flatMap(org -> organization(org, ORDERER_ORG_VALUES).stream())
             .flatMap(org -> org.tlsCertificates().stream())
-            // An unmodifiable list can be shared by all Orderer objects, which would otherwise each
-            // copy it.
+            // All Orderer objects can share one unmodifiable list. If the list were modifiable,
+            // each of them would copy it.
             .collect(Collectors.toUnmodifiableList());
     return addresses.stream()
         .map(Endpoint::new)

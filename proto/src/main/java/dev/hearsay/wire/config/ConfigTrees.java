@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A converter between a protobuf configuration tree and a flat list of its elements. Protobuf
- * limits the depth of the tree.
+ * A converter between a protobuf configuration tree and a flat list of its elements. The depth of
+ * the tree is bounded by protobuf's nesting limit.
  */
 final class ConfigTrees {
 

@@ -13,9 +13,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A utility that computes channel configuration updates, as administrators do with Fabric's {@code
- * configtxlator}, and applies them, as orderers do. It is intended for tests and demos that have no
- * ordering service.
+ * A utility that computes and applies channel configuration updates. In a Fabric network,
+ * administrators compute updates with {@code configtxlator}, and orderers apply them. This class is
+ * intended for tests and demos that have no ordering service.
  */
 public final class ConfigUpdates {
 

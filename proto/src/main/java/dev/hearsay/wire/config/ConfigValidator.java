@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * A validator for the configuration in a Fabric block, for applications that commit blocks
  * themselves. It applies the rules of {@link ConfigUpdateValidator}: the orderers' signatures on
- * the block are not enough, and administrators must have signed the update that produced the
+ * the block are not enough, so administrators must also have signed the update that produced the
  * configuration.
  *
  * <p>The block must already have been verified, and the crypto service must have the channel's
@@ -39,7 +39,7 @@ public final class ConfigValidator {
   /**
    * Works like {@link #validate}, but for use when blocks are missing between {@code current} and
    * {@code later}. If the missing blocks contain configurations, the configuration in {@code later}
-   * only has to be usable and newer than the current one.
+   * is only required to be usable and newer than the current one.
    */
   public Optional<ConfigVerdict> validateAfterGap(Bytes current, Bytes later) {
     return rules.validateAfterGap(current, later).map(ConfigValidator::verdict);

@@ -18,8 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The kinds of non-block files that Fabric's tools write, often next to a block. This is used only
- * for error messages: a file is recognized by its shape and may be damaged.
+ * The kinds of non-block files that Fabric's tools write, often next to a block file. The kind is
+ * used only in error messages, because it is guessed from the file's structure and the file may be
+ * damaged.
  */
 @InternalApi
 public enum FileKind {
@@ -62,7 +63,8 @@ public enum FileKind {
   }
 
   /**
-   * Returns whether the content is free of control characters. A block header always contains some.
+   * Returns whether the content is free of control characters. A block header always contains
+   * control characters.
    */
   private static boolean isText(String content) {
     return !content.isBlank()
@@ -98,8 +100,8 @@ public enum FileKind {
   }
 
   /**
-   * Parses a message, or returns empty if it has unknown fields, which indicates another message
-   * type.
+   * Parses a message, or returns empty if it has unknown fields. Unknown fields indicate that the
+   * message is of a different type.
    */
   private static <M extends Message> Optional<M> parse(M type, Bytes content) {
     try {

@@ -93,7 +93,7 @@ public final class GenesisBlocks {
   private static final String ORDERER_CAPABILITY = "V2_0";
   private static final String RAFT = "etcdraft";
 
-  /** The special hash tree width that indicates that block data is hashed as a flat list. */
+  /** The special value of the hash tree width that means block data is hashed as a flat list. */
   private static final int FLAT = -1;
 
   private GenesisBlocks() {}
@@ -339,7 +339,7 @@ public final class GenesisBlocks {
 
   // ---- policies
 
-  /** Returns a policy that combines the subgroups' policies called {@code name}. */
+  /** Returns a policy that combines the policies named {@code name} in all subgroups. */
   private static Policy implicitMeta(String name, ImplicitMetaPolicy.Rule rule) {
     return policy(
         PolicyType.IMPLICIT_META,
@@ -347,8 +347,8 @@ public final class GenesisBlocks {
   }
 
   /**
-   * Returns a policy that requires one signature from a member of the organization with any of the
-   * roles.
+   * Returns a policy that requires one signature from an organization member that has any of the
+   * given roles.
    */
   private static Policy anyOf(String mspId, MSPRoleType... roles) {
     SignaturePolicy.NOutOf.Builder rule = SignaturePolicy.NOutOf.newBuilder().setN(1);

@@ -39,8 +39,8 @@ final class PolicyReader {
   private final BoundedParser parser;
 
   /**
-   * Creates a reader for the policies in one input. They all share the budget of the input's
-   * parser.
+   * Creates a reader for the policies in one input. All these policies share the memory budget of
+   * that input's parser.
    */
   PolicyReader(BoundedParser parser) {
     this.parser = parser;

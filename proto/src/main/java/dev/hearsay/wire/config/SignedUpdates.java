@@ -78,8 +78,8 @@ final class SignedUpdates {
 
   /**
    * A lazy list of the signed data. Each signature covers its own header followed by the whole
-   * update. This list creates that concatenation only when an element is read, so only one copy is
-   * in memory at a time.
+   * update. This list concatenates the header and the update only when an element is read, so only
+   * one such concatenation is in memory at a time.
    */
   private static final class Signatures extends AbstractList<SignedData> {
     private final ConfigUpdateEnvelope signed;

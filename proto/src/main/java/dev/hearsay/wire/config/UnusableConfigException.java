@@ -24,7 +24,8 @@ public final class UnusableConfigException extends InvalidConfigException {
   /**
    * Returns an exception for a part that could not be parsed.
    *
-   * @param ifMalformed the message to use unless the cause is an exhausted memory budget
+   * @param ifMalformed the error message to use, unless parsing failed because the memory budget
+   *     was exhausted
    */
   static UnusableConfigException unparsed(
       String ifMalformed, InvalidProtocolBufferException cause) {

@@ -29,7 +29,7 @@ public final class Der {
 
   static final int OCTET_STRING = 0x04;
 
-  /** The bits that are all set in the first byte of a multi-byte tag. */
+  /** A mask for the first byte of a tag. If all these bits are set, the tag is a multi-byte tag. */
   private static final int LONG_TAG = 0x1f;
 
   private static final int MAX_FIELDS = 16;
@@ -37,8 +37,8 @@ public final class Der {
   private Der() {}
 
   /**
-   * Splits a constructed value with a few fields into its elements, each including its tag and
-   * length. Use a {@link Reader} for lists of arbitrary length.
+   * Splits a small constructed value into its elements, each of which includes its tag and length.
+   * Use a {@link Reader} for lists of arbitrary length.
    *
    * @param tag the tag that the value must have
    * @return the elements, or an empty list if there are none, there are more than 16, or the
@@ -58,7 +58,7 @@ public final class Der {
     return reader.isComplete() ? fields : List.of();
   }
 
-  /** An iterator over the elements of a constructed value that does not copy them. */
+  /** An iterator over the elements of a constructed value. It does not copy the elements. */
   public static final class Reader {
     private final Bytes encoded;
     private int at;

@@ -99,7 +99,7 @@ public enum DerLimit {
       int tag = data.at(at) & 0xff;
       boolean isConstructed = (tag & CONSTRUCTED) != 0;
       if (isConstructed && isExtensionValue && (tag & ~CONSTRUCTED) == Der.OCTET_STRING) {
-        return -1; // BER can split a string into pieces, which would hide its structure.
+        return -1; // A BER string that is split into pieces would hide its structure from the scan.
       }
       if (isConstructed && at + 1 < limit && data.at(at + 1) == INDEFINITE_LENGTH) {
         int end = values(at + 2, limit, depth + 1, tag == SET);
@@ -117,8 +117,8 @@ public enum DerLimit {
     }
 
     /**
-     * Accounts for bytes that cannot be scanned, by counting the maximum number of values that they
-     * could hold toward the limit.
+     * Accounts for bytes that cannot be scanned. The maximum number of values that those bytes
+     * could hold is counted toward the limit.
      */
     int malformed(int from, int to) {
       remaining -= (to - from) / 2;

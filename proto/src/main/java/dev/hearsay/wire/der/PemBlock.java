@@ -42,8 +42,8 @@ public record PemBlock(String type, boolean encrypted, Bytes content) {
    * missing final line break are allowed. Malformed blocks are skipped, but the search gives up
    * after eight of them.
    *
-   * <p>The text is scanned only once. A block extends from the most recent BEGIN line to the first
-   * END line after it.
+   * <p>The text is scanned only once. A block ends at an END line and starts at the closest BEGIN
+   * line before it.
    */
   public static Optional<PemBlock> first(Bytes text) {
     return first(text, true);

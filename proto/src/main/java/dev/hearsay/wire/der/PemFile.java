@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A lenient reader for key and certificate files, in the many forms in which tools and people save
- * them. It accepts DER, and PEM in UTF-8 or UTF-16 with any line endings, surrounded by other
- * blocks or text.
+ * A lenient reader for key and certificate files, which tools and people save in many different
+ * forms. It accepts both DER and PEM. PEM can be encoded in UTF-8 or UTF-16, use any line endings,
+ * and be surrounded by other blocks or text.
  */
 public final class PemFile {
 
-  /** Larger than any usable file. */
+  /** This limit is larger than any usable file. */
   private static final int MAX_BYTES = 16 << 20;
 
   private static final int MAX_BLOCKS = 10_000;

@@ -6,7 +6,8 @@
  * <ul>
  *   <li>{@link dev.hearsay.wire.der.Der} handles the binary format, which is also used for block
  *       headers.
- *   <li>{@link dev.hearsay.wire.der.DerLimit} keeps expensive ASN.1 data away from libraries.
+ *   <li>{@link dev.hearsay.wire.der.DerLimit} rejects ASN.1 data that would be too expensive for
+ *       libraries to parse.
  *   <li>{@link dev.hearsay.wire.der.PemBlock} handles the text format. It parses PEM the way Fabric
  *       does, for data on which peers must agree: identities and the certificates that define whom
  *       a node trusts.

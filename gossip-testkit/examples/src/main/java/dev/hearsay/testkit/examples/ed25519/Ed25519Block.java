@@ -30,12 +30,12 @@ record Ed25519Block(
   private static final int DER_INTEGER = 0x02;
   private static final int DER_OCTET_STRING = 0x04;
 
-  /** Higher than Fabric's limit on the number of consenters. */
+  /** This limit is higher than Fabric's limit on the number of consenters. */
   private static final int MAX_SIGNATURES = 256;
 
   /**
-   * The signed metadata is limited because it is copied for every signature. Orderers write less
-   * than a kilobyte of it.
+   * The size of the signed metadata is limited because the metadata is copied for every signature.
+   * Orderers write less than a kilobyte of it.
    */
   private static final int MAX_SIGNED_METADATA_BYTES = 8 << 10;
 

@@ -56,7 +56,7 @@ public final class Ed25519Crypto
    *
    * @param now the current time, used to check that the node's certificate has not expired
    * @throws UnusableMaterialException if a file cannot be used, or if the node's certificate was
-   *     not issued by its own organization
+   *     not issued by the node's organization
    */
   public static Ed25519Crypto open(Ed25519Settings settings, Instant now) {
     return open(settings, settings.mspFolder().resolve("keystore"), now);

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /**
  * An identity that has been decoded but not validated. It consists of a certificate and the
- * organization that supposedly issued it.
+ * organization that supposedly issued the certificate.
  *
  * <p>The serialized form is Fabric's {@code SerializedIdentity}, which holds the organization's
  * name and the PEM-encoded certificate.
@@ -103,7 +103,7 @@ record Ed25519Identity(OrgId org, X509Certificate certificate, Bytes pem, PeerId
     return Ed25519Signatures.verify(certificate.getPublicKey(), signature, message);
   }
 
-  /** Converts this identity to the domain type. The caller must have validated it. */
+  /** Converts this identity to the domain type. The caller must have validated the identity. */
   ValidatedIdentity validated() {
     return new ValidatedIdentity(pkiId(), serialized, org, certificate.getNotAfter().toInstant());
   }

@@ -89,7 +89,7 @@ final class Ed25519Msp {
         list.verify(root.getTrustedCert().getPublicKey(), Ed25519Signatures.provider());
         return true;
       } catch (GeneralSecurityException e) {
-        // Another root may have signed it.
+        // Another root may have signed the CRL.
       }
     }
     return false;
@@ -125,7 +125,7 @@ final class Ed25519Msp {
     return roles.rolesOf(member.certificate());
   }
 
-  /** Checks that a root issued the identity's certificate and has not revoked it. */
+  /** Checks that a root CA issued the identity's certificate and has not revoked it. */
   IdentityVerdict validate(Ed25519Identity identity) {
     IdentityVerdict cached = validIdentities.get(identity.serialized());
     if (cached != null) {

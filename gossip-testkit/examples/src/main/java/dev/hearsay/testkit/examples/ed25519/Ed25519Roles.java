@@ -68,8 +68,8 @@ final class Ed25519Roles {
   }
 
   /**
-   * Returns the roles of a valid member. If a certificate's organizational units match several
-   * roles, it gets none of those roles.
+   * Returns the roles of a valid member. If the certificate's organizational units match several
+   * roles, the member gets none of those roles.
    */
   Set<Role> rolesOf(X509Certificate member) {
     Set<Role> roles = EnumSet.of(Role.MEMBER);

@@ -24,7 +24,7 @@ final class Fields {
   }
 
   /**
-   * Reads a message. The byte values of its fields are views of the message.
+   * Reads a message. The values of its byte fields are views of the message.
    *
    * @throws MalformedMessageException if the message is malformed
    */
@@ -50,7 +50,7 @@ final class Fields {
     private int position;
     private long tag;
 
-    /** The current field's numeric value, or the length of its bytes. */
+    /** The current field's value if the field is numeric, or its length in bytes otherwise. */
     private long value;
 
     Cursor(Bytes message) {

@@ -218,7 +218,10 @@ public final class TlsComm implements Comm, TlsTrust {
     return link != null && link.write(envelope);
   }
 
-  /** Returns the size of the largest message that a node with the same limits accepts. */
+  /**
+   * Returns the largest message size that a remote node accepts if it has the same limits as this
+   * node.
+   */
   @Override
   public int maxMessageBytes() {
     return settings.limits().messageBytes();

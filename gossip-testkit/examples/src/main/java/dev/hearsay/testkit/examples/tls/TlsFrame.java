@@ -7,12 +7,14 @@ import dev.hearsay.domain.message.Envelope;
 sealed interface TlsFrame {
 
   /**
-   * The first frame from a dialer that wants to open a link. It is echoed if the link is accepted.
+   * The first frame from a dialer that wants to open a link. The remote side echoes this frame if
+   * it accepts the link.
    */
   record Open() implements TlsFrame {}
 
   /**
-   * The first frame from a dialer that only checks whether a node is up. It is echoed in response.
+   * The first frame from a dialer that only checks whether a node is up. The remote side responds
+   * by echoing this frame.
    */
   record Ping() implements TlsFrame {}
 

@@ -4,7 +4,8 @@ package dev.hearsay.testkit.examples.tls;
 /**
  * Limits on the memory and connections that remote nodes can make a node use.
  *
- * <p>The number of received messages needs no limit, because the node requests each message.
+ * <p>There is no need to limit the number of received messages, because the node explicitly
+ * requests each message.
  *
  * @param messageBytes the maximum message size; a larger message is not read, and its link is
  *     closed

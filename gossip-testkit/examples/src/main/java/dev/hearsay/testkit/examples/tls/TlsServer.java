@@ -101,8 +101,8 @@ final class TlsServer implements AutoCloseable {
   }
 
   /**
-   * Counts a connection and returns an empty string. If the connection would exceed a limit,
-   * returns a description of that limit instead.
+   * Counts a connection toward the limits and returns an empty string. If the connection would
+   * exceed a limit, returns a description of that limit instead.
    */
   private String add(String host) {
     lock.lock();

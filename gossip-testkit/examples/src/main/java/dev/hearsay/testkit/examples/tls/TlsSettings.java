@@ -7,7 +7,8 @@ import java.util.List;
  * The settings of a {@link TlsComm}.
  *
  * @param host the local address to listen on
- * @param port the port to listen on, or 0 to pick a free port, which {@link TlsComm#port()} returns
+ * @param port the port to listen on, or 0 to pick a free port; {@link TlsComm#port()} returns the
+ *     port that was picked
  * @param files the certificates and the key
  * @param versions the JDK names of the allowed TLS versions
  * @param limits the limits on connections and messages

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLSocket;
  * A socket that {@link #connect} or {@link #accept} turns into a TLS connection. It closes
  * automatically unless the connection is {@link #established} in time.
  *
- * <p>Any thread may close the socket, which unblocks all calls that are waiting for the remote
+ * <p>Any thread may close the socket. Doing so unblocks all calls that are waiting for the remote
  * side.
  */
 final class TlsSocket implements AutoCloseable {
