@@ -61,12 +61,16 @@ public final class ImageFiles {
 
   /**
    * The health check and the {@code hearsay} command are started through this program, which unsets
-   * the environment variables that hold JVM options. Those variables are meant for the node. They
-   * may load agents that listen on a port, and a second JVM could not open the same port.
+   * the environment variables that hold JVM options. Those variables are meant for the node. The
+   * options in them may load agents that listen on a port, and a second JVM would be unable to open
+   * the same port.
    */
   private static final Path ENV = Path.of("/usr/bin/env");
 
-  /** The shebang line of the command. Older kernels read only its first 127 bytes. */
+  /**
+   * The shebang line of the {@code hearsay} command. Older kernels read only the first 127 bytes of
+   * this line.
+   */
   private static final String COMMAND =
       "#!/usr/bin/env -S -u JAVA_TOOL_OPTIONS -u _JAVA_OPTIONS -u JDK_JAVA_OPTIONS"
           + " java -XX:TieredStopAtLevel=1 -jar\n";
@@ -157,13 +161,14 @@ public final class ImageFiles {
       options += " -XX:-UseCompactObjectHeaders";
     }
     if (VERSION < 26) {
-      // Make the serial collector the default without selecting it explicitly. Otherwise, a user
-      // could not choose another one, because Java rejects two explicitly selected collectors. The
-      // second option keeps the first from also changing which JIT compilers run.
+      // Make the serial collector the default without selecting it explicitly. If it were selected
+      // explicitly, a user could not choose another collector, because Java refuses to start when
+      // two are selected. The second option keeps the first from also changing which JIT compilers
+      // run.
       options += " -XX:+NeverActAsServerClassMachine -XX:TieredStopAtLevel=4";
     }
     if (VERSION > 24) {
-      // Some collectors cannot use the ahead-of-time cache, which does not merit a warning.
+      // Some collectors cannot use the ahead-of-time cache, but that is not worth a warning.
       options += " -Xlog:aot*=off:stderr";
     }
     return options;
@@ -291,8 +296,8 @@ public final class ImageFiles {
 
   /**
    * Installs a native library in the directory that Java searches first. Otherwise, the library
-   * would be extracted to {@code /tmp} at every startup, and slower Java code would be used instead
-   * if that directory were read-only.
+   * would be extracted to {@code /tmp} at every startup, and if {@code /tmp} were read-only, slower
+   * Java code would be used instead.
    */
   private void nativeLibrary(Path name, InputStream content)
       throws IOException, InterruptedException {

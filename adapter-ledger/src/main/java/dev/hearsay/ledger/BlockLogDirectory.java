@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The default ledger store, which keeps one gapless block log per channel in a directory. Because
- * the operator did not explicitly ask for these ledgers, an unusable log never prevents the node
- * from starting. Instead, the log is renamed and replaced with a new one, or the channel runs
- * without a ledger. Not thread-safe.
+ * The default ledger store. It uses one directory, which holds a gapless block log for each
+ * channel. Because the operator did not explicitly ask for these ledgers, an unusable log never
+ * prevents the node from starting. Instead, the log is renamed and replaced with a new one, or the
+ * channel runs without a ledger. Not thread-safe.
  */
 @InternalApi
 public final class BlockLogDirectory implements LedgerStore {

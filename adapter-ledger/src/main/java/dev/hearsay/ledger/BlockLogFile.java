@@ -11,8 +11,8 @@ import dev.hearsay.domain.provider.CryptoAdapter;
 import java.nio.file.Path;
 
 /**
- * Stores a node's only channel in a block log that the user specifies. The log has gaps where
- * blocks were skipped.
+ * A ledger store for a node with a single channel. It keeps the blocks in a block log that the user
+ * specifies. The log has gaps where blocks were skipped.
  *
  * @param file the block log, which is created if it does not exist
  * @param option the name of the option that specifies the file, for error messages

@@ -103,7 +103,7 @@ final class BlockLogOrigin {
   }
 
   /**
-   * Checks a log whose blocks were not all checked individually.
+   * Checks a log in which some blocks have not been checked individually.
    *
    * @throws SetupException if the log belongs to another channel or network
    */
@@ -131,7 +131,8 @@ final class BlockLogOrigin {
             "its index lists block " + Long.toUnsignedString(number) + " as a configuration");
       }
     } catch (InvalidConfigException unusable) {
-      // It is still a configuration block, and the ledger reports why it cannot be used.
+      // The block still counts as a configuration block, and the ledger will report why it cannot
+      // be used.
     }
   }
 

@@ -42,7 +42,10 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   private static final int NONCE_BYTES = 24;
   private static final int MAX_BYTES = 100 << 20;
 
-  /** How many bytes of memory a node needs to read and apply each byte of a configuration. */
+  /**
+   * The number of bytes of memory that a node needs per byte of configuration in order to read and
+   * apply the configuration.
+   */
   private static final int MEMORY_PER_BYTE = 8;
 
   private static final String CORRECT_FILE_HINT =
@@ -106,8 +109,8 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   }
 
   /**
-   * Creates a hard link, which unlike a move never replaces a file. Falls back to a move on file
-   * systems that do not support links.
+   * Creates a hard link. Unlike moving a file, creating a link never replaces an existing file.
+   * Falls back to a move on file systems that do not support links.
    */
   private static void link(Path file, Path existing) throws IOException {
     try {
@@ -138,7 +141,7 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
   }
 
   /**
-   * Reads a join block file for any channel.
+   * Reads a join block file, regardless of which channel it belongs to.
    *
    * @throws SetupException if the file does not exist, or does not contain a complete configuration
    *     block

@@ -87,7 +87,9 @@ final class GaplessLedger implements Ledger {
     }
   }
 
-  /** Replaces a corrupt log with a new log that contains the blocks before the corruption. */
+  /**
+   * Replaces a corrupt log with a new log that contains the blocks that precede the corrupt data.
+   */
   private void keepIntact(UnusableBlockLogException damaged) {
     try {
       copyStart(damaged.intactBytes());

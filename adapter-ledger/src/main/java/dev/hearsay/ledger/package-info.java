@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Stores ledgers in block log files, and reads the configuration blocks with which a node joins its
- * channels. {@link dev.hearsay.ledger.BlockLogDirectory} and {@link
+ * Stores ledgers in block log files, and reads the configuration blocks that a node uses to join
+ * its channels. {@link dev.hearsay.ledger.BlockLogDirectory} and {@link
  * dev.hearsay.ledger.BlockLogFile} implement {@link dev.hearsay.application.commit.LedgerStore}.
  */
 @NullMarked

@@ -15,12 +15,12 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs each exchange of an HTTP server on its own virtual thread, from the first byte of the
- * request to the last byte of the response. A slow client therefore does not delay other clients.
+ * Runs each HTTP exchange on its own virtual thread, from the first byte of the request to the last
+ * byte of the response. A slow client therefore does not delay other clients.
  *
- * <p>An exchange is interrupted if it exceeds the time limit. The oldest exchange is also
- * interrupted if there are more than {@link #MAX_EXCHANGES}. Interrupting an exchange closes its
- * connection, because the server uses interruptible channels.
+ * <p>An exchange is interrupted if it exceeds the time limit. In addition, the oldest exchange is
+ * interrupted if more than {@link #MAX_EXCHANGES} exchanges are running. Interrupting an exchange
+ * closes its connection, because the server uses interruptible channels.
  */
 final class HttpExchangeExecutor implements Executor {
 

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class MemberGauge {
 
-  /** The label whose values are {@code alive} and {@code dead}. */
+  /** The name of the metric label whose values are {@code alive} and {@code dead}. */
   static final String LABEL = "state";
 
   /**

@@ -270,8 +270,8 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
   }
 
   /**
-   * Resets the gauges for the peers and links of a node that has stopped, so that another node can
-   * reuse these metrics. Counters keep their values.
+   * Resets the peer and link gauges after a node has stopped, so that another node can reuse these
+   * metrics. Counters keep their values.
    */
   public void onNodeEnded() {
     links.set(0);
@@ -520,7 +520,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     return new EnumCounter<>(counter(name, help, label), type);
   }
 
-  /** A counter with one series for each constant of an enum, all of which start at zero. */
+  /** A counter with one series for each constant of an enum. All series start at zero. */
   private static final class EnumCounter<E extends Enum<E>> {
     private final Map<E, CounterDataPoint> series;
 
@@ -547,8 +547,8 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
 
   /**
    * A counter that is exposed as a metric of unknown type. The client library appends {@code
-   * _total} to the name of each metric of type counter, but Fabric's dashboards query names without
-   * that suffix.
+   * _total} to the name of every counter, but Fabric's dashboards use metric names without that
+   * suffix.
    */
   private static final class UntypedCounter implements Collector {
     private final String name;

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * An MVStore file whose header always points to the last commit on disk.
  *
  * <p>H2 writes each commit as a chunk and normally updates the header only occasionally. After a
- * crash, H2 finds the last commit by following links from chunk to chunk, starting at the header. A
- * store that reuses free space immediately overwrites those links. Without an up-to-date header, a
- * crash during one commit could therefore silently undo earlier commits. This class relies on H2
+ * crash, H2 finds the last commit by following links from chunk to chunk, starting at the header.
+ * If a store reuses free space right away, it overwrites those links. Without an up-to-date header,
+ * a crash during one commit could therefore silently undo earlier commits. This class relies on H2
  * internals, which {@code CrashRecoveryTest} checks.
  */
 class CrashSafeFileStore extends SingleFileStore {
@@ -34,7 +34,10 @@ class CrashSafeFileStore extends SingleFileStore {
     super(new HashMap<>(Map.of("cacheSize", CACHE_MEGABYTES)));
   }
 
-  /** Opens a store that writes only in {@link #commit}. Closing the store closes this file. */
+  /**
+   * Opens a store that writes to disk only when {@link #commit} is called. Closing the store closes
+   * this file.
+   */
   MVStore openStore(Path file) {
     open(file.toString(), false, null);
     try {

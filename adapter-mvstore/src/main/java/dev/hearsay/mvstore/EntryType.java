@@ -10,8 +10,8 @@ import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;
 
 /**
- * The file format of entries. If the format changes, the map that holds the entries must be
- * renamed.
+ * The format in which entries are stored in the file. If the format changes, the map that holds the
+ * entries must be renamed.
  */
 final class EntryType extends BasicDataType<Entry> {
 

@@ -62,8 +62,8 @@ public final class MvTransientStore implements TransientStore {
   private boolean closed;
 
   /**
-   * The reason why the file could not be opened, or null if no attempt has failed since it was last
-   * open.
+   * The reason why the file could not be opened, or null if no attempt has failed since the file
+   * was last open.
    */
   private @Nullable UncheckedIOException unusable;
 
@@ -100,7 +100,7 @@ public final class MvTransientStore implements TransientStore {
 
   /**
    * Opens a store like {@link #open(Path, long)}, but without waiting for the file to be opened. If
-   * the file cannot be opened, all calls fail until it can.
+   * the file cannot be opened, all calls fail until a later attempt to open it succeeds.
    *
    * @param failed called on the store's thread with the error message if the first attempt fails
    */
@@ -236,8 +236,8 @@ public final class MvTransientStore implements TransientStore {
   }
 
   /**
-   * Opens the file. After a failure, this method tries at most once per second. Every block causes
-   * a call to the store, and each call would otherwise trigger another attempt.
+   * Opens the file. After a failure, this method retries at most once per second. Every block
+   * causes a call to the store, so without this limit, every block would trigger another attempt.
    */
   private StoreFile openFile() {
     if (unusable != null && System.nanoTime() - triedAt < RETRY_NANOS) {
@@ -277,7 +277,7 @@ public final class MvTransientStore implements TransientStore {
     thread.close();
   }
 
-  /** Closes the file once all earlier calls are saved. Later calls fail. */
+  /** Closes the file once the changes from all earlier calls are saved. Later calls fail. */
   void closeFile() {
     if (!thread.isShutdown()) {
       thread.execute(() -> {

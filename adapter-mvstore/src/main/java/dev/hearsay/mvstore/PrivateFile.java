@@ -14,8 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a file in a dedicated directory, so that only its owner can read it from the moment it is
- * created. On file systems without POSIX permissions, the user's defaults apply.
+ * Creates a file in a dedicated directory, so that the file is readable only by its owner from the
+ * moment it is created. On file systems without POSIX permissions, the user's default permissions
+ * apply.
  */
 final class PrivateFile {
 

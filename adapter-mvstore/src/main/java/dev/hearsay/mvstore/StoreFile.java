@@ -50,8 +50,8 @@ final class StoreFile {
   private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
 
   /**
-   * The name of a marker map, which exists while purged data may remain in unused parts of the
-   * file.
+   * The name of a marker map that exists as long as unused parts of the file may still contain
+   * purged data.
    */
   private static final String PURGED = "purged";
 
@@ -160,7 +160,7 @@ final class StoreFile {
     }
   }
 
-  /** Returns a description of a failure for the operator, including how to fix it. */
+  /** Returns a message for the operator that describes a failure and how to fix it. */
   static String reason(Throwable failure) {
     if (failure instanceof OutOfMemoryError) {
       return "it is damaged, or the heap is too small; move it aside so that a new store is"
@@ -182,8 +182,8 @@ final class StoreFile {
   }
 
   /**
-   * Returns whether a failure indicates corruption. H2 has no checksums for values, so corruption
-   * can also show up as inconsistent keys or pages.
+   * Returns whether a failure indicates corruption. H2 does not keep checksums for values, so
+   * corruption can also show up as inconsistent keys or pages.
    */
   private static boolean isInconsistency(Throwable failure) {
     return failure instanceof NoSuchElementException

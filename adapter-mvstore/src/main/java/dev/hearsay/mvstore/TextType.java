@@ -6,8 +6,8 @@ import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.type.StringDataType;
 
 /**
- * Strings in the format of {@link StringDataType}, with checks that keep a corrupt length from
- * causing a huge allocation.
+ * Stores strings in the same format as {@link StringDataType}, and adds checks that keep a corrupt
+ * length value from causing a huge allocation.
  */
 final class TextType extends StringDataType {
 

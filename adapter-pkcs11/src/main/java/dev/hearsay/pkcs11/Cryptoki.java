@@ -22,7 +22,7 @@ interface Cryptoki {
    */
   record Token(long slot, String label, String serialNumber, PinState pinState) {}
 
-  /** How close a token is to locking its user PIN, from safest to locked. */
+  /** How close a token is to locking its user PIN. The values are ordered from safest to locked. */
   enum PinState {
     NO_FAILURES,
     SOME_FAILURES,
@@ -58,7 +58,9 @@ interface Cryptoki {
 
   void closeSession(long session) throws CryptokiException;
 
-  /** Logs the process in to the session's token. Does nothing if it is already logged in. */
+  /**
+   * Logs the process in to the session's token. Does nothing if the process is already logged in.
+   */
   void login(long session, String pin) throws CryptokiException;
 
   /** Finds an object by its {@code CKA_ID}. Private objects are visible only after login. */

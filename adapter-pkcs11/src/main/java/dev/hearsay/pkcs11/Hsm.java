@@ -12,8 +12,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
  * The connection to the tokens of one PKCS #11 library, shared by all keys in the process. After a
- * failure, it reconnects with a new session, which does not disturb other users of the library.
- * Thread-safe.
+ * failure, it reconnects by opening a new session. Reconnecting in this way does not disturb other
+ * users of the library. Thread-safe.
  *
  * <p>Not promised: that a method ever returns. Call this class through a {@link Watchdog}.
  */

@@ -60,7 +60,8 @@ final class KeySearch {
         return token.slot();
       }
     }
-    // An unavailable token may be the right one, so report its failure in preference to others.
+    // An unavailable token may be the one that holds the key, so report its failure rather than any
+    // other.
     throw failures.stream()
         .max(Comparator.comparing(TokenException::isTemporary))
         .orElseGet(() -> missingKey(settings, id));
@@ -137,8 +138,8 @@ final class KeySearch {
   }
 
   /**
-   * Checks a token like {@link #hasKey}, but allows for the token belonging to someone else.
-   * Failures are collected instead of thrown.
+   * Checks a token as {@link #hasKey} does, but allows for the possibility that the token belongs
+   * to someone else. Failures are collected instead of thrown.
    */
   private boolean tryHasKey(Token token) {
     if (token.pinState() == PinState.FINAL_TRY_OR_LOCKED) {

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Logs in to tokens without triggering a lockout. A token locks after a few wrong PINs, so a PIN
- * that may be wrong is sent to each token only once during the lifetime of the process.
+ * Logs in to tokens without triggering a lockout. A token locks itself after a few wrong PINs, so a
+ * PIN that may be wrong is sent to each token only once during the lifetime of the process.
  * Thread-safe.
  */
 final class Logins {

@@ -78,7 +78,10 @@ final class NativeCryptoki implements Cryptoki {
   private final String name;
   private @Nullable Linked linked;
 
-  /** A library and its function list. The reference keeps JNA from unloading the library. */
+  /**
+   * A library and its function list. Holding a reference to the library keeps JNA from unloading
+   * it.
+   */
   private record Linked(NativeLibrary library, Pointer functions) {}
 
   /**
@@ -106,7 +109,8 @@ final class NativeCryptoki implements Cryptoki {
     try {
       return link();
     } catch (LinkageError e) {
-      // The reason is on the second line, or on the first if there is only one.
+      // The reason is on the second line of the error message, or on the first if there is only one
+      // line.
       String reason =
           String.valueOf(e.getMessage())
               .lines()
@@ -134,7 +138,7 @@ final class NativeCryptoki implements Cryptoki {
     return new Linked(library, functions.getValue());
   }
 
-  /** Calls a function, and returns false if its result is the code {@code tolerated}. */
+  /** Calls a function, and returns false if the result code equals {@code tolerated}. */
   private boolean callTolerating(long tolerated, Call call, @Nullable Object... arguments)
       throws CryptokiException {
     try {
@@ -222,7 +226,8 @@ final class NativeCryptoki implements Cryptoki {
   @Override
   public OptionalLong findObject(long session, ObjectClass kind, byte[] id)
       throws CryptokiException {
-    // The template holds two attributes (type, value address, value length), then the values.
+    // The template holds two attributes (each a type, a value address, and a value length),
+    // followed by the values.
     long values = 2 * 3 * Long.BYTES;
     try (Memory template = new Memory(values + Long.BYTES + id.length)) {
       long address = Pointer.nativeValue(template) + values;

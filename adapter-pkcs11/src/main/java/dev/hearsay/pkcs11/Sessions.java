@@ -39,8 +39,8 @@ final class Sessions {
       giveBack(slot, session);
       throw e;
     } catch (CryptokiException e) {
-      // Do not close a session that is gone, because its handle may be reassigned to the host
-      // application.
+      // Do not close a session that no longer exists, because its handle may have been reassigned
+      // to the host application.
       if (!e.isSessionGone()) {
         close(session);
       }
@@ -48,7 +48,10 @@ final class Sessions {
     }
   }
 
-  /** Keeps a session open for this slot from now on, which also preserves the login. */
+  /**
+   * Keeps a session open for this slot from now on. The open session also keeps the process logged
+   * in.
+   */
   void keepOpen(long slot) {
     keptSlots.add(slot);
   }
@@ -84,7 +87,7 @@ final class Sessions {
     try {
       library.closeSession(session);
     } catch (CryptokiException alreadyGone) {
-      // The session is not used again either way.
+      // The session is never used again, whether or not closing it succeeded.
     }
   }
 }

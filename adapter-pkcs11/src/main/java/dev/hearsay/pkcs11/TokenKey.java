@@ -38,7 +38,8 @@ public final class TokenKey implements PrivateKey {
   private static final Bytes TEST_HASH = HashFunction.SHA256.hash(Bytes.utf8("test"));
 
   /**
-   * The drivers by library. Libraries are never unloaded, because they may run their own threads.
+   * The drivers, keyed by library. Libraries are never unloaded, because they may run their own
+   * threads.
    */
   private static final Map<String, Driver> DRIVERS = new ConcurrentHashMap<>();
 
@@ -79,9 +80,9 @@ public final class TokenKey implements PrivateKey {
   }
 
   /**
-   * Opens a key like {@link #open(TokenSettings, Bytes)}, for a process in which only {@code
-   * TokenKey} instances use the library. If reconnecting fails, the key also finalizes and
-   * reinitializes the library, because some libraries need this after an outage. Finalizing the
+   * Opens a key like {@link #open(TokenSettings, Bytes)}, but is intended for a process in which
+   * only {@code TokenKey} instances use the library. If reconnecting fails, the key also finalizes
+   * and reinitializes the library, because some libraries need this after an outage. Finalizing the
    * library closes every session in the process.
    */
   public static TokenKey openExclusive(TokenSettings settings, Bytes id) {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A security provider for the signature algorithms that identities use, backed by a {@link
- * TokenKey}.
+ * A security provider that signs with a {@link TokenKey}. It implements the signature algorithms
+ * that identities use.
  */
 final class TokenProvider extends Provider {
 

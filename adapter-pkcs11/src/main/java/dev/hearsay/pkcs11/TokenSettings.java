@@ -6,7 +6,7 @@ package dev.hearsay.pkcs11;
  *
  * @param library the HSM's PKCS #11 library, as a path or as a library name for the system to
  *     resolve
- * @param label the label of the token, which is a partition of the HSM
+ * @param label the token's label; a token is a partition of the HSM
  * @param pin the user PIN
  */
 public record TokenSettings(String library, String label, String pin) {

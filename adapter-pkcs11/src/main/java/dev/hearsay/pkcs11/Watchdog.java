@@ -50,8 +50,8 @@ final class Watchdog {
   /**
    * Runs an operation and returns its result.
    *
-   * @param timeout the time limit, which applies separately to waiting for other callers and to the
-   *     operation
+   * @param timeout the time limit, which applies once to the wait for other callers and again to
+   *     the operation itself
    * @throws TokenException if the timeout expires or the caller is interrupted
    */
   <T> T call(Duration timeout, Supplier<T> operation) {

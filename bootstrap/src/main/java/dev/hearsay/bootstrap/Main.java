@@ -75,16 +75,16 @@ public final class Main extends CommandGroup {
           MapCommand.class);
 
   /**
-   * The system property that limits the connections to each HTTP server in the process, including
-   * idle ones. The JDK has no limit by default.
+   * The system property that limits the number of connections, including idle ones, to each HTTP
+   * server in the process. The JDK has no limit by default.
    */
   private static final String MAX_HTTP_CONNECTIONS = "jdk.httpserver.maxConnections";
 
   /**
    * The system property that disables TLS extensions, used here to disable Server Name Indication.
-   * Otherwise, the JDK's TLS servers would close the connection when a client requests a host name
-   * that contains an underscore. Go clients do send such names. No Hearsay server needs the
-   * requested name.
+   * If that extension were enabled, the JDK's TLS servers would close the connection whenever a
+   * client requested a host name that contains an underscore. Go clients do send such names. No
+   * Hearsay server needs the requested name.
    */
   private static final String IGNORED_TLS_EXTENSIONS = "jdk.tls.server.disableExtensions";
 
@@ -138,9 +138,9 @@ public final class Main extends CommandGroup {
   }
 
   /**
-   * Creates the parser. If {@code args} starts with a command, only that command is registered. For
-   * a version request, no command is registered. The reason is that reading the annotations of all
-   * commands takes longer than running most commands.
+   * Creates the parser. Reading the annotations of all commands takes longer than running most
+   * commands, so if {@code args} starts with a command, only that command is registered. For a
+   * version request, no command is registered.
    */
   static CommandLine commandLine(String... args) {
     CommandLine line =

@@ -47,7 +47,9 @@ public final class TrainingRun {
     this.folder = folder;
   }
 
-  /** Runs the training workload. Throws an exception if any command other than the node fails. */
+  /**
+   * Runs the training workload. Throws an exception if any command other than {@code node} fails.
+   */
   public static void main(String[] args) throws IOException, InterruptedException {
     // This process may run unattended, so make sure that it exits even if something hangs.
     CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES)

@@ -37,7 +37,8 @@ final class BlockConsumers implements CommitListener {
   }
 
   /**
-   * Checks that the caller is not a block consumer, which would deadlock waiting for itself.
+   * Checks that the caller is not a block consumer, because a consumer would deadlock waiting for
+   * itself.
    *
    * @throws IllegalStateException if called from a block consumer
    */

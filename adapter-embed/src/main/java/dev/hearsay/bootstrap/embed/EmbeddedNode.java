@@ -76,8 +76,8 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   /**
-   * Returns a builder for a node that uses the keys of an organization's member. The keys must be
-   * in the directory layout that {@code cryptogen} and {@code hearsay crypto generate} create.
+   * Returns a builder for a node that uses the keys of a member of an organization. The keys must
+   * be in the directory layout that {@code cryptogen} and {@code hearsay crypto generate} create.
    *
    * @param mspId the organization's MSP ID, such as {@code Org1MSP}
    * @param folder the member's directory, which contains {@code msp} and {@code tls}

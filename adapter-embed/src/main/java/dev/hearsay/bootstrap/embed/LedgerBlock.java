@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record LedgerBlock(ChannelId channel, long number, Bytes serialized) {
 
-  /** Returns the data of each transaction, without its header. */
+  /** Returns the data of each transaction, excluding the transaction's header. */
   public List<Bytes> payloads() {
     return TransactionPayloads.in(serialized);
   }

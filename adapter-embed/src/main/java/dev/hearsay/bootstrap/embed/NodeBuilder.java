@@ -139,9 +139,9 @@ public final class NodeBuilder {
   }
 
   /**
-   * Sets the address at which peers in other organizations reach the node, if it differs from the
-   * {@link #endpoint}. An empty string hides the node from other organizations, which is the
-   * default in Fabric.
+   * Sets the address at which peers in other organizations reach the node, if that address differs
+   * from the {@link #endpoint}. An empty string hides the node from other organizations. Fabric
+   * peers are hidden in this way by default.
    *
    * @throws IllegalArgumentException if the address is neither empty nor in the form {@code
    *     host:port}
@@ -183,8 +183,8 @@ public final class NodeBuilder {
   }
 
   /**
-   * Adds bootstrap peers in the local organization, through which the node discovers all other
-   * peers. The node retries them until they respond.
+   * Adds bootstrap peers, which must be in the local organization. The node discovers all other
+   * peers through them, and keeps trying to contact them until they respond.
    *
    * @throws IllegalArgumentException if an address is not in the form {@code host:port}
    */
@@ -199,13 +199,14 @@ public final class NodeBuilder {
 
   /**
    * Joins a channel using its genesis block or a later configuration block, and passes all
-   * subsequent blocks to {@code blocks}. Blocks are passed in order, one at a time, and once each,
-   * including blocks that this node publishes. A configuration in a block takes effect before the
-   * next block is passed.
+   * subsequent blocks to {@code blocks}. Blocks are passed in order and one at a time, and each
+   * block is passed once. This includes blocks that this node publishes. A configuration in a block
+   * takes effect before the next block is passed.
    *
    * <p>Nothing is stored. After a restart, blocks are delivered again from the beginning, provided
-   * that other peers still have them. If {@code blocks} throws an exception, the node receives no
-   * more blocks for the channel, and {@link EmbeddedNode#termination()} completes exceptionally.
+   * that other peers still have them. If {@code blocks} throws an exception, the node stops
+   * receiving blocks for the channel, and {@link EmbeddedNode#termination()} completes
+   * exceptionally.
    *
    * @param file the file that contains the join block
    */
@@ -215,8 +216,8 @@ public final class NodeBuilder {
   }
 
   /**
-   * Joins a channel like {@link #channel(Path, Consumer)}, for a node that only forwards blocks to
-   * other peers.
+   * Joins a channel like {@link #channel(Path, Consumer)}, but without a block consumer. Use this
+   * for a node that only forwards blocks to other peers.
    */
   public NodeBuilder channel(Path file) {
     return channel(file, block -> {});
@@ -260,9 +261,9 @@ public final class NodeBuilder {
   }
 
   /**
-   * Makes the node fetch blocks like {@link #fetchFromOrderers}, but only for channels in which the
-   * organization's peers have elected it leader. This corresponds to {@code useLeaderElection} on a
-   * Fabric peer.
+   * Makes the node fetch blocks as {@link #fetchFromOrderers} does, but only for channels in which
+   * the organization's peers have elected the node as their leader. This corresponds to {@code
+   * useLeaderElection} on a Fabric peer.
    *
    * @param times the election timing, which should be the same for all peers in the organization;
    *     {@link ElectionSettings#defaults()} returns Fabric's values
@@ -346,8 +347,8 @@ public final class NodeBuilder {
   // ---- keys
 
   /**
-   * Sets the algorithm for identity keys, if it is not one that Fabric supports. All nodes in the
-   * network must use the same algorithm.
+   * Sets the algorithm for identity keys. This is needed only for algorithms that Fabric does not
+   * support. All nodes in the network must use the same algorithm.
    */
   public NodeBuilder algorithm(SignatureAlgorithm identities) {
     algorithm = identities;
@@ -376,8 +377,8 @@ public final class NodeBuilder {
   // ---- everything else
 
   /**
-   * Adds a listener for all of the node's events, such as {@link
-   * dev.hearsay.metrics.PrometheusGossipMetrics}.
+   * Adds a listener that receives all of the node's events. {@link
+   * dev.hearsay.metrics.PrometheusGossipMetrics} is one such listener.
    */
   public NodeBuilder metrics(GossipMetrics listener) {
     listeners.add(listener);

@@ -50,10 +50,7 @@ public final class AdminServer implements AutoCloseable {
   private static final String BLOCKS = "/blocks";
   private static final int MAX_CONCURRENT_BLOCKS = 4;
 
-  /**
-   * The memory budget for the blocks that this server is receiving is the heap size divided by this
-   * value.
-   */
+  /** The heap size is divided by this value to obtain the memory budget for incoming blocks. */
   private static final int HEAP_PARTS = 16;
 
   private static final int MAX_WAIT_SECONDS = 10;
@@ -239,9 +236,10 @@ public final class AdminServer implements AutoCloseable {
   }
 
   /**
-   * Returns the number of permits that a block needs: one, plus more in proportion to its size, or
-   * all of them if its size is unknown. At most {@value #MAX_CONCURRENT_BLOCKS} blocks are
-   * therefore in memory at a time, and a very large block is handled alone.
+   * Returns the number of permits that a block needs. A block needs one permit, plus more in
+   * proportion to its size. If its size is unknown, it needs all permits. At most {@value
+   * #MAX_CONCURRENT_BLOCKS} blocks are therefore in memory at a time, and a very large block is
+   * handled alone.
    */
   private int permitsFor(long length) {
     long bytesPerPermit = Runtime.getRuntime().maxMemory() / HEAP_PARTS / MAX_CONCURRENT_BLOCKS;

@@ -31,10 +31,11 @@ final class EventStream implements HttpHandler {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /**
-   * The number of polls without an event after which the stream sends comment lines. The comments
-   * reveal whether the client has disconnected, so that a dead connection does not keep counting
-   * toward the server's limit. Two comments are needed, because the operating system always accepts
-   * the first write. The second write fails only if the client's side refused the first.
+   * The number of polls without an event after which the stream sends comment lines. Sending the
+   * comments reveals whether the client has disconnected, which keeps a dead connection from
+   * counting toward the server's connection limit. Two comments are needed, because the operating
+   * system always accepts the first write. The second write fails only if the client's machine
+   * rejected the first.
    */
   private static final int SILENT_PAUSES = 10;
 
@@ -73,8 +74,8 @@ final class EventStream implements HttpHandler {
   }
 
   /**
-   * Returns the number of the last event that the client has seen, or of the latest event if the
-   * client does not specify one.
+   * Returns the number of the last event that the client has seen. If the client does not specify a
+   * number, returns the number of the latest event.
    */
   private OptionalLong firstNumber(HttpExchange exchange) {
     String last = exchange.getRequestHeaders().getFirst("Last-Event-ID");

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 /**
  * Protects a server on the loopback interface from malicious web pages, which could use a local
  * browser to send requests to the server. Such a request either has an {@code Origin} header that
- * names another site, or uses another site's host name that resolves to this machine.
+ * names another site, or is addressed to another site's host name that has been made to resolve to
+ * this machine.
  */
 final class LocalRequests {
   private static final Pattern LOCAL_HOST =
@@ -43,7 +44,7 @@ final class LocalRequests {
 
   /**
    * Wraps a handler so that requests whose origin is another site are rejected with status 403. Any
-   * host name is allowed, because clients other than browsers also use the handler.
+   * host name is allowed, because the handler also serves clients other than browsers.
    */
   static HttpHandler withoutForeignOrigin(HttpHandler handler) {
     return exchange -> {

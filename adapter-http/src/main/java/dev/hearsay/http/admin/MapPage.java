@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Serves the static files of the live map. The page loads nothing from other origins, and its
- * content security policy forbids doing so.
+ * Serves the static files of the live map. The page does not load anything from other origins, and
+ * its content security policy enforces this.
  */
 final class MapPage {
   private static final String FILES = "/map/";

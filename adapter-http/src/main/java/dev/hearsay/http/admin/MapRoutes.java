@@ -60,8 +60,8 @@ public final class MapRoutes {
   }
 
   private void sendNetwork(HttpExchange exchange) throws IOException {
-    // Read the last event number before the state. The client may then replay an event that the
-    // state already reflects, but that is harmless.
+    // Read the last event number before reading the state. The client may then replay an event that
+    // the state already reflects, but that is harmless.
     long last = feed.last();
     long now = feed.now();
     NetworkReport report = state.get();

@@ -65,7 +65,7 @@ public record Observation(long number, long millis, PkiId node, Subject subject)
   /** The node has rejected a message. */
   public record Refused(long message, Rejection reason, String detail) implements Subject {}
 
-  /** An event received from another process, as the fields of its JSON object. */
+  /** An event received from another process, represented by the fields of its JSON object. */
   public record Forwarded(Map<String, Object> fields) implements Subject {}
 
   /**

@@ -15,7 +15,7 @@ import java.util.Map;
 public final class JsonInput {
   private static final int MAX_DEPTH = 50;
 
-  /** Enough for the state of thousands of nodes. */
+  /** The token limit, which is high enough for the state of thousands of nodes. */
   private static final int MAX_TOKENS = 1_000_000;
 
   private static final JSON PARSER =

@@ -14,8 +14,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Checks whether the node is healthy. A healthy node meets two conditions: its node loop executes a
- * no-op command that is queued behind all pending inputs, and it can sign messages. Thread-safe.
+ * Checks whether the node is healthy. A healthy node meets two conditions. First, its node loop
+ * executes a no-op command that is queued behind all pending inputs. Second, the node can sign
+ * messages. Thread-safe.
  */
 final class NodeHealth {
   private static final GossipMessage NOTHING = GossipMessage.of(new Content.Empty());

@@ -109,7 +109,7 @@ public final class OperationsTls {
     };
   }
 
-  /** Delegates to the context for the current files. */
+  /** Delegates to the SSL context that was built from the current files. */
   private final class Renewed extends SSLContextSpi {
     @Override
     protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random)

@@ -16,8 +16,8 @@ import java.util.Properties;
  */
 public record ProgramVersion(String number, String commit) {
   /**
-   * The resource that holds the Git commit. The build writes it with a Maven plugin, under that
-   * plugin's standard property names.
+   * The resource that holds the Git commit. A Maven plugin writes this resource during the build,
+   * using the plugin's standard property names.
    */
   private static final String COMMIT_FILE = "/dev/hearsay/git.properties";
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A ring buffer of the latest observations, for any number of readers. Readers poll the feed
  * instead of having their own queues or being notified, and a slow reader misses some observations.
- * Readers therefore cost a node neither time nor memory. Thread-safe.
+ * As a result, readers do not slow a node down or increase its memory use. Thread-safe.
  */
 public final class EventFeed {
   private final Instant begin = Instant.now();

@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A node's most recent decisions about each of its peers, with the reasons. When full, it evicts
- * the peer whose last decision is oldest. Thread-safe.
+ * A node's most recent decisions about each of its peers, with the reasons. When the history is
+ * full, it evicts the peer that has gone the longest without a decision. Thread-safe.
  *
  * @param <K> the type that identifies a peer
  */

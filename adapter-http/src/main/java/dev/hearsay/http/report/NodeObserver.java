@@ -25,8 +25,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Tracks a node's links, its recent rejections, and its decisions about peers, based on the events
- * that the node reports. Events of general interest are forwarded to the feed. This class is
+ * Uses the events that a node reports to track the node's links, its recent rejections, and its
+ * decisions about peers. Events of general interest are forwarded to the event feed. This class is
  * thread-safe, and its memory use is bounded.
  */
 public final class NodeObserver implements GossipMetrics {

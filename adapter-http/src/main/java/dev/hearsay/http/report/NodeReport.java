@@ -27,8 +27,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * The state of one node as the JSON objects that the admin API serves. The report reads the node's
- * view, so it does not interfere with the node. Only {@link #links()} sends the node a command.
+ * The state of one node, in the form of the JSON objects that the admin API serves. The report
+ * reads the node's view, so it does not interfere with the node. Only {@link #links()} sends a
+ * command to the node.
  */
 public final class NodeReport {
   private static final int COMMAND_SECONDS = 2;
@@ -111,8 +112,9 @@ public final class NodeReport {
   }
 
   /**
-   * Returns the members whose certificate name equals {@code text} or, if there are none, the
-   * members whose PKI-ID starts with it. Each result includes the decisions about that member.
+   * Returns the members whose certificate name equals {@code text}. If there are none, returns the
+   * members whose PKI-ID starts with {@code text}. Each result includes the decisions about that
+   * member.
    */
   public List<Map<String, Object>> findMembers(String text) {
     List<NetworkMember> named =

@@ -22,7 +22,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 record AddressOverride(String from, String to, String caCertsFile) {
   private static final String REMEDY = "use a list such as [{from: 'a:7050', to: 'b:7050'}]";
 
-  /** Parses a list of overrides. An environment variable holds the list as YAML. */
+  /** Parses a list of overrides. In an environment variable, the list is written as YAML. */
   static Result<List<AddressOverride>> parse(Object raw) {
     try {
       Object value = raw instanceof String text ? BoundedYaml.load(text) : raw;

@@ -19,8 +19,8 @@ import java.util.function.Supplier;
  * Reads the address on which a node listens and the endpoint at which its organization reaches it.
  * The endpoint is {@code peer.gossip.endpoint} if set, and {@code peer.address} otherwise. If the
  * host in {@code peer.address} is a wildcard, or {@code peer.addressAutoDetect} is set, the host is
- * replaced by one of this machine's addresses. The listen address is chosen if it is among them.
- * Otherwise, the machine's first address is chosen, as in a Fabric peer.
+ * replaced by one of this machine's addresses. The listen address is chosen if it is one of those
+ * addresses. Otherwise, the machine's first address is chosen, as in a Fabric peer.
  */
 final class AddressSection {
   private static final Set<String> ALL_INTERFACES = Set.of("0.0.0.0", "::");

@@ -73,7 +73,7 @@ final class BoundedYaml implements Parser {
   private final Parser parser;
   private final Deque<OpenCollection> open = new ArrayDeque<>();
 
-  /** Contains only anchors whose nodes are complete. */
+  /** Contains only the anchors whose YAML nodes have been read completely. */
   private final Map<Anchor, Size> anchors = new HashMap<>();
 
   private String lastScalar = "";
@@ -105,7 +105,7 @@ final class BoundedYaml implements Parser {
       return new StandardConstructor(settings)
           .constructSingleDocument(new Composer(settings, events).getSingleNode());
     } catch (NumberFormatException e) {
-      // The library leaks this exception for a code point above 7FFFFFFF.
+      // The library lets this exception propagate if a code point is above 7FFFFFFF.
       throw new YamlEngineException("has an escape sequence that is out of range", e);
     }
   }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Key}.
  */
 final class ConfigValues {
-  /** Limits what a value parser allocates, for example for a list of endpoints. */
+  /** Limits how much memory a value parser allocates, for example for a list of endpoints. */
   private static final int MAX_VALUE_LENGTH = 64 << 10;
 
   private final Path file;
@@ -52,7 +52,9 @@ final class ConfigValues {
     return of(file, YamlFile.read(file), environment);
   }
 
-  /** Creates the values like {@link #load}, for a file whose entries have already been read. */
+  /**
+   * Creates an instance like {@link #load} does, but from file entries that have already been read.
+   */
   static ConfigValues of(
       Path file, Map<String, ConfigEntry> inFile, Map<String, String> environment) {
     KeyCatalog catalog = KeyCatalog.ofFabric();
@@ -123,7 +125,7 @@ final class ConfigValues {
 
   /**
    * Returns the path that {@code key} specifies, resolved against the configuration file's
-   * directory, or empty if it specifies none.
+   * directory. Returns empty if the key does not specify a path.
    *
    * @throws SetupException if the value is malformed
    */
@@ -155,7 +157,10 @@ final class ConfigValues {
     return path;
   }
 
-  /** Creates an exception about the value of {@code key}, whether configured or default. */
+  /**
+   * Creates an exception that reports a problem with the configured or default value of {@code
+   * key}.
+   */
   SetupException invalid(Key<?> key, String reason, String remedy) {
     return entry(key)
         .orElseGet(() -> new ConfigEntry(file.toString(), key.path(), key.fallback()))
@@ -163,8 +168,8 @@ final class ConfigValues {
   }
 
   /**
-   * Returns the configured keys that this version ignores, as written. Keys in the catalog come
-   * first, in catalog order.
+   * Returns the configured keys that this version ignores, spelled as they are in the
+   * configuration. Keys in the catalog come first, in catalog order.
    */
   List<String> unused() {
     Stream<String> known =

@@ -114,8 +114,8 @@ public final class DataDirectory {
   }
 
   /**
-   * Returns the organization and name of the directory's owner, or empty if it has no owner or the
-   * owner file is corrupt.
+   * Returns the organization and name of the directory's owner, or empty if the directory has no
+   * owner or the owner file is corrupt.
    */
   private static Optional<String> ownerOf(Path folder) {
     if (!Files.isRegularFile(folder.resolve(OWNER))) {
@@ -132,7 +132,7 @@ public final class DataDirectory {
   }
 
   /**
-   * Returns the MSP ID and the name in the certificate, which do not change when the certificate is
+   * Returns the MSP ID and the name in the certificate. Neither changes when the certificate is
    * renewed.
    */
   private static Optional<String> nameOf(String mspId, Path msp) {
@@ -145,7 +145,7 @@ public final class DataDirectory {
           .findFirst()
           .map(name -> mspId + " " + name);
     } catch (IOException | UncheckedIOException unreadable) {
-      return Optional.empty(); // Startup fails later and reports the reason.
+      return Optional.empty(); // Startup will fail later and report the reason.
     }
   }
 

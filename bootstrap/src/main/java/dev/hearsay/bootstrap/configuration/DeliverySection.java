@@ -114,8 +114,8 @@ final class DeliverySection {
   }
 
   /**
-   * Reads the CA certificates. A relative path is also tried against the working directory, because
-   * that is where Fabric looks for the file.
+   * Reads the CA certificates. A relative path is also resolved against the working directory,
+   * because that is where Fabric looks for the file.
    */
   private List<Bytes> caCertificates(String file) {
     return Stream.of(values.resolve(file), Path.of(file))

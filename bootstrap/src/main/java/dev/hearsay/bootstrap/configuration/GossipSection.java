@@ -94,8 +94,8 @@ final class GossipSection {
   }
 
   /**
-   * Derives the dial settings. A dial consists of a ping and a handshake, each of which may take
-   * the configured time. If many nodes share a process, the dial may first have to wait in the
+   * Derives the dial settings. A dial consists of a ping and a handshake, each of which may take up
+   * to the configured time. If many nodes share a process, the dial may first have to wait in the
    * transport's queue.
    */
   private ConnectionSettings.Dialling dialling(ConnectionSettings.Dialling defaults) {
@@ -141,9 +141,10 @@ final class GossipSection {
 
   /**
    * Returns the request wait time. The sample configurations of Fabric 1.0 and 1.1 set it equal to
-   * the digest wait time. A peer sends its pull requests only after the digest wait time, so they
-   * would arrive too late. If the two times are equal, this method therefore uses the ratio between
-   * them from later Fabric versions.
+   * the digest wait time. A peer sends its pull requests only after the digest wait time has
+   * elapsed, so with those settings, the requests would arrive too late. If the two times are
+   * equal, this method therefore returns 1.5 times the digest wait time, which is the ratio in
+   * later Fabric versions.
    */
   private Duration requestWait() {
     Duration digestWait = values.get(PeerKeys.DIGEST_WAIT);

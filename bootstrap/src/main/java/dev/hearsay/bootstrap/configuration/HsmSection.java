@@ -48,8 +48,8 @@ final class HsmSection {
   }
 
   /**
-   * Resolves the library path. A name without a directory is left for the operating system to look
-   * up.
+   * Resolves the library path. A name without a directory is returned unchanged so that the
+   * operating system searches for the library.
    */
   private String library(String name) {
     return name.contains("/") ? values.resolve(name).toString() : name;
@@ -64,7 +64,10 @@ final class HsmSection {
     return value;
   }
 
-  /** Returns the ID of a key in the token, determined in the same way as in Fabric. */
+  /**
+   * Returns the ID that a key has in the HSM token. The ID is determined in the same way as in
+   * Fabric.
+   */
   private static Bytes id(Bytes ski, List<KeyId> ids, String other) {
     return ids.stream()
         .filter(each -> each.ski().equals(ski.toHex()))

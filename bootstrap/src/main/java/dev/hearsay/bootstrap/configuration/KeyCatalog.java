@@ -105,7 +105,7 @@ final class KeyCatalog {
    * A name that neither Hearsay nor Fabric recognizes.
    *
    * @param name the key or environment variable
-   * @param nearest the most similar known name, or empty unless the name is misspelled
+   * @param nearest the most similar known name if {@code name} is misspelled, and empty otherwise
    * @param misspelt whether the name is probably a misspelling of {@code nearest}
    */
   record Unknown(String name, String nearest, boolean misspelt) {}
@@ -120,8 +120,8 @@ final class KeyCatalog {
   }
 
   /**
-   * Describes an unrecognized environment variable that has the settings prefix, like {@link
-   * #unknown}.
+   * Like {@link #unknown}, but describes an unrecognized environment variable that has the settings
+   * prefix.
    */
   Optional<Unknown> unknownVariable(String name) {
     List<String> known = all().stream().map(Key::variable).toList();

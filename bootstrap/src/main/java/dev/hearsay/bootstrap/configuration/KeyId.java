@@ -21,7 +21,8 @@ record KeyId(String ski, String id) {
   private static final String REMEDY = "use a list such as [{SKI: 2a6dac…, ID: peer0}]";
 
   /**
-   * Parses a list of key IDs. An environment variable holds comma-separated {@code SKI ID} pairs.
+   * Parses a list of key IDs. In an environment variable, the list is written as comma-separated
+   * {@code SKI ID} pairs.
    */
   static Result<List<KeyId>> parse(Object raw) {
     List<KeyId> ids = new ArrayList<>();

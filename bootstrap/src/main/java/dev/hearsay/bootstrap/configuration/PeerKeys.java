@@ -18,7 +18,7 @@ import java.util.List;
  * unless a comment says otherwise.
  */
 final class PeerKeys {
-  /** Populated by the declarations below, so it must come first. */
+  /** The declarations below populate this list, so it must be declared first. */
   private static final List<Key<?>> ALL = new ArrayList<>();
 
   // ---- Identity ----
@@ -124,7 +124,10 @@ final class PeerKeys {
   /** Whether blocks are stored even if no block log file is specified on the command line. */
   static final Key<String> LEDGER = text("hearsay.ledger", "on");
 
-  /** The address of the admin API. If unset, a default address is used if it is free. */
+  /**
+   * The address of the admin API. If this key is unset, the API uses a default address, provided
+   * that the address is free.
+   */
   static final Key<String> ADMIN_ADDRESS = text("hearsay.adminAddress", "");
 
   /**
@@ -132,7 +135,10 @@ final class PeerKeys {
    */
   static final Key<Boolean> ADMIN_TLS = bool("hearsay.adminTls", false);
 
-  /** Whether the admin API exposes the node's state to any client that can reach it without TLS. */
+  /**
+   * Whether the admin API, when it runs without TLS, exposes the node's state to any client that
+   * can reach it.
+   */
   static final Key<Boolean> ADMIN_PUBLIC = bool("hearsay.adminPublic", false);
 
   // ---- Gossip: endpoints ----

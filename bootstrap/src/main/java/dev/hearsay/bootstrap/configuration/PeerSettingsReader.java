@@ -55,7 +55,7 @@ public final class PeerSettingsReader {
   }
 
   private PeerSettings settings(ConfigValues values) {
-    LocalMsp msp = msp(values); // Read first: it is the first thing an operator must set.
+    LocalMsp msp = msp(values); // Read first because operators must configure it first.
     AddressSection addresses = new AddressSection(values, machineAddresses);
     OperationsSection operations = new OperationsSection(values);
     ListenAddress listen = addresses.listenAddress();

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses a key's raw value from a file or the environment, which is a string, number, boolean or
- * list. A parser never throws. An empty string means zero, false or an empty list.
+ * Parses a key's raw value, which comes from a file or the environment and is a string, number,
+ * boolean or list. A parser never throws. An empty string means zero, false or an empty list.
  *
  * @param <T> the type of the parsed value
  */

@@ -29,7 +29,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 final class YamlFile {
   private static final int MAX_BYTES = 1 << 20;
 
-  /** The maximum path length, which is more than twice the length of any known key. */
+  /** The maximum length of a key's path. This is more than twice the length of any known key. */
   private static final int MAX_PATH = 200;
 
   /**

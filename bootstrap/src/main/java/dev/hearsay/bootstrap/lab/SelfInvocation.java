@@ -12,8 +12,8 @@ final class SelfInvocation {
   private static final String MAIN_CLASS = "dev.hearsay.bootstrap.Main";
 
   /**
-   * The debugger option, which is not passed to the new process, because two processes cannot
-   * listen for a debugger on the same port.
+   * The debugger option. It is not passed to the new process, because two processes cannot listen
+   * for a debugger on the same port.
    */
   private static final String DEBUGGER = "-agentlib:jdwp";
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Chooses the adapters of the nodes in {@code demo} and {@code bench}, and wires these nodes with
- * the same {@link dev.hearsay.bootstrap.wiring.HearsayModule} as {@code hearsay node}.
+ * Chooses the adapters for the nodes in {@code demo} and {@code bench}, and wires these nodes with
+ * the same {@link dev.hearsay.bootstrap.wiring.HearsayModule} that {@code hearsay node} uses.
  */
 @InternalApi
 @NullMarked

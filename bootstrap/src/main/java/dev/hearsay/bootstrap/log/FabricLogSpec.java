@@ -28,12 +28,12 @@ import java.util.stream.Stream;
 final class FabricLogSpec {
   private static final Pattern NAME = Pattern.compile("[\\w#-]++(?:\\.[\\w#-]++)*+\\.?");
 
-  /** No logger has a longer name, so a longer one is accepted but has no effect. */
+  /** No logger has a name longer than this, so a longer name is accepted but has no effect. */
   private static final int MAX_NAME_LENGTH = 255;
 
   /**
    * The maximum number of loggers. Logback creates a logger for each segment of a name and never
-   * discards any.
+   * discards a logger.
    */
   private static final int MAX_LOGGERS = 5_000;
 

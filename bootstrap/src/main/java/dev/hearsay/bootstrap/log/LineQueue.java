@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes each event as one line to standard error, on a dedicated thread. If standard error is not
- * being read, lines are dropped instead of blocking the node.
+ * being read, lines are dropped so that the node does not block.
  *
  * <p>Text from other nodes cannot forge log lines or control a terminal, because line breaks and
  * other control characters are replaced with spaces.

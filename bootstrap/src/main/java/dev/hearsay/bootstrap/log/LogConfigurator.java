@@ -45,7 +45,10 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
   private final ClassLoader classPath;
   private final Map<String, String> environment;
 
-  /** Creates a configurator that looks for other configurations in the same places as Logback. */
+  /**
+   * Creates a configurator that looks for other configurations in the same places that Logback
+   * does.
+   */
   public LogConfigurator() {
     this(LoggerContext.class.getClassLoader(), System.getenv());
   }

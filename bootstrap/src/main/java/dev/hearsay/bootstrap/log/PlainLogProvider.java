@@ -19,7 +19,7 @@ import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
  * Logs to standard error when there is no logging library on the class path, for example in an
- * image built by a project without Logback. {@code HEARSAY_LOG_LEVEL} sets the level, which
+ * image built by a project that excludes Logback. {@code HEARSAY_LOG_LEVEL} sets the level, which
  * defaults to INFO.
  */
 public final class PlainLogProvider implements SLF4JServiceProvider {

@@ -43,9 +43,9 @@ record ActiveNode(
 
   /**
    * Returns a few members of each organization, through which a replacement node discovers the
-   * remaining members. This works even if the node is itself the bootstrap peer of all the others.
-   * Live members are chosen if there are any. Otherwise, dead members are chosen, because a node
-   * whose certificate has expired declares all members dead.
+   * remaining members. This works even if the node being replaced is the bootstrap peer of all the
+   * others. Live members are chosen if there are any. Otherwise, dead members are chosen, because a
+   * node whose certificate has expired declares all members dead.
    */
   List<Seed> contacts() {
     NodeView view = service.view();

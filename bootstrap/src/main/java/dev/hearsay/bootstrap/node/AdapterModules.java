@@ -53,7 +53,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the configured adapters, built-in or from plugins, for the nodes in a process. */
+/**
+ * Creates the configured adapters for the nodes in a process. An adapter may be built in or come
+ * from a plugin.
+ */
 final class AdapterModules {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
@@ -207,8 +210,8 @@ final class AdapterModules {
 
   /**
    * Opens the node's keys and certificates on another thread. Loading the crypto libraries takes as
-   * long as all the other startup work that happens before they are first used, so the two run in
-   * parallel.
+   * long as all the startup work that precedes their first use, so the loading runs in parallel
+   * with that work.
    */
   private Supplier<BcCrypto> bouncyCastle() {
     ProviderPreference preference =
@@ -219,7 +222,7 @@ final class AdapterModules {
     return () -> {
       try {
         CompletableFuture.anyOf(opened, stop).join();
-        opened.cancel(/* mayInterruptIfRunning= */ false); // No effect if the keys are open.
+        opened.cancel(/* mayInterruptIfRunning= */ false); // No effect if loading is done.
         return opened.join();
       } catch (CompletionException e) {
         throw e.getCause() instanceof RuntimeException thrown ? thrown : e;

@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the operator when the node's own certificates expire. It logs the expiration dates at
- * startup, a warning every day during the week before a certificate expires, and an error every
- * hour after it has expired. Thread-safe, except that {@link #replace} and {@link #check} must not
- * be called concurrently.
+ * Tells the operator when the node's own certificates will expire. This class logs the expiration
+ * dates at startup. It also logs a warning every day during the week before a certificate expires,
+ * and an error every hour after the certificate has expired. Thread-safe, except that {@link
+ * #replace} and {@link #check} must not be called concurrently.
  */
 final class CertificateExpiry {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");

@@ -24,11 +24,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Launches nodes for the CLI from a {@code core.yaml} file. */
+/** Launches nodes for the CLI, using the settings in a {@code core.yaml} file. */
 public final class CoreYamlLauncher implements NodeLauncher {
   private final BiFunction<PeerSettings, NodeOptions, NodeProcess> starter;
 
-  /** Creates a launcher for nodes with the adapters that their configuration selects. */
+  /** Creates a launcher whose nodes use the adapters selected in their configuration. */
   public CoreYamlLauncher() {
     this(NodeProcess::start);
   }

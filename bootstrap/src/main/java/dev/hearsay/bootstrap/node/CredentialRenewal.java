@@ -11,12 +11,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides when to switch to new keys and certificates.
  *
- * <p>Tools write a node's files one at a time, and not always atomically. When a poll detects a
- * change, the files are therefore not read until the next poll, and they are adopted only if they
- * are usable together. Until then, the node keeps its current credentials. If the files remain
+ * <p>Tools write a node's files one at a time, and not always atomically. For this reason, when a
+ * poll detects a change, the files are not read until the next poll, and they are adopted only if
+ * they are usable together. Until then, the node keeps its current credentials. If the files remain
  * unusable for another {@value #POLLS_BEFORE_WARNING} polls, a single warning is logged. Files that
- * were unusable only because the HSM was unavailable are retried each time that number of polls has
- * passed. Not thread-safe.
+ * were unusable only because the HSM was unavailable are retried every {@value
+ * #POLLS_BEFORE_WARNING} polls. Not thread-safe.
  */
 final class CredentialRenewal {
   /** The number of polls for which files may be unusable before a warning is logged. */
@@ -44,7 +44,7 @@ final class CredentialRenewal {
    */
   private boolean hsmUnavailable;
 
-  /** The number of polls for which the unusable files have not changed. */
+  /** The number of polls since the unusable files last changed. */
   private int unusablePolls;
 
   /** Reads the files. */

@@ -35,7 +35,7 @@ final class CredentialWatcher implements AutoCloseable {
           Thread.ofPlatform().daemon().name("hearsay-credentials").factory());
 
   /**
-   * Records the current contents of the files. Create the watcher before the node reads them.
+   * Records the current contents of the files. Create the watcher before the node reads the files.
    *
    * @param loader reads the files for a new node that will replace the running one
    * @param onFailure receives the failure if the node could not be replaced

@@ -128,7 +128,7 @@ final class NodeFactory implements AutoCloseable {
     return observer;
   }
 
-  /** Returns the tracker of whether the current node can sign. */
+  /** Returns the object that tracks whether the current node can sign. */
   SigningHealth signing() {
     return signing;
   }
@@ -226,9 +226,9 @@ final class NodeFactory implements AutoCloseable {
   }
 
   /**
-   * Returns a node factory, which records the node if requested. A recording covers a single node,
-   * so a replacement node is recorded to a file with a numeric suffix. If that file cannot be
-   * written, the replacement runs without recording.
+   * Returns a node factory. If a recording was requested, the factory records the node. A recording
+   * covers a single node, so a replacement node is recorded to a file with a numeric suffix. If
+   * that file cannot be written, the replacement runs without recording.
    *
    * @param closer closes the recording
    * @throws SetupException if the first recording already exists or cannot be written

@@ -46,11 +46,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A node together with everything it needs: threads, adapters, channels, the operations endpoint
- * and the admin API. Closing it stops the node first.
+ * and the admin API. When this object is closed, the node is stopped before everything else.
  *
  * <p>A node with a new certificate is a different member of the network. When the key and
  * certificate files change, the process therefore replaces the node with a new one at the same
- * address, which takes over the channels' ledgers. Admin API requests wait during the replacement.
+ * address. The new node takes over the channels' ledgers. Admin API requests wait during the
+ * replacement.
  */
 public final class NodeProcess implements NodeLauncher.Launched {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
@@ -132,8 +133,8 @@ public final class NodeProcess implements NodeLauncher.Launched {
   }
 
   /**
-   * Records the owner of the data directory. This is repeated after renewal, because the new
-   * certificate may have a different name.
+   * Records the owner of the data directory. This is repeated after a certificate renewal, because
+   * the new certificate may have a different name.
    */
   private void claimData() {
     if (hasData) {

@@ -27,8 +27,8 @@ final class PublishedBlocks {
   private record Published(ChannelId channel, long number, Bytes block) {}
 
   /**
-   * Adds a block and evicts the oldest blocks if there are too many. The newest block is always
-   * kept.
+   * Adds a block, and then evicts the oldest blocks if there are too many. The newest block is
+   * always kept.
    */
   void add(ChannelId channel, Bytes block) {
     long number = BlockHeadline.of(block, BlockLink.UNKNOWN).orElseThrow().number();

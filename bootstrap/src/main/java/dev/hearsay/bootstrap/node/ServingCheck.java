@@ -12,12 +12,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The health check of the container image, which tests whether the node accepts connections. That
- * is sufficient because the container exits when the node stops.
+ * The container image's health check. It tests whether the node accepts connections. That is
+ * sufficient because the container exits when the node stops.
  *
  * <p>The check runs twice a minute, so it is a separate program that loads as few classes as
  * possible. It reads the address from {@code CORE_PEER_LISTENADDRESS}, not from a file. If that
- * variable is not set, it tries port 7051 on the loopback address and on the container's host name.
+ * variable is not set, the check tries port 7051 on the loopback address and on the container's
+ * host name.
  */
 public final class ServingCheck {
   private static final String ADDRESS = "CORE_PEER_LISTENADDRESS";

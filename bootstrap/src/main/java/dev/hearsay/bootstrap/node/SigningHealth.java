@@ -46,8 +46,8 @@ final class SigningHealth implements GossipMetrics, AutoCloseable {
   }
 
   /**
-   * Returns a problem description, or empty if the node can sign. It omits details because any
-   * client may read {@code /healthz}.
+   * Returns a problem description, or empty if the node can sign. The description omits details
+   * because any client may read {@code /healthz}.
    */
   Optional<String> problem() {
     return failing.get()

@@ -78,7 +78,8 @@ public final class AdapterCatalog<P extends NamedProvider, T> {
    * Finds an adapter without creating it.
    *
    * @param option the key or option that specified the name, for error messages
-   * @throws SetupException if the name matches no adapter or several, or a plugin cannot be loaded
+   * @throws SetupException if the name does not match exactly one adapter, or a plugin cannot be
+   *     loaded
    */
   public Chosen<T> find(String option, String name) {
     Supplier<T> own = builtIn.get(Plugins.canonical(name));

@@ -72,8 +72,8 @@ public final class Plugins {
   }
 
   /**
-   * Returns the form in which names are compared, which matches how the CLI compares enum
-   * constants.
+   * Returns the canonical form of a name, for use in comparisons. The CLI compares enum constants
+   * in the same way.
    */
   static String canonical(String name) {
     return name.toLowerCase(Locale.ROOT).replace('_', '-');

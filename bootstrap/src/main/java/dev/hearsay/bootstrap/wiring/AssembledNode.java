@@ -14,7 +14,10 @@ import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.provider.CryptoAdapter;
 
-/** A gossip node with its adapters, which can be started once. It does not commit blocks. */
+/**
+ * A gossip node together with its adapters. The node can be started only once and does not commit
+ * blocks.
+ */
 public final class AssembledNode {
   private final NodeSettings settings;
   private final SelfDescription self;

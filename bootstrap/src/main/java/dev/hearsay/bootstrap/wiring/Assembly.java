@@ -17,8 +17,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Creates a node and its adapters from Guice modules. Implicit bindings and proxies for circular
- * dependencies are disabled.
+ * Creates a node and its adapters from Guice modules. Implicit bindings are disabled, and so are
+ * proxies for circular dependencies.
  */
 public final class Assembly {
   private Assembly() {}
@@ -48,7 +48,8 @@ public final class Assembly {
    * @throws CreationException if a binding is missing or duplicated, which is a bug
    */
   public static Injector injector(Module node) {
-    // Guice's development stage creates singletons on demand and stops at the first one that fails.
+    // In its DEVELOPMENT stage, Guice creates singletons on demand and stops at the first one that
+    // fails.
     Injector injector = Guice.createInjector(Stage.DEVELOPMENT, node, new Strict());
     var ignored = provide(injector.getProvider(NodeStartup.class));
     return injector;

@@ -15,7 +15,10 @@ import dev.hearsay.ledger.BlockLogFile;
 import java.nio.file.Path;
 import java.util.function.BiFunction;
 
-/** Binds {@link LedgerStore}, which opens the ledger of each channel, to block log files. */
+/**
+ * Binds {@link LedgerStore} to an implementation that keeps each channel's ledger in a block log
+ * file.
+ */
 public final class LedgerModule extends AbstractModule {
   private final BiFunction<CryptoAdapter, BlockFormat, LedgerStore> store;
 
@@ -37,7 +40,7 @@ public final class LedgerModule extends AbstractModule {
     return new LedgerModule((crypto, format) -> new BlockLogFile(file, option, crypto, format));
   }
 
-  /** Returns a module that stores no blocks. */
+  /** Returns a module that does not store any blocks. */
   public static LedgerModule none() {
     return new LedgerModule((crypto, format) -> LedgerStore.none());
   }

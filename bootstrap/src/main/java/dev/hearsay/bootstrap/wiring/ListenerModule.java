@@ -9,13 +9,15 @@ import dev.hearsay.domain.port.GossipMetrics;
 import java.util.List;
 
 /**
- * Adds listeners, such as a live view, for a node's events. A listener that also implements {@link
- * CommitListener} is notified of committed blocks as well.
+ * Adds listeners, such as a live view, that receive a node's events. A listener that also
+ * implements {@link CommitListener} is notified of committed blocks as well.
  */
 public final class ListenerModule extends AbstractModule {
   private final List<GossipMetrics> listeners;
 
-  /** Creates a module whose listeners receive each event in the given order. */
+  /**
+   * Creates a module that passes each event to the listeners in the order in which they are listed.
+   */
   public ListenerModule(List<? extends GossipMetrics> listeners) {
     this.listeners = List.copyOf(listeners);
   }

@@ -34,7 +34,7 @@ public final class NodeModule extends AbstractModule {
   private final NodePlan plan;
   private final NodeRuntime runtime;
 
-  /** Receives the events of the node in place of the set of listeners. */
+  /** A replacement for the set of listeners as the recipient of the node's events. */
   record EventSink(GossipMetrics metrics) {}
 
   /**

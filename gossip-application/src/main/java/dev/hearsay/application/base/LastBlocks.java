@@ -26,7 +26,7 @@ public final class LastBlocks<B> {
   /**
    * Creates an empty buffer.
    *
-   * @param size a function that returns the size of a block in bytes
+   * @param size a function that returns a block's size in bytes
    */
   public LastBlocks(int maxBlocks, long maxBytes, ToIntFunction<B> size) {
     this.maxBlocks = maxBlocks;

@@ -31,7 +31,9 @@ public record ListenAddress(String host, int port) {
         : Optional.empty();
   }
 
-  /** Returns the address, with {@code 0.0.0.0} added as the host if it consists of only a port. */
+  /**
+   * Returns the address, adding {@code 0.0.0.0} as the host if the address consists of only a port.
+   */
   public static String withHost(String address) {
     return address.startsWith(":") && address.indexOf(':', 1) < 0
         ? ALL_INTERFACES + address

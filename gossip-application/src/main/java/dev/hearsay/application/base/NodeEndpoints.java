@@ -6,7 +6,7 @@ import dev.hearsay.domain.id.Endpoint;
 import java.util.List;
 
 /**
- * The endpoints of the node and its bootstrap peers.
+ * The node's own endpoints and those of its bootstrap peers.
  *
  * @param internal the endpoint at which the local organization reaches the node
  * @param alternatives other candidates for {@code internal}, if it was detected automatically on a

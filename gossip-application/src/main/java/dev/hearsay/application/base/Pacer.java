@@ -6,7 +6,7 @@ import dev.hearsay.domain.InternalApi;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Interruptible waiting, for loops that run at a fixed rate or poll. */
+/** Interruptible waits for polling loops and fixed-rate loops. */
 @InternalApi
 public final class Pacer {
   private Pacer() {}

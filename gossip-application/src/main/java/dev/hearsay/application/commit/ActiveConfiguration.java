@@ -73,7 +73,7 @@ final class ActiveConfiguration {
     }
   }
 
-  /** Records that all blocks from {@code first} to {@code end} are in the ledger. */
+  /** Records that all blocks from {@code first} through {@code end} are in the ledger. */
   void passed(long first, long end) {
     if (!BlockNumbers.isBelow(last + 1, first) && BlockNumbers.isBelow(last, end)) {
       last = end;

@@ -196,8 +196,8 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   /**
-   * Handles the failure of a channel. Two failures affect only that channel: a rejected block, and
-   * a full disk if the channel's ledger is optional.
+   * Handles the failure of a channel. Two kinds of failure affect only that channel: a rejected
+   * block, and a full disk if the channel's ledger is optional.
    */
   private void failed(OpenChannel channel, GossipService service, Throwable reason) {
     if (reason instanceof LedgerWriteException && channel.isOptional()) {
@@ -251,7 +251,7 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   /**
-   * Opens the ledgers and checks the channel configurations without a running node.
+   * Opens the ledgers and checks the channel configurations. No running node is required.
    *
    * @param trust a callback that accepts a configuration or throws an {@link
    *     IllegalArgumentException}

@@ -13,15 +13,15 @@ import java.util.stream.Stream;
 /**
  * Estimates how much heap the channels occupy while a node runs. The estimate covers each channel's
  * configuration, state and metrics, but not its blocks. If the heap size were not checked against
- * it, a node with too little heap would collect garbage forever instead of starting.
+ * this estimate, a node with too little heap would collect garbage forever instead of starting.
  */
 final class ChannelMemory {
   private static final long NODE_BYTES = 20_000_000;
   private static final long CHANNEL_BYTES = 34_000;
 
   /**
-   * The overhead factor for an organization's definition, which is held in its original form, in
-   * the block, and as certificates.
+   * The overhead factor for an organization's definition. The definition is held in memory three
+   * times: in its original form, as part of the block, and as certificates.
    */
   private static final double COPIES = 3.6;
 

@@ -13,8 +13,8 @@ public interface CommitListener {
 
   /**
    * Receives a block before it is appended to the ledger. If the process crashes before the append,
-   * the block is passed again. If this method throws, the block is not appended and the channel
-   * stops.
+   * the listener receives the block again. If this method throws, the block is not appended and the
+   * channel stops.
    */
   default void committing(ChannelId channel, long number, Bytes block) {}
 

@@ -59,7 +59,7 @@ public final class Committer implements AutoCloseable {
   private MessageCryptoService crypto;
   private List<CommitListener> listeners = List.of();
 
-  /** The newest known configuration, which nodes use to join the channel. */
+  /** The newest known configuration. Nodes join the channel with this configuration. */
   private final ActiveConfiguration newest;
 
   /**
@@ -250,7 +250,10 @@ public final class Committer implements AutoCloseable {
     write(ledger::force);
   }
 
-  /** Creates the exception that stops the ledger before a block with an unusable configuration. */
+  /**
+   * Creates the exception that stops the ledger from committing a block whose configuration is
+   * unusable.
+   */
   public RefusedBlockException refusal(ValidatedBlock block, String reason) {
     return new RefusedBlockException(
         "block %s of channel '%s' has a configuration that was rejected: %s"
@@ -289,7 +292,7 @@ public final class Committer implements AutoCloseable {
       if (isMember(config)) {
         return new ChannelChange.Reconfigure(config);
       }
-      // Blocks that were already buffered are still committed after the node has left.
+      // Even after the node has left the channel, blocks that were already buffered are committed.
       return isMember(newest.config()) ? new ChannelChange.Leave() : new ChannelChange.None();
     }
     try {
@@ -307,8 +310,8 @@ public final class Committer implements AutoCloseable {
   }
 
   /**
-   * Warns if a configuration block is missing. This can be detected because each block refers to
-   * the most recent configuration block.
+   * Warns if a configuration block is missing. The omission can be detected because each block
+   * refers to the most recent configuration block.
    */
   private void warnOfMissingConfiguration(BlockSummary block) {
     long expected = block.lastConfiguration();
@@ -458,8 +461,8 @@ public final class Committer implements AutoCloseable {
   }
 
   /**
-   * Validates a stored configuration again. A valid configuration may have been marked as invalid
-   * in the ledger, because the node had joined the channel with a later configuration.
+   * Validates a stored configuration again. The ledger may have marked a valid configuration as
+   * invalid because the node had joined the channel with a later configuration.
    */
   private void revalidate(long number, long firstStored) {
     crypto.verifyPast(active.config(), newest.number());

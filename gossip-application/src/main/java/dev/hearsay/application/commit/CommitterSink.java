@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /**
- * Connects a {@link Committer} to a running node. This sink blocks the ledger's thread while the
- * node applies a new configuration. Closing the sink leaves the ledger open for the next node.
+ * Connects a {@link Committer} to a running node. This sink makes the ledger's thread wait while
+ * the node applies a new configuration. Closing the sink leaves the ledger open for the next node.
  */
 record CommitterSink(Committer committer, GossipService node) implements BlockSink {
 

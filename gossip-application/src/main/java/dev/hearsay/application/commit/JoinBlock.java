@@ -7,7 +7,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * The configuration block from which a node joins a channel: the genesis block or a later one. The
+ * The configuration block that a node uses to join a channel: the genesis block or a later one. The
  * block is trusted, so its signatures are not verified.
  */
 public interface JoinBlock {

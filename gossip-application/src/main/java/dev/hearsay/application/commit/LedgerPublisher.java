@@ -60,7 +60,8 @@ public final class LedgerPublisher {
   }
 
   /**
-   * Returns the reason if the channel has stopped because of a rejected block, or empty otherwise.
+   * Returns the reason for the rejection if a rejected block has stopped the channel, or empty
+   * otherwise.
    */
   private static Optional<String> refusal(JoinedChannel joined) {
     return joined

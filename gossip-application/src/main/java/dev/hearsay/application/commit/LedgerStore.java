@@ -39,8 +39,8 @@ public interface LedgerStore {
   }
 
   /**
-   * Returns a store that keeps no blocks, so that a restarted process begins again after the join
-   * block.
+   * Returns a store that does not keep any blocks. With this store, a restarted process starts over
+   * at the block after the join block.
    */
   static LedgerStore none() {
     return channel -> new NoLedger();

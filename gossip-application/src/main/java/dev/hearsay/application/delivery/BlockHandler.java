@@ -105,8 +105,8 @@ final class BlockHandler implements AutoCloseable {
    * @return the reason why the block was rejected, or empty if it was accepted
    */
   Optional<String> add(long number, Bytes block, boolean isOld) {
-    // A node does not deliver the blocks that it publishes to its own subscribers, so this block
-    // can be stored only if the ledger is still running.
+    // When a node publishes a block, its own subscribers do not receive that block. This block can
+    // therefore be stored only if the ledger is still running.
     if (ledger.termination().toCompletableFuture().isDone()) {
       throw new IllegalStateException("the ledger has stopped");
     }
@@ -134,7 +134,7 @@ final class BlockHandler implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Returns whether the header is signed by the orderers and continues the ledger. */
+  /** Returns whether the header is signed by the orderers and extends the ledger's hash chain. */
   boolean isHeaderOfNext(long number, Bytes header) {
     return continuesLedger(number, crypto.linkOf(header))
         && crypto.verifyHeader(channel(), number, header) instanceof BlockVerdict.Valid;

@@ -103,8 +103,8 @@ final class ChannelCandidate implements AutoCloseable {
   }
 
   /**
-   * Handles a message synchronously, so that any backlog builds up in the subscription, which is
-   * bounded.
+   * Handles a message synchronously so that any backlog builds up in the subscription's bounded
+   * queue.
    */
   private void received(ChannelMessage message) {
     if (message.content() instanceof LeadershipMessage leadership) {
@@ -189,8 +189,8 @@ final class ChannelCandidate implements AutoCloseable {
     }
 
     /**
-     * {@inheritDoc} If this node does not forward blocks, it reports that it has seen none, because
-     * electing it would not bring any blocks to its organization.
+     * {@inheritDoc} A node that does not forward blocks reports that it has not seen any, because
+     * its organization would not receive any blocks from it if it were elected.
      */
     @Override
     public BlockProgress blocks() {

@@ -31,8 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link BlockStream} of one channel on a virtual thread until the stream is stopped, the
- * stream gives up, or the ledger fails. An {@link Error} on that thread stops the ledger with a
- * failure.
+ * stream gives up, or the ledger fails. An {@link Error} on that thread causes the ledger to fail.
  */
 final class ChannelDelivery {
 
@@ -105,7 +104,7 @@ final class ChannelDelivery {
   /**
    * Starts fetching blocks.
    *
-   * @param onEnd called once no more blocks will be added to the ledger
+   * @param onEnd called when this delivery has finished adding blocks to the ledger
    */
   void start(
       DeliverySettings settings, OrdererClient client, SystemScheduler scheduler, Runnable onEnd) {

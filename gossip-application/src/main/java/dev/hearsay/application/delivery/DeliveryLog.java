@@ -28,7 +28,7 @@ final class DeliveryLog {
   }
 
   /**
-   * Reports the current orderer to the metrics. The orderer is logged only if it has changed and a
+   * Records the current orderer in the metrics. The orderer is logged only if it has changed and a
    * new block has arrived.
    */
   void report(DeliveryView view) {

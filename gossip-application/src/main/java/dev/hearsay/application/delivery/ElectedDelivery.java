@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * useLeaderElection} enabled take part in the same election.
  *
  * <p>A leader that cannot reach any orderer yields leadership to another peer. If the leader does
- * not forward any blocks, a second leader is elected and serves for as long as that remains true.
- * This happens when the leader is a Fabric peer and the channel uses BFT ordering.
+ * not forward any blocks, a second leader is elected and serves until the first one starts
+ * forwarding them. This happens when the first leader is a Fabric peer and the channel uses BFT
+ * ordering.
  *
  * <p>Thread-safe. Close this object before closing the {@link OrdererDelivery}.
  */
@@ -51,7 +52,7 @@ public final class ElectedDelivery implements AutoCloseable {
    * @deprecated the node counts pushed blocks itself; omit {@code pushed}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // @InlineMe would require a library.
+  @SuppressWarnings("InlineMeSuggester") // Using @InlineMe would require an additional dependency.
   public ElectedDelivery(
       GossipService service,
       OrdererDelivery delivery,

@@ -23,14 +23,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches blocks from orderers into a node's ledgers. Fetching for a channel begins with {@link
- * #start} and ends with {@link #stop}. Each channel has its own virtual thread, so channels do not
- * delay each other.
+ * Fetches blocks from orderers and adds them to a node's ledgers. Fetching for a channel begins
+ * with {@link #start} and ends with {@link #stop}. Each channel has its own virtual thread, so
+ * channels do not delay each other.
  *
- * <p>A block is stored if its signatures are valid and it continues the ledger. Any configuration
- * in the block takes effect before the next block is verified.
+ * <p>A block is stored if its signatures are valid and it extends the ledger's hash chain. Any
+ * configuration in the block takes effect before the next block is verified.
  *
- * <p>Thread-safe. Close it before the ledgers and the node.
+ * <p>Thread-safe. Close this object before closing the ledgers and the node.
  */
 public final class OrdererDelivery implements AutoCloseable {
 

@@ -33,7 +33,7 @@ final class PeerProgress {
     return height;
   }
 
-  /** Records that the peer has advertised or demonstrated this height. */
+  /** Records that the peer has advertised this height or has been shown to have reached it. */
   void reached(long other, Now now) {
     if (isBelow(height, other)) {
       height = other;

@@ -131,7 +131,10 @@ final class PublishThrottle implements AutoCloseable {
     peers.values().removeIf(peer -> peer.isStalled(STALL_TIMEOUT, now));
   }
 
-  /** Polls the slow peers that are due, and returns how long to wait before checking again. */
+  /**
+   * Polls each slow peer that is due for a poll, and returns how long to wait before checking
+   * again.
+   */
   private Duration askSlowPeers(long number) {
     Now now = clock.get();
     Duration wait = STALL_TIMEOUT;
@@ -165,8 +168,8 @@ final class PublishThrottle implements AutoCloseable {
   }
 
   /**
-   * Resets the throttle once the leader has caught up, because its next blocks are new to every
-   * peer.
+   * Resets the throttle once the leader has caught up, because from then on, the leader's blocks
+   * are new to every peer.
    */
   void caughtUp() {
     begun = false;

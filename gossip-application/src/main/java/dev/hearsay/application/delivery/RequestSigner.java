@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Signs requests to orderers and reports each signing failure as an event. A leader that has no
- * peers signs nothing but these requests, so an unusable key would otherwise go unnoticed.
+ * peers signs only these requests, so without the event, an unusable key would go unnoticed.
  */
 @InternalApi
 public record RequestSigner(MessageCryptoService crypto, GossipMetrics metrics)

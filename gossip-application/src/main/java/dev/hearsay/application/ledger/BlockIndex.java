@@ -93,7 +93,8 @@ final class BlockIndex implements AutoCloseable {
   }
 
   /**
-   * Returns the number of entries at the last checkpoint. Their blocks were on disk at that time.
+   * Returns the number of entries at the last checkpoint. The blocks that those entries describe
+   * were on disk at that time.
    */
   long checkpoint() throws IOException {
     long complete = complete();
@@ -210,8 +211,8 @@ final class BlockIndex implements AutoCloseable {
   }
 
   /**
-   * Writes a checkpoint, so that all current entries are found when the log is next opened. Their
-   * blocks must already be on disk.
+   * Writes a checkpoint so that all current entries are found when the log is next opened. The
+   * blocks that those entries describe must already be on disk.
    */
   void writeCheckpoint() throws IOException {
     if (!distrusted) {

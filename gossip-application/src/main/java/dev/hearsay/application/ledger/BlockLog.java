@@ -66,8 +66,8 @@ public final class BlockLog implements BlockSink, Ledger {
   private final long start;
 
   /**
-   * Whether the index tracks the configuration in effect. Only such an index is trusted when the
-   * log is reopened.
+   * Whether the index tracks which configuration is in effect. When the log is reopened, the index
+   * is trusted only if it does.
    */
   private final boolean isLedger;
 
@@ -330,7 +330,10 @@ public final class BlockLog implements BlockSink, Ledger {
         : read(reading(() -> index.require(last.configuration())).number());
   }
 
-  /** Appends a block and <b>forces it to disk</b>: {@link #appendLater}, then {@link #force}. */
+  /**
+   * Appends a block and <b>forces it to disk</b>. Equivalent to {@link #appendLater} followed by
+   * {@link #force}.
+   */
   @Override
   public void append(long number, Bytes block) {
     appendLater(number, block);
@@ -491,8 +494,8 @@ public final class BlockLog implements BlockSink, Ledger {
   }
 
   /**
-   * Ensures that the whole log is read when it is next opened, because either the log or its index
-   * is corrupt.
+   * Ensures that the whole log is read when it is next opened. Called when either the log or its
+   * index is corrupt.
    */
   private void distrustIndex(IOException reason) {
     try {

@@ -103,7 +103,9 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
     return readBlock(file, number, field);
   }
 
-  /** Returns whether a length field is plausible enough to allocate memory for the block. */
+  /**
+   * Returns whether a length field is plausible enough to justify allocating memory for the block.
+   */
   static boolean isCredible(int field, long start, Source file) throws IOException {
     int length = lengthIn(field);
     return length <= MAX_UNVERIFIED_BYTES || isIntact(start, length, file, newChunkBuffer());
@@ -129,7 +131,7 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
   }
 
   /**
-   * Reads the block that follows a number and a {@link #isCredible credible} length.
+   * Reads a block's content, given its number and a {@link #isCredible credible} length field.
    *
    * @return the record, or empty if its checksum is wrong
    * @throws IOException if the file cannot be read, or the block is too large for the heap

@@ -47,12 +47,12 @@ final class BlockLogScan {
   private static final int STEP_PERCENT = 10;
 
   /**
-   * The search for a block after an unreadable one considers only block numbers that exceed the
-   * last valid number by at most this amount.
+   * When the scan searches past an unreadable block, it considers only block numbers that exceed
+   * the last valid number by at most this amount.
    */
   private static final long MAX_GAP = 1L << 32;
 
-  /** The maximum number of bytes to checksum when searching for a block after an unreadable one. */
+  /** The maximum number of bytes to checksum when searching past an unreadable block. */
   private static final long MAX_CHECKED_BYTES = 1L << 30;
 
   private final Path file;
@@ -86,7 +86,8 @@ final class BlockLogScan {
   }
 
   /**
-   * Opens a stream on the channel. Do not close the stream, because that would close the channel.
+   * Opens a stream on the file channel. Do not close the stream, because that would close the file
+   * channel.
    */
   private InputStream stream() {
     return new BufferedInputStream(Channels.newInputStream(channel), BUFFER_BYTES);
@@ -119,7 +120,7 @@ final class BlockLogScan {
   }
 
   /**
-   * Reads the blocks up to the end of the last complete one.
+   * Reads all blocks through the last complete one.
    *
    * @throws UnusableBlockLogException if the file is corrupt before its end
    */
@@ -229,7 +230,7 @@ final class BlockLogScan {
         && length <= size - at - BlockLogRecord.HEADER_BYTES - BlockLogRecord.TRAILER_BYTES;
   }
 
-  /** Reads without changing the channel's position. */
+  /** Reads without changing the file channel's position. */
   private void readAt(long where, ByteBuffer part) throws IOException {
     while (part.hasRemaining()) {
       if (channel.read(part, where + part.position()) < 0) {

@@ -21,9 +21,9 @@ public final class CommitGroup {
   private boolean nodeLacksHeight;
 
   /**
-   * Records that the node has delivered a block, or has reported a range of blocks that starts at
-   * the given number. A number below the ledger height means that the node does not know the
-   * height, for example because it has just rejoined the channel.
+   * Records that the node has delivered the block with the given number, or has reported a range of
+   * blocks that starts at that number. A number below the ledger height means that the node does
+   * not know the height, for example because it has just rejoined the channel.
    */
   public void delivered(long number, long height) {
     nodeLacksHeight |= isBelow(number, height);

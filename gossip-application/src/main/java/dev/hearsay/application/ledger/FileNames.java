@@ -12,10 +12,10 @@ import java.util.HexFormat;
  * Derives file names that stay within the 255 bytes that file systems allow. A channel name alone
  * can be 249 bytes long.
  *
- * <p>A name that fits is never changed. Otherwise, the part before the suffix is replaced by its
- * first 32 characters, an underscore, and the first 32 hex digits of its SHA-256 hash. No channel
- * name contains an underscore. Stored files are looked up by these names, so the rule must not
- * change.
+ * <p>A name that fits is never changed. In a longer name, the part before the suffix is replaced by
+ * its first 32 characters, an underscore, and the first 32 hex digits of its SHA-256 hash. No
+ * channel name contains an underscore. Stored files are looked up by these names, so the rule must
+ * not change.
  */
 @InternalApi
 public final class FileNames {
@@ -38,7 +38,7 @@ public final class FileNames {
   }
 
   /**
-   * Returns the path in the same directory that consists of the name of {@code file} and a suffix.
+   * Returns the path of a sibling of {@code file}, named by appending a suffix to that file's name.
    */
   public static Path sibling(Path file, String suffix) {
     return file.resolveSibling(withSuffix(String.valueOf(file.getFileName()), suffix));

@@ -135,8 +135,9 @@ public final class LedgerFollower implements AutoCloseable {
   }
 
   /**
-   * Stops this follower because it, or a thread that supplies its blocks, has failed. {@link
-   * #termination()} fails with the cause, even if logging or closing the sink throws.
+   * Stops this follower after a failure in the follower itself or in a thread that supplies its
+   * blocks. {@link #termination()} fails with the cause, even if an exception is thrown while
+   * logging or while closing the sink.
    */
   public void abort(Throwable cause) {
     try {
@@ -166,7 +167,7 @@ public final class LedgerFollower implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (SubscriptionCutOffException ended) {
-      // The next read throws this again, after the batch has been stored.
+      // The next read will throw this exception again, after the batch has been stored.
     }
     return group;
   }
@@ -235,8 +236,8 @@ public final class LedgerFollower implements AutoCloseable {
 
   /**
    * Adds a block that the application publishes itself. This is necessary because the node does not
-   * deliver such blocks to its own subscribers. {@link #publish} both publishes a block and adds
-   * it.
+   * deliver such blocks to its own subscribers. To publish and add a block in one call, use {@link
+   * #publish}.
    *
    * @param number the block number, unsigned
    * @throws java.io.UncheckedIOException if the sink cannot store the block; this follower then
@@ -252,8 +253,8 @@ public final class LedgerFollower implements AutoCloseable {
   }
 
   /**
-   * Adds a block like {@link #add}, but defers making it durable and reporting the height until the
-   * next call to {@link #force}. This lets several blocks share the cost.
+   * Adds a block like {@link #add}, but does not make it durable or report the height until the
+   * next call to {@link #force}. This lets several blocks share the cost of being made durable.
    */
   public void addLater(long number, Bytes block) {
     change(() -> enter(number, block));

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A file that several threads use concurrently, each at its own position.
  *
- * <p>The file is opened once per concurrent thread, because a shared {@link FileChannel} would be
- * closed if any of the threads were interrupted. All handles stay open until this object is closed,
- * because on most systems closing any of them would release the file lock.
+ * <p>Each concurrent thread gets its own handle to the file, because a shared {@link FileChannel}
+ * would be closed if any of the threads were interrupted. All handles stay open until this object
+ * is closed, because on most systems closing any of them would release the file lock.
  */
 final class SharedFile implements AutoCloseable {
 
@@ -148,7 +148,10 @@ final class SharedFile implements AutoCloseable {
     }
   }
 
-  /** Returns the channel for bulk reads. Use it from one thread at a time, and do not close it. */
+  /**
+   * Returns the file channel that is used for bulk reads. Use it from one thread at a time, and do
+   * not close it.
+   */
   FileChannel channel() {
     return main.getChannel();
   }

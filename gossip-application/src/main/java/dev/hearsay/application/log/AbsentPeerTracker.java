@@ -8,8 +8,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Tracks which peers are offline in a channel only because they were declared dead, so that a
- * member's death and return are not logged again for every channel. Its size is bounded by the
+ * Tracks which peers are offline in a channel only because they were declared dead. This avoids
+ * logging a member's death and return again for every channel. The tracker's size is bounded by the
  * number of known members in the node's channels. Thread-safe.
  */
 final class AbsentPeerTracker {

@@ -91,7 +91,7 @@ public final class EventLog implements GossipMetrics {
   private record Subject(String what, String who) {}
 
   /**
-   * Creates an event log for one node that identifies peers by their PKI-IDs.
+   * Creates an event log for one node. The log identifies peers by their PKI-IDs.
    *
    * @param logger the logger to write to
    * @param elapsedNanos a monotonic clock
@@ -212,7 +212,7 @@ public final class EventLog implements GossipMetrics {
   }
 
   /**
-   * Logs a rejection. Checks the level first, because rejections are frequent and most are not
+   * Logs a rejection. Checks the log level first, because rejections are frequent and most are not
    * logged.
    */
   private void rejected(GossipEvent.Rejected event) {
@@ -306,7 +306,9 @@ public final class EventLog implements GossipMetrics {
     return "%s at %s".formatted(named(peer), printable(endpoint));
   }
 
-  /** Returns a peer's name, sanitized because a certificate may contain arbitrary text. */
+  /**
+   * Returns a peer's name. The name is sanitized because a certificate may contain arbitrary text.
+   */
   private String named(Object peer) {
     return printable(names.of(peer.toString()));
   }

@@ -13,9 +13,9 @@ import java.util.Optional;
  * each time the subject passes, up to {@value #MAX_INTERVALS} times the base interval. The interval
  * is reset once the subject has been quiet for two intervals.
  *
- * <p>The filter tracks a limited number of subjects. If that many have passed within the base
- * interval, all other subjects are suppressed, so a peer cannot cause more log lines by inventing
- * names. Thread-safe; the lock is held for only one lookup.
+ * <p>The filter tracks a limited number of subjects. If the number of subjects that have passed
+ * within the base interval reaches that limit, all other subjects are suppressed, so a peer cannot
+ * cause more log lines by inventing names. Thread-safe; the lock is held for only one lookup.
  *
  * @param <K> the subject type, which must have value equality
  */
@@ -93,7 +93,7 @@ final class RepeatFilter<K> {
     return pass(subject, new LastPass(elapsedNanos, intervals), last.suppressed);
   }
 
-  /** Lets a subject pass next time, as if it were new. */
+  /** Forgets a subject, so its next occurrence passes as if the subject were new. */
   synchronized void forget(K subject) {
     passed.remove(subject);
   }

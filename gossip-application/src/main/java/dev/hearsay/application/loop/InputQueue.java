@@ -38,7 +38,7 @@ public final class InputQueue<I> implements Scheduler<I> {
   /** Delays are capped at 146 years so that any two due times can be compared. */
   private static final long MAX_DELAY_NANOS = Long.MAX_VALUE / 2;
 
-  /** The maximum time that a lazily added input waits before the thread is woken. */
+  /** The maximum time that a lazily added input waits before the node's thread is woken. */
   private static final long MAX_LAZY_NANOS = Duration.ofMillis(50).toNanos();
 
   private final Queue<I> urgent = new ConcurrentLinkedQueue<>();

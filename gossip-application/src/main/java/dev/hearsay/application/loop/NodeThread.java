@@ -60,7 +60,7 @@ public final class NodeThread {
     try {
       queue.putUrgent(STOP);
     } catch (OutOfMemoryError notQueued) {
-      // The next timer wakes the thread, which then finds the failure.
+      // The next timer will wake the node's thread, which will then notice the failure.
     }
   }
 

@@ -6,8 +6,8 @@ import java.util.SplittableRandom;
 
 /**
  * Seeded random numbers for reproducible runs. Use {@link SecureRandomness} in production. Streams
- * forked with different labels are independent of each other, and of how many numbers were drawn
- * from the parent.
+ * forked with different labels are independent of each other. A forked stream also does not depend
+ * on how many numbers were drawn from its parent.
  */
 public final class SeededRandomness implements Randomness {
 

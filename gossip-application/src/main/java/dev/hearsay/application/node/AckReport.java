@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The result of sending a message that several peers were asked to acknowledge.
+ * The result of sending a message to several peers and asking them to acknowledge it.
  *
  * @param successes the number of peers that acknowledged the message
  * @param failures the number of times each error occurred, sorted by error message

@@ -127,7 +127,8 @@ final class CommandHandler {
 
   /**
    * Applies a configuration to its channel after the crypto and transport adapters have accepted
-   * it. All identities are revalidated, because the set of trusted identities may have changed.
+   * the configuration. All identities are revalidated, because the set of trusted identities may
+   * have changed.
    */
   void configAccepted(long ticket, ChannelConfig config, Now now) {
     revalidateIdentitiesExcept(List.of(), now);
@@ -154,7 +155,9 @@ final class CommandHandler {
 
   // ---- Leaving a channel
 
-  /** Leaves a channel once all earlier commands that configure it have been handled. */
+  /**
+   * Leaves a channel once all earlier configuration commands for that channel have been handled.
+   */
   void configsSettled(long ticket, ChannelId channel, Now now) {
     boolean wasJoined = isJoined(channel);
     components.channels.leave(channel, now);

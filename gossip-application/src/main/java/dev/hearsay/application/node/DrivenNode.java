@@ -7,12 +7,13 @@ import dev.hearsay.domain.time.Now;
 import java.util.function.Function;
 
 /**
- * A node as seen by the code that runs it: the node itself, or a wrapper that observes its inputs
- * and outputs. {@link #start} and {@link #step} must not be called concurrently.
+ * The interface through which a node is run. It is implemented by the node itself, or by a wrapper
+ * that observes the node's inputs and outputs. {@link #start} and {@link #step} must not be called
+ * concurrently.
  */
 public interface DrivenNode {
 
-  /** Starts the node, which sends its first messages. */
+  /** Starts the node, causing it to send its first messages. */
   void start(Now moment);
 
   /** Handles one input. */

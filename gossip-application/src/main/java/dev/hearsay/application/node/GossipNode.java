@@ -171,14 +171,16 @@ public final class GossipNode implements DrivenNode {
 
   /**
    * Schedules a retry after signing has failed. In the meantime, handshakes and heartbeats still
-   * carry the identity.
+   * carry this node's identity.
    */
   private void publishIdentityLater(String detail, Now failed) {
     ports.metrics().on(new GossipEvent.SigningFailed("own identity: " + detail));
     environment.timers().schedule(IDENTITY_RETRY_DELAY, new Input.IntroductionDue());
   }
 
-  /** Stops the components that generate messages before stopping those that transmit them. */
+  /**
+   * Stops the components that generate messages, and then the components that transmit messages.
+   */
   private void stop() {
     stopped = true;
     components.channels.stop(now);
@@ -200,8 +202,8 @@ public final class GossipNode implements DrivenNode {
   }
 
   /**
-   * Updates the view. Components return the same lists until something changes, so the existing
-   * view can often be kept.
+   * Updates the view. Each component returns the same list instances until its state changes, so
+   * the existing view can often be reused.
    */
   @Override
   public void show() {

@@ -44,8 +44,8 @@ import java.util.List;
 public sealed interface Input {
 
   /**
-   * Returns whether this input is handled ahead of other pending inputs. This keeps other peers'
-   * messages from delaying handshakes.
+   * Returns whether this input is handled ahead of other pending inputs. Prioritizing inputs in
+   * this way keeps messages from other peers from delaying handshakes.
    */
   default boolean isUrgent() {
     return false;
@@ -118,7 +118,8 @@ public sealed interface Input {
   record ConfigRefused(long ticket, ChannelConfig config, String detail) implements Input {}
 
   /**
-   * All earlier commands that configure a channel have been handled, so the node can now leave it.
+   * All earlier configuration commands for a channel have been handled, so the node can now leave
+   * the channel.
    *
    * @param ticket the ticket of the leave command
    */
@@ -213,7 +214,9 @@ public sealed interface Input {
       }
     }
 
-    /** Limits the total size of the blocks that all channels keep for other peers. */
+    /**
+     * Limits the total size of the blocks that the node keeps for other peers, across all channels.
+     */
     record LimitStoredBlocks(long maxBytes) implements Command {}
 
     /**
@@ -263,7 +266,7 @@ public sealed interface Input {
       }
     }
 
-    /** Responds on the connection on which a message arrived. */
+    /** Sends a response over the connection on which the original message arrived. */
     record Respond(ConnectionInfo to, Envelope envelope, Lane lane) implements Command {}
 
     /**

@@ -23,7 +23,10 @@ public record Interest(List<Class<? extends Content>> contents, ChannelId channe
     contents = List.copyOf(contents);
   }
 
-  /** Returns whether a message with {@code content} in the given channel is selected. */
+  /**
+   * Returns whether this filter selects a message that has {@code content} and belongs to the given
+   * channel.
+   */
   public boolean covers(ChannelId of, Content content) {
     return coversChannel(of)
         && (contents.isEmpty() || contents.stream().anyMatch(kind -> kind.isInstance(content)));

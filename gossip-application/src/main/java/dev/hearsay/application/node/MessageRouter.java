@@ -78,7 +78,10 @@ final class MessageRouter implements ConnectionListener {
     }
   }
 
-  /** Lets the node handle a state transfer message, unless the application has subscribed to it. */
+  /**
+   * Lets the node handle a state transfer message, unless the application has subscribed to such
+   * messages.
+   */
   private void receiveStateTransfer(boolean wasPassedThrough, ReceivedMessage message, Now now) {
     if (!wasPassedThrough) {
       components.channels.receive(message, now);
@@ -88,7 +91,7 @@ final class MessageRouter implements ConnectionListener {
   /**
    * Rejects private data messages that no subscriber handles, and sends a negative response
    * immediately. Without a response, the Fabric peer that sent the message would wait for several
-   * seconds, and so would its clients.
+   * seconds, and so would that peer's clients.
    */
   private void requireSubscriber(boolean wasPassedThrough, ReceivedMessage message, Now now) {
     if (!wasPassedThrough) {

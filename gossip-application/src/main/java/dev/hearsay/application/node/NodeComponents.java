@@ -38,9 +38,9 @@ import java.util.function.Supplier;
 /**
  * Creates the components of a node in dependency order, and connects them.
  *
- * <p>A component that needs to call one that is created later does so through {@link NodeEvents} or
- * {@link MessageRouter}. These two listeners work only after {@link #connectListeners} has been
- * called.
+ * <p>If a component needs to call another component that is created after it, the call goes through
+ * {@link NodeEvents} or {@link MessageRouter}. These two listeners work only after {@link
+ * #connectListeners} has been called.
  */
 final class NodeComponents {
 
@@ -208,8 +208,8 @@ final class NodeComponents {
   }
 
   /**
-   * Returns the maximum count and size of the blocks that can be under verification, plus those of
-   * the blocks that can be accepted while the lowest missing block has not yet arrived.
+   * Returns the maximum count and size of two groups of blocks combined: those that can be under
+   * verification, and those that can be accepted before the lowest missing block arrives.
    */
   private static Load inVerification(BlockSettings.Checks checks) {
     return new Load(checks.maxNumbers(), Math.max(checks.maxBytes(), checks.maxBlockBytes()))

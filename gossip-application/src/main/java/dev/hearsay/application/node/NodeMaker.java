@@ -20,8 +20,8 @@ public interface NodeMaker {
       Now created);
 
   /**
-   * Returns a factory for nodes that push blocks with a custom strategy, regardless of their
-   * settings.
+   * Returns a factory for nodes that use a custom block push strategy, regardless of the strategy
+   * in their settings.
    *
    * @param strategies creates the strategy for each node
    */

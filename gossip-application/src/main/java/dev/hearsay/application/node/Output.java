@@ -8,7 +8,7 @@ import dev.hearsay.domain.message.ReceivedMessage;
 
 /**
  * An output from a node to the application. Like an {@link Input}, it is a value. It is emitted
- * after the step that caused it, so the node's view already reflects the effects.
+ * after the step that caused it, so the node's view already reflects the effects of that step.
  */
 @InternalApi
 public sealed interface Output {

@@ -6,8 +6,9 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Buffers outputs for the application until the end of the step, so that the node's view reflects
- * their effects first. Replies that no caller is waiting for are dropped. Owned by the node loop.
+ * Buffers outputs for the application until the end of the step, so that the node's view is up to
+ * date by the time the application receives them. Replies that no caller is waiting for are
+ * dropped. Owned by the node loop.
  */
 final class OutputBuffer implements Consumer<Output> {
 

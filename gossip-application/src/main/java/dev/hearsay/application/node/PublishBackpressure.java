@@ -14,10 +14,10 @@ import java.util.function.Supplier;
  * the backlog of blocks to push is small enough. The number of waiting publishers is limited, and
  * additional publishers are rejected.
  *
- * <p>A slow peer slows publishers down, but a peer that reads nothing cannot block them, because
- * blocks that have made no progress for a while are excluded from the backlog until they move
- * again. A large block shows progress only once it has been sent completely, so it is allowed more
- * time. This object is owned by the node loop.
+ * <p>A slow peer slows publishers down, but a peer that stops reading cannot hold them up
+ * indefinitely: blocks that have made no progress for a while are excluded from the backlog until
+ * they move again. A large block is allowed more time, because its progress is visible only once it
+ * has been sent completely. This object is owned by the node loop.
  */
 final class PublishBackpressure {
 

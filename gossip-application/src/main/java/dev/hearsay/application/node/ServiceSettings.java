@@ -8,17 +8,17 @@ import java.util.function.Consumer;
 /**
  * The limits for publishers and subscribers.
  *
- * @param unpushed the backlog of blocks to push above which {@code gossip} makes its callers wait;
- *     each copy in a peer's send queue counts separately
+ * @param unpushed the limit on the backlog of blocks waiting to be pushed. Above this limit, {@code
+ *     gossip} makes its callers wait. Each copy in a peer's send queue counts separately.
  * @param maxWaitingPublishers the maximum number of waiting calls
  * @param unreadBlocks the limit on a subscription's unread blocks. Above this limit, the channel
- *     accepts only the lowest missing blocks. The channel accepts no blocks at all above a second
- *     threshold, which is twice this limit plus the number of blocks that can be under verification
- *     at one time. Blocks that are already being verified are still delivered.
+ *     accepts only the lowest missing blocks. Above a second threshold, the channel does not accept
+ *     any blocks. That threshold is twice this limit plus the number of blocks that can be under
+ *     verification at one time. Blocks that are already being verified are still delivered.
  * @param unreadMessages the limit on a subscription's unread messages other than blocks; additional
- *     messages are dropped and counted. In a pass-through subscription, one sender's messages may
- *     not occupy more of the queue than remains free. However, a message from a sender with no
- *     unread messages is accepted until the queue reaches twice the limit.
+ *     messages are dropped and counted. In a pass-through subscription, the space that one sender's
+ *     messages occupy may not exceed the queue's free space. However, a message from a sender with
+ *     no unread messages is accepted until the queue reaches twice the limit.
  * @param readerPatience the time after which a subscription with too many unread blocks is closed
  *     if nothing has been read from it. This value is also the interval between checks, so closing
  *     can take up to twice this long.

@@ -25,13 +25,13 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Tracks the application's subscribers and how many messages each has not read yet.
+ * Tracks the application's subscribers and the number of unread messages that each one has.
  *
  * <p>Subscribers report what they have read, so this class can enforce the limits on unread
  * messages. Blocks are never dropped. While a subscriber has too many unread blocks, its channels
  * accept only the lowest missing blocks, because those are the ones that an in-order reader is
- * waiting for. Above a second limit, the channels accept no blocks. They accept all blocks again
- * once the backlog has fallen to half the first limit. If that takes longer than {@link
+ * waiting for. Above a second limit, the channels do not accept any blocks. They accept all blocks
+ * again once the backlog has fallen to half the first limit. If that takes longer than {@link
  * ServiceSettings#readerPatience}, the application receives {@link Output.Lagging} and closes
  * subscriptions from which nothing has been read. Messages other than blocks are dropped and
  * counted when the queue is full.
@@ -90,7 +90,7 @@ final class Subscribers {
     }
   }
 
-  /** Adds a subscriber to unverified messages. */
+  /** Registers a subscriber that receives unverified messages. */
   void addPassThrough(long id, Interest interest) {
     passThroughSubscribers.put(
         id, new Listener(id, interest, new UnreadMessages(settings.unreadMessages())));
@@ -291,9 +291,9 @@ final class Subscribers {
 
   /**
    * The unread messages of a pass-through subscriber, counted per sender. A sender that already has
-   * unread messages may add another only if its messages would then occupy no more of the queue
-   * than is currently free. A message from a sender with no unread messages is accepted until the
-   * queue reaches twice the limit.
+   * unread messages may add another only if the total space that its messages would then occupy
+   * does not exceed the queue's current free space. A message from a sender with no unread messages
+   * is accepted until the queue reaches twice the limit.
    */
   private static final class UnreadMessages {
 

@@ -82,16 +82,16 @@ final class TrustUpdates {
   }
 
   /**
-   * Withdraws a configuration that the channel did not apply, unless another one has replaced it.
-   * The result is {@link Input.TrustEnded}.
+   * Withdraws a configuration that the channel did not apply, unless a later configuration has
+   * replaced it. The result is {@link Input.TrustEnded}.
    */
   void withdraw(long ticket, ChannelId channel) {
     offload.submit(LANE, () -> end(channel, known -> known.ticket() == ticket));
   }
 
   /**
-   * Marks a channel as left. The result is {@link Input.ConfigsSettled}. The channel's
-   * organizations remain trusted until {@link #forget} is called.
+   * Records that the node has left a channel. The result is {@link Input.ConfigsSettled}. The
+   * channel's organizations remain trusted until {@link #forget} is called.
    */
   void leave(long ticket, ChannelId channel) {
     offload.submit(

@@ -42,8 +42,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Stores the private data that endorsers send and serves it to peers that request it, for all of a
- * node's channels.
+ * Stores private data from endorsers and serves that data to peers on request, for all of a node's
+ * channels.
  *
  * <p>Data is acknowledged once it has been stored. The handler also responds immediately when it
  * cannot do what a peer asks. If data is not stored, the response gives the reason. If a peer is
@@ -58,8 +58,8 @@ import java.util.concurrent.TimeoutException;
 public final class PrivateDataHandler implements AutoCloseable {
 
   /**
-   * The maximum amount of data that may wait for the store when the heap is large. A single message
-   * that exceeds this limit is accepted if nothing else is waiting.
+   * The maximum amount of data that may be waiting to be stored. This limit applies when the heap
+   * is large. A single message that exceeds this limit is accepted if nothing else is waiting.
    */
   private static final int MAX_WAITING_KIB = 32 << 10;
 
@@ -67,17 +67,17 @@ public final class PrivateDataHandler implements AutoCloseable {
   private static final int HEAP_SHARE = 16;
 
   /**
-   * The memory overhead of each message, in addition to its content, for the thread that handles
-   * it.
+   * The memory overhead of the thread that handles a message. It is counted in addition to the
+   * message's content.
    */
   private static final int OVERHEAD_KIB = 16;
 
-  /** The maximum size of a response, unless its first element alone is larger. */
+  /** The maximum size of a response. It is exceeded only if the first element alone is larger. */
   private static final long MAX_RESPONSE_BYTES = 4 << 20;
 
   /**
-   * The maximum number of digests handled per request, which is more than any block needs.
-   * Additional digests are ignored.
+   * The maximum number of digests handled per request. No block needs this many. Additional digests
+   * are ignored.
    */
   private static final int MAX_DIGESTS = 10_000;
 
@@ -292,9 +292,9 @@ public final class PrivateDataHandler implements AutoCloseable {
   }
 
   /**
-   * Checks a peer against the collection configuration that accompanied this particular data.
-   * Configurations sent with other data are ignored, because any channel member can send data for
-   * the same transaction.
+   * Checks a peer against the collection configuration that accompanied this particular payload.
+   * Configurations sent with other payloads are ignored, because any channel member can send data
+   * for the same transaction.
    */
   private boolean isEntitled(Signers signer, PrivatePayload data) {
     return format
@@ -309,12 +309,12 @@ public final class PrivateDataHandler implements AutoCloseable {
    * Notifies the store of a channel's next block. Call this before appending the block to the
    * ledger, so that the block is delivered again if the process crashes in between.
    *
-   * <p>This method removes the data that the block's transactions purge, whether or not those
-   * transactions are valid. A node that does not validate transactions cannot tell valid ones from
-   * invalid ones. If an invalid transaction causes data to be removed here, the ledgers of other
-   * peers still hold that data.
+   * <p>This method removes any data that is purged by the block's transactions, whether or not
+   * those transactions are valid. A node that does not validate transactions cannot tell valid ones
+   * from invalid ones. If an invalid transaction causes data to be removed here, the ledgers of
+   * other peers still hold that data.
    *
-   * <p>The store never blocks a ledger. If the store fails or takes longer than a second, the
+   * <p>The store never stalls a ledger. If the store fails or takes longer than a second, the
    * problem is reported once, and blocks are queued until the store recovers. If too many blocks
    * are queued, they are discarded, and the store later removes all data in the affected channels,
    * because the discarded blocks may have purged some of that data.

@@ -35,7 +35,10 @@ final class WaitingBlocks {
   /** The information that a transient store needs about a block. */
   record WaitingBlock(ChannelId channel, long number, List<String> txIds, List<Purge> purges) {
 
-    /** Returns a block with the highest possible number, which expires all data in a channel. */
+    /**
+     * Returns a block with the highest possible number. Processing this block expires all data in
+     * the channel.
+     */
     static WaitingBlock afterAll(ChannelId channel) {
       return new WaitingBlock(channel, BlockNumbers.HIGHEST, List.of(), List.of());
     }
@@ -63,8 +66,8 @@ final class WaitingBlocks {
 
   /**
    * Passes all blocks to {@code action} in order. If the action fails, the block stays at the head
-   * of the queue. The exception is an unsupported operation, which can never succeed, so the block
-   * is removed.
+   * of the queue. However, if the action fails because the operation is unsupported, it can never
+   * succeed, so the block is removed.
    */
   void forEach(Consumer<WaitingBlock> action) {
     taking.lock();
@@ -87,7 +90,7 @@ final class WaitingBlocks {
     return blocks.peekFirst();
   }
 
-  @SuppressWarnings("ReferenceEquality") // Another block may have replaced it in the meantime.
+  @SuppressWarnings("ReferenceEquality") // The block may have been replaced in the meantime.
   private synchronized void remove(WaitingBlock block) {
     if (blocks.peekFirst() == block) {
       blocks.removeFirst();

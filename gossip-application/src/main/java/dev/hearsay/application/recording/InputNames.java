@@ -6,7 +6,8 @@ import java.util.Map;
 
 /**
  * The names of inputs in a {@link ReplayReport} and in the JSON output of {@code hearsay replay}.
- * Other programs parse these names, so a renamed input keeps its original name here.
+ * Other programs parse these names, so an input keeps its original name here even if its class is
+ * renamed.
  */
 final class InputNames {
 

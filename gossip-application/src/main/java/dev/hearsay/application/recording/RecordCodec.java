@@ -161,7 +161,7 @@ final class RecordCodec<T> {
       T value = type.cast(format.read(in));
       in.end();
       return value;
-    } catch (RuntimeException e) { // Constructors and adapters throw for invalid values.
+    } catch (RuntimeException e) { // Constructors and adapters throw if a value is invalid.
       throw new IllegalArgumentException(
           "not a valid " + type.getSimpleName() + ": " + e.getMessage(), e);
     }
@@ -172,8 +172,8 @@ final class RecordCodec<T> {
     if (known != null) {
       return known;
     }
-    // A recursive type refers to itself, so register a placeholder that looks up the final format
-    // when it is used.
+    // A recursive type refers to itself, so register a placeholder. The placeholder looks up the
+    // final format at the time of use.
     formats.put(
         use,
         new Format((out, value) -> formatOf(use).write(out, value), in -> formatOf(use).read(in)));

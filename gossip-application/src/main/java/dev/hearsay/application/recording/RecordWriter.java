@@ -72,8 +72,8 @@ final class RecordWriter {
   }
 
   /**
-   * Returns whether the writer has stopped accepting frames, because the last frame was queued or
-   * the stream failed.
+   * Returns whether the writer has stopped accepting frames. It stops when the last frame is queued
+   * or the stream fails.
    */
   boolean isFinished() {
     return over;

@@ -95,8 +95,8 @@ final class RecordedNode implements DrivenNode {
   }
 
   /**
-   * Does nothing, because a recorded node already updates its view after every step. That update
-   * allows the state during a replay to be compared with the recorded state.
+   * Does nothing, because a recorded node already updates its view after every step. Those updates
+   * make it possible to compare the replayed state with the recorded state.
    */
   @Override
   public void show() {}

@@ -21,10 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates a node that records all its inputs from the time it is created until it stops.
+ * Creates a node that records all its inputs from the time the node is created until it stops.
  *
- * <p>The node never waits for the disk. If the disk fails, or is so slow that the queue fills up,
- * an error is logged and the node continues without recording. Close the recorder after the node.
+ * <p>The node never waits for the disk. If the disk fails, or is so slow that the write queue fills
+ * up, an error is logged and the node continues without recording. Close the recorder after closing
+ * the node.
  */
 public final class Recorder implements NodeMaker, AutoCloseable {
 
@@ -38,7 +39,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
   private final AtomicBoolean made = new AtomicBoolean();
 
   /**
-   * Creates a recorder that writes to a new file, which only its owner can read.
+   * Creates a recorder that writes to a new file. Only the file's owner can read it.
    *
    * @throws UncheckedIOException if the file already exists or cannot be written; the message
    *     includes the path
@@ -81,7 +82,7 @@ public final class Recorder implements NodeMaker, AutoCloseable {
   }
 
   /**
-   * Creates the node to record.
+   * Creates the node that will be recorded.
    *
    * @throws IllegalStateException if this recorder has already created a node
    */

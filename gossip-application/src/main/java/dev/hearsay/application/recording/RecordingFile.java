@@ -65,8 +65,8 @@ final class RecordingFile implements AutoCloseable {
   // ---- Writing
 
   /**
-   * Creates a recording file. If the file system supports it, only the owner can read the file,
-   * because it contains internal endpoints and all received messages.
+   * Creates a recording file. Because the file contains internal endpoints and all received
+   * messages, it is readable only by its owner on file systems that support this restriction.
    *
    * @throws UncheckedIOException if the file already exists or cannot be written; the message
    *     includes the path
@@ -168,10 +168,11 @@ final class RecordingFile implements AutoCloseable {
   }
 
   /**
-   * Returns the next entry, or empty at the end of the readable part. In that case, {@link #ending}
-   * returns the reason.
+   * Returns the next entry, or empty at the end of the readable part. If the result is empty,
+   * {@link #ending} returns the reason.
    *
-   * @throws NoRecordingException if the entries use a different schema from this version of Hearsay
+   * @throws NoRecordingException if the entries use a schema that differs from the one in this
+   *     version of Hearsay
    * @throws UncheckedIOException if the disk fails
    */
   Optional<Entry> next() {

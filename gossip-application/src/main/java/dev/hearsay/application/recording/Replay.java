@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replay {
 
-  /** The input limit that replays the entire recording. */
+  /** Pass this as the input limit to replay the entire recording. */
   public static final long ALL = Long.MAX_VALUE;
 
   private final ReplayEnvironment environment = new ReplayEnvironment();
@@ -179,7 +179,7 @@ public final class Replay {
 
   /**
    * Runs a step and returns the class name of the exception that it throws, or an empty string if
-   * it throws none. If the recorded step threw an exception but the replayed step continues past
+   * it does not throw. If the recorded step threw an exception but the replayed step continues past
    * that point, the replayed step runs out of recorded answers from its ports. That case is treated
    * as if the step had not thrown.
    */

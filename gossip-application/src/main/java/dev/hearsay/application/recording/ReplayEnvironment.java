@@ -32,7 +32,7 @@ final class ReplayEnvironment {
   private List<Long> answers = List.of();
   private int next;
 
-  /** Starts a step with its recorded answers. */
+  /** Starts a step, given the answers that were recorded for it. */
   void beginStep(List<Long> recorded) {
     answers = recorded;
     next = 0;

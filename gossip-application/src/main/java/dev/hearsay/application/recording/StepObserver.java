@@ -35,8 +35,8 @@ import java.util.function.Supplier;
  *
  * <p>Effects are transport calls, timers, offloaded jobs, events and replies to the application.
  * The parameters of each effect are rendered as text. A byte string is represented by its length
- * and hash code, and a job by its offload lane. This class is confined to the thread that runs the
- * node.
+ * and hash code, and a job is represented by its offload lane. This class is confined to the thread
+ * that runs the node.
  */
 final class StepObserver {
 

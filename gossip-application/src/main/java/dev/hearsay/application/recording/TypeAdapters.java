@@ -36,9 +36,9 @@ import java.util.Optional;
 /**
  * Defines how a recording stores the domain classes that are not records.
  *
- * <p>Messages are stored as their envelopes and decoded again on replay. Only a verifier can create
- * verified messages and blocks, so they are restored using the domain's own verifiers and a crypto
- * service that accepts every signature.
+ * <p>Messages are stored as their envelopes and decoded again on replay. Verified messages and
+ * blocks can be created only by a verifier, so they are restored using the domain's own verifiers
+ * and a crypto service that accepts every signature.
  */
 final class TypeAdapters {
 
@@ -51,8 +51,8 @@ final class TypeAdapters {
   private record StoredEnvelope(Bytes payload, Bytes signature, List<SecretEnvelope> secret) {}
 
   /**
-   * A verified message. If the message has no verified secret, it is restored as if its author had
-   * been verified only as a channel reader.
+   * A verified message. If the message has no verified secret, it is restored as if the only check
+   * had been that its author may read the channel.
    */
   private record StoredMessage(SignedMessage signed, ValidatedIdentity author, boolean hasSecret) {}
 

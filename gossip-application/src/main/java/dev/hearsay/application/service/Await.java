@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for a {@link CompletionStage}, for callers that prefer to block. */
+/**
+ * A utility that waits for a {@link CompletionStage}. Intended for callers that prefer to block.
+ */
 public final class Await {
 
   private Await() {}

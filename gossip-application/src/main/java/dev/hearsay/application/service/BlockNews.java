@@ -13,7 +13,7 @@ public sealed interface BlockNews extends ChainNews permits BlockDelivery, Block
   ChannelId channel();
 
   /**
-   * A range of skipped blocks. Any block in this range that has not been delivered yet never will
+   * A range of skipped blocks. If a block in this range has not been delivered yet, it never will
    * be, because it is too old or no peer has it.
    *
    * @param from the start of the range, inclusive and unsigned

@@ -4,9 +4,9 @@ package dev.hearsay.application.service;
 import dev.hearsay.domain.id.ChannelId;
 
 /**
- * A channel event for a ledger that stores a block only after all earlier blocks. It is either a
- * {@link BlockNews} event or a notification that blocks delivered after a gap turned out to be
- * wrong.
+ * A channel event for a ledger that stores blocks strictly in order. The event is either a {@link
+ * BlockNews} event or a notification that the blocks that were delivered after a gap have turned
+ * out to be wrong.
  */
 public sealed interface ChainNews permits BlockNews, ChainNews.Withdrawn {
 

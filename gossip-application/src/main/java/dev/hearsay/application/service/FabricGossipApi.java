@@ -21,11 +21,11 @@ import java.util.function.Predicate;
 
 /**
  * The part of {@link GossipService} that corresponds to the 18 methods of Fabric's {@code
- * gossipSvc} interface ({@code gossip/service/gossip_service.go}), in the same order. The names are
- * Fabric's, except that {@code Accept} is split into {@link #accept} and {@link
- * #acceptPassThrough}, and {@code Stop} is {@link #close}.
+ * gossipSvc} interface ({@code gossip/service/gossip_service.go}). The methods appear in the same
+ * order and have the same names as in Fabric, except that {@code Accept} is split into {@link
+ * #accept} and {@link #acceptPassThrough}, and {@code Stop} is named {@link #close}.
  *
- * <p>{@link GossipService} describes threading and failures for all methods.
+ * <p>{@link GossipService} describes the threading and failure behavior of all methods.
  */
 public interface FabricGossipApi extends AutoCloseable {
 
@@ -86,9 +86,9 @@ public interface FabricGossipApi extends AutoCloseable {
   CompletionStage<Void> updateMetadata(Bytes metadata);
 
   /**
-   * Reports that the application's ledger holds all blocks of a channel below {@code height}, which
-   * is unsigned. These blocks are no longer delivered, and the next StateInfo advertises the height
-   * to other peers.
+   * Reports that the application's ledger for a channel holds all blocks below {@code height},
+   * which is unsigned. These blocks are no longer delivered, and the next StateInfo advertises the
+   * height to other peers.
    */
   CompletionStage<Void> updateLedgerHeight(long height, ChannelId channel);
 
@@ -108,8 +108,8 @@ public interface FabricGossipApi extends AutoCloseable {
    *
    * @return a stage that completes when the message is stored and the backlog of blocks to push is
    *     small enough. A caller that waits for this stage therefore publishes no faster than the
-   *     network can forward blocks. The backlog excludes blocks that are queued for peers that have
-   *     accepted nothing for two seconds. The stage fails with {@link
+   *     network can forward blocks. If a peer has not accepted any data for two seconds, the blocks
+   *     queued for it are excluded from the backlog. The stage fails with {@link
    *     java.util.concurrent.RejectedExecutionException} if too many calls are already waiting. It
    *     fails with {@link ForkedBlockException} if a block does not belong to its channel's chain;
    *     such a block is neither stored nor pushed.
@@ -121,8 +121,8 @@ public interface FabricGossipApi extends AutoCloseable {
 
   /**
    * Returns a filter that matches the channel peers whose signed StateInfo satisfies {@code
-   * predicate}. One use is to find peers whose signatures satisfy a policy. Each test uses the
-   * node's current state and runs on the thread that calls the filter.
+   * predicate}. One use is to find peers whose signatures satisfy a policy. Each evaluation of the
+   * filter uses the node's current state and runs on the calling thread.
    *
    * @throws UnknownChannelException if the node has not joined the channel or has left it
    */
@@ -168,8 +168,8 @@ public interface FabricGossipApi extends AutoCloseable {
 
   /**
    * Revalidates the identities that satisfy {@code suspect}. Identities that fail validation or are
-   * unused are removed, along with their membership and connections. The predicate runs on the
-   * caller's thread.
+   * unused are removed, along with the corresponding members and connections. The predicate runs on
+   * the caller's thread.
    *
    * @return a stage that completes when validation has started; the results become visible shortly
    *     afterward

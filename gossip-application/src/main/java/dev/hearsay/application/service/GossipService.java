@@ -58,9 +58,10 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   }
 
   /**
-   * Limits the total size of the blocks that all channels keep for other peers. This applies in
-   * addition to the per-channel limit in the settings. When the limit is exceeded, the channel that
-   * uses the most memory drops its oldest blocks. The default is one eighth of the heap.
+   * Limits the total size of the blocks that the node keeps for other peers, across all channels.
+   * This limit applies in addition to the per-channel limit in the settings. When the total limit
+   * is exceeded, the channel that uses the most memory drops its oldest blocks. The default is one
+   * eighth of the heap.
    *
    * @throws IllegalArgumentException if {@code maxBytes} is negative
    * @throws UnsupportedOperationException if this implementation has no such limit
@@ -93,8 +94,8 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   Subscription<BlockNews> acceptBlocks(ChannelId channel);
 
   /**
-   * Subscribes like {@link #acceptBlocks}, but also tells the reader which blocks belong to a fork
-   * before the correct blocks are delivered.
+   * Subscribes like {@link #acceptBlocks}, but before delivering the correct blocks, also tells the
+   * reader which blocks belong to a fork.
    */
   default Subscription<? extends ChainNews> acceptChain(ChannelId channel) {
     return acceptBlocks(channel);
@@ -132,7 +133,7 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
 
   /**
    * Returns the listener for this node's events. Components built on top of gossip report their own
-   * events to it, such as commits and private data handling, so that those also appear under
+   * events to this listener, so events such as commits and private data handling also appear under
    * Fabric's metric names.
    */
   GossipMetrics metrics();
@@ -148,8 +149,8 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   CompletionStage<Void> termination();
 
   /**
-   * Returns whether the node has failed. Unlike {@link #termination()}, this method reports the
-   * failure of a running node before the node has cleaned up, and does so even when the heap is
+   * Returns whether the node has failed. Unlike {@link #termination()}, this method reports a
+   * failure without waiting for the running node to clean up, and it works even when the heap is
    * exhausted.
    */
   default boolean hasFailed() {

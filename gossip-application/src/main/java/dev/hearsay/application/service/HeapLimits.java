@@ -23,7 +23,10 @@ public record HeapLimits(long heapBytes) {
     return new HeapLimits(Runtime.getRuntime().maxMemory());
   }
 
-  /** Returns the maximum total size of the blocks that all channels keep for other peers. */
+  /**
+   * Returns the maximum total size of the blocks that the node keeps for other peers, across all
+   * channels.
+   */
   long storedBlocks() {
     return heapBytes / 8;
   }
@@ -39,7 +42,7 @@ public record HeapLimits(long heapBytes) {
   }
 
   /**
-   * Returns the maximum size of a received message, which can contain several blocks.
+   * Returns the maximum size of a received message. A single message can contain several blocks.
    *
    * @param configured the limit to use if the heap is large enough
    */

@@ -22,8 +22,8 @@ final class Ledgers {
   }
 
   /**
-   * Returns a reader for a channel's ledger. The reader never throws, and finds no blocks if the
-   * application has not registered a ledger.
+   * Returns a reader for a channel's ledger. The reader never throws. If the application has not
+   * registered a ledger, the reader does not find any blocks.
    */
   BlockReader of(ChannelId channel) {
     BlockReader ledger = readers.getOrDefault(channel, number -> Optional.empty());

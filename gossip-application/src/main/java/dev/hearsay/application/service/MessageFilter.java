@@ -30,8 +30,8 @@ public record MessageFilter<T>(Interest interest, Predicate<? super T> predicate
   }
 
   /**
-   * Restricts this filter to one channel. With {@link GossipService#acceptPassThrough}, this
-   * excludes StateInfo messages, because they do not contain a channel name.
+   * Restricts this filter to one channel. With {@link GossipService#acceptPassThrough}, the
+   * restricted filter excludes StateInfo messages, because they do not contain a channel name.
    */
   public MessageFilter<T> in(ChannelId channel) {
     return new MessageFilter<>(new Interest(interest.contents(), channel), predicate);

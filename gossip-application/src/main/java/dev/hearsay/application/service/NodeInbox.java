@@ -6,8 +6,8 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.Scheduler;
 
 /**
- * The input queue of a running node, which receives its expired timers and the results of its
- * offloaded jobs. Thread-safe.
+ * The input queue of a running node. The queue receives the node's expired timers and the results
+ * of its offloaded jobs. Thread-safe.
  */
 public interface NodeInbox {
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The threads that all nodes in a process share for slow work.
  *
- * <p>Close it after the nodes.
+ * <p>Close the runtime after closing the nodes.
  */
 public final class NodeRuntime implements AutoCloseable {
 

@@ -10,7 +10,7 @@ public final class NotEnoughAcksException extends RuntimeException {
 
   private final transient AckReport report;
 
-  /** Creates an exception for a send that completed with {@code report}. */
+  /** Creates an exception for a send operation whose result was {@code report}. */
   public NotEnoughAcksException(SendCriteria criteria, AckReport report) {
     super(
         "%s acknowledgments are needed%s: %s"

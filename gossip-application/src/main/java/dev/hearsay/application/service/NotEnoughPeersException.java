@@ -2,8 +2,8 @@
 package dev.hearsay.application.service;
 
 /**
- * Thrown when fewer peers satisfy the send criteria than are required to acknowledge the message.
- * Nothing was sent.
+ * Thrown when the number of peers that satisfy the send criteria is less than the required number
+ * of acknowledgments. Nothing was sent.
  */
 public final class NotEnoughPeersException extends RuntimeException {
 
@@ -11,7 +11,7 @@ public final class NotEnoughPeersException extends RuntimeException {
 
   private final int found;
 
-  /** Creates an exception for a send for which only {@code found} peers qualify. */
+  /** Creates an exception reporting that only {@code found} peers satisfy the criteria. */
   public NotEnoughPeersException(SendCriteria criteria, int found) {
     super(
         "%s acknowledgments are needed%s, but only %s peers satisfy the criteria"

@@ -5,8 +5,8 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 
 /**
- * A peer's signature over its StateInfo for a channel, which is used to evaluate policies that
- * require a peer's signature.
+ * A peer's signature over its StateInfo for a channel. It is used to evaluate policies that require
+ * a peer's signature.
  *
  * @param message the signed bytes
  * @param signature the signature

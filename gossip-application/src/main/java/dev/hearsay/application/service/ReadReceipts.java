@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
 /**
- * Accumulates what a subscriber has read, and reports the total each time it reaches one sixteenth
- * of the limit on unread messages. Thread-safe.
+ * Keeps a running total of the messages that a subscriber has read, and reports the total each time
+ * it reaches one sixteenth of the limit on unread messages. Thread-safe.
  */
 final class ReadReceipts {
 

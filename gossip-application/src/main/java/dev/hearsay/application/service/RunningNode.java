@@ -58,8 +58,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If a step or an offloaded job throws anything, including an {@link Error}, the node stops. It
  * logs the failure, closes its links, and fails the pending commands. It then completes {@link
- * #termination()} with the failure, even if one of those actions has thrown. The node never exits
- * the JVM.
+ * #termination()} with the failure, even if one of those cleanup actions has thrown an exception.
+ * The node never terminates the JVM.
  */
 public final class RunningNode implements GossipService {
 

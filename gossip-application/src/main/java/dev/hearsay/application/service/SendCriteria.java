@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /**
  * The criteria that select the recipients of a message that must be acknowledged.
  *
- * @param timeout the time that each peer has to acknowledge the message, including the time to
+ * @param timeout the time that each peer is given to acknowledge the message, including the time to
  *     connect
  * @param minAck the number of peers that must acknowledge the message. The send completes as soon
  *     as that many peers have done so. If this is 0, the send waits for all responses and never

@@ -42,8 +42,8 @@ public interface Subscription<T> extends Iterable<T>, AutoCloseable {
 
   /**
    * Returns whether there is nothing more to read. If the node closed the subscription because it
-   * was not being read, this method returns false, so that the reader reads again and receives the
-   * exception.
+   * was not being read, this method returns false so that the reader tries another read and
+   * receives {@link SubscriptionCutOffException}.
    */
   boolean hasEnded();
 

@@ -2,8 +2,8 @@
 package dev.hearsay.application.service;
 
 /**
- * Thrown when the node has closed a subscription because it held too many blocks and was not being
- * read. Later blocks were not delivered. Subscribe again to receive new blocks.
+ * Thrown when the node has closed a subscription that held too many blocks and was not being read.
+ * Later blocks were not delivered. Subscribe again to receive new blocks.
  */
 public final class SubscriptionCutOffException extends IllegalStateException {
 

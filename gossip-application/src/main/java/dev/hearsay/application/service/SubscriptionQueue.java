@@ -26,7 +26,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
 
   /** A listener for reader events, called on the reader's thread. */
   interface Listener {
-    /** Reports that the consumer threw an exception, or that reading ended with one. */
+    /** Reports an exception that was thrown by the consumer or that ended reading. */
     void failed(Throwable thrown);
 
     /** Reports that the reader closed the subscription. */
@@ -126,7 +126,7 @@ final class SubscriptionQueue<T> implements Subscription<T> {
       long nanos = timeoutNanos;
       while (entries.isEmpty() && !ended && nanos > 0) {
         if (nanos == Long.MAX_VALUE) {
-          changed.await(); // A timed wait would cost more than the message.
+          changed.await(); // A timed wait would cost more than handling the message.
         } else {
           nanos = changed.awaitNanos(nanos);
         }

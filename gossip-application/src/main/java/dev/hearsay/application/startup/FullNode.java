@@ -28,7 +28,7 @@ public final class FullNode implements AutoCloseable {
     this.publisher = new LedgerPublisher(service, startup.commit(), startup.plan().channels());
   }
 
-  /** Completes the startup after {@link NodeStartup#serve}. Call it once. */
+  /** Completes the startup after {@link NodeStartup#serve}. Call this method only once. */
   @InternalApi
   public void joinChannels() {
     ChannelManager channels = startup.plan().channels();
@@ -54,8 +54,8 @@ public final class FullNode implements AutoCloseable {
   }
 
   /**
-   * Returns the publisher that verifies, publishes and commits blocks from sources other than peers
-   * and orderers.
+   * Returns the publisher for blocks that come from sources other than peers and orderers. The
+   * publisher verifies, publishes and commits those blocks.
    */
   public LedgerPublisher publisher() {
     return publisher;

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Fetches the blocks of a node's channels from orderers. Depending on the settings, it does so
- * always, only while the node is its organization's elected leader, or never.
+ * Fetches the blocks of a node's channels from orderers. The settings determine when it does so:
+ * always, never, or only while the node is its organization's elected leader.
  */
 final class LeaderDelivery {
   private final DeliveryClientSettings settings;

@@ -63,8 +63,8 @@ public record NodeStartup(
   }
 
   /**
-   * Performs only the first step, for callers that start many nodes before any of them contacts its
-   * anchor peers. {@link FullNode#joinChannels} performs the remaining steps.
+   * Performs only the first startup step. This is for callers that need to start many nodes before
+   * any node contacts its anchor peers. {@link FullNode#joinChannels} performs the remaining steps.
    */
   @InternalApi
   public FullNode serve(NodeMaker maker) {

@@ -10,7 +10,7 @@ import java.util.List;
  * The plan that a node follows once it is accepting connections.
  *
  * @param bootstrap the peers in the local organization to connect to first
- * @param channels the channels to join; the caller closes them after the node
+ * @param channels the channels to join; the caller closes them after closing the node
  * @param delivery the settings for whether and how to fetch blocks from orderers
  */
 public record StartupPlan(

@@ -38,8 +38,8 @@ import java.util.Optional;
 final class BlockFetcher {
 
   /**
-   * The number of push timeouts that must pass before a block is pulled. This gives lazy push time
-   * to ask one or two peers.
+   * The number of push timeouts that must pass before a block is pulled. The wait gives lazy push
+   * time to request the block from one or two peers.
    */
   private static final int PUSH_TIMEOUTS_BEFORE_PULL = 4;
 
@@ -176,8 +176,8 @@ final class BlockFetcher {
 
   /**
    * Called when a new block is stored and marked as delivered. The block no longer counts toward
-   * the pull round's limit on outstanding requests. It may also have opened a gap or moved the
-   * lowest gap.
+   * the pull round's limit on outstanding requests. Storing the block may also have opened a gap or
+   * changed which gap is the lowest.
    */
   void stored(long number, int bytes, Now now) {
     lost.stored(number);
@@ -189,8 +189,9 @@ final class BlockFetcher {
   }
 
   /**
-   * Called after subscribers have received a block. At that point, the gate knows whether they can
-   * accept more blocks, so lazy push can request the missing blocks with lower numbers.
+   * Called after subscribers have received a block. At that point, the gate knows whether the
+   * subscribers can accept more blocks, so lazy push can request any missing blocks that precede
+   * this one.
    *
    * @return the peer, if any, that pushed the block while it was being requested from another peer
    */
@@ -216,7 +217,7 @@ final class BlockFetcher {
 
   // ---- duplicate and rejected copies
 
-  /** Called when a copy passes verification after another copy of the same block already has. */
+  /** Called when a copy of a block passes verification, but another copy has already passed. */
   void superfluous(long number, Now now) {
     pull.dropped(BlockName.of(number), now);
   }
@@ -264,7 +265,10 @@ final class BlockFetcher {
     missing.heightClaimedByOtherOrg(height);
   }
 
-  /** Notes that a peer in the local organization pushed a block, and so may have older blocks. */
+  /**
+   * Records that a peer in the local organization pushed a block. Such a peer may also have older
+   * blocks.
+   */
   void onPushFrom(PkiId peer) {
     lost.onPushFrom(peer);
   }

@@ -6,9 +6,9 @@ import dev.hearsay.domain.time.Now;
 import java.util.Optional;
 
 /**
- * Rejects blocks before verification if they are already known, if they are too large, or if
- * subscribers or verification have no capacity for them. Components that fetch blocks consult the
- * gate before sending a request.
+ * Rejects blocks before verification if they are already known, if they are too large, if
+ * subscribers cannot keep up, or if verification is at capacity. Components that fetch blocks
+ * consult the gate before sending a request.
  */
 final class BlockGate {
 
@@ -34,8 +34,9 @@ final class BlockGate {
   }
 
   /**
-   * Returns the look-ahead limit. It determines how far beyond the lowest missing block this node
-   * requests ranges and, while subscribers are lagging, accepts blocks.
+   * Returns the look-ahead limit, which determines how far beyond the lowest missing block this
+   * node requests ranges. While subscribers are lagging, the same limit applies to the blocks that
+   * the node accepts.
    */
   LookAhead lookAhead() {
     return lookAhead;
@@ -56,7 +57,7 @@ final class BlockGate {
   }
 
   /**
-   * Admits a block to verification. A block that was reassembled from parts is admitted even if it
+   * Admits a block for verification. A block that was reassembled from parts is admitted even if it
    * is already known, because verifying it shows whether the source of the parts distributed a
    * valid block.
    *

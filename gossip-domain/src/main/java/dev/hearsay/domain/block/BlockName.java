@@ -4,7 +4,9 @@ package dev.hearsay.domain.block;
 import dev.hearsay.domain.id.Bytes;
 import java.util.OptionalLong;
 
-/** The digest that identifies a block in a pull: its decimal number, without leading zeros. */
+/**
+ * The digest that identifies a block in a pull: the block number in decimal, without leading zeros.
+ */
 final class BlockName {
 
   private static final int MAX_DIGITS = 20;

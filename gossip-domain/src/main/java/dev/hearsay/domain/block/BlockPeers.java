@@ -7,9 +7,9 @@ import dev.hearsay.domain.id.PkiId;
 import java.util.List;
 
 /**
- * The peers in a channel from which blocks can be fetched, meaning live peers whose StateInfo is
- * known. Peers in the local organization offer blocks by pull, and all peers serve ranges of
- * blocks. Every list has a deterministic order.
+ * The peers in a channel from which blocks can be fetched. These are the live peers whose StateInfo
+ * is known. Peers in the local organization offer blocks by pull, and all peers serve ranges of
+ * blocks. Every returned list has a deterministic order.
  *
  * <p>Implemented by {@code ChannelPeers}.
  */

@@ -182,8 +182,8 @@ final class BlockPull implements PullMediator {
   }
 
   /**
-   * Accepts each block in an update that this node has requested from the sender, no matter how
-   * long ago.
+   * Accepts each block in an update if this node requested that block from the sender, no matter
+   * how old the request is.
    */
   void takeRequested(List<Envelope> blocks, ConnectionInfo from, Now now) {
     for (Envelope block : blocks) {

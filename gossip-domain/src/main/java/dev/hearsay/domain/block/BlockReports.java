@@ -34,8 +34,8 @@ record BlockReports(ChannelId channel, GossipMetrics metrics, Rejections rejecti
   }
 
   /**
-   * Reports a block that does not belong to the chain, in cases other than a block that has just
-   * arrived from a peer.
+   * Reports a block that does not belong to the chain. Not used for blocks that have just arrived
+   * from a peer.
    */
   void forked(String source, String detail) {
     rejections.add(Rejection.WRONG_PREVIOUS_HASH, source, detail);

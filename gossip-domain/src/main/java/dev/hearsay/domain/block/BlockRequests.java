@@ -38,7 +38,8 @@ final class BlockRequests {
     private final long sentNanos;
 
     /**
-     * The number of peers, including this one, that have been asked in a row for the same block.
+     * The number of peers, including this one, that have been asked for the same block one after
+     * another.
      */
     private int peersAsked = 1;
 
@@ -98,7 +99,7 @@ final class BlockRequests {
     }
   }
 
-  /** Records that a peer answered its latest request with no blocks. */
+  /** Records that a peer sent an empty response to the latest request. */
   void declined(PkiId peer) {
     Request request = latestToPeer.remove(peer);
     if (request != null) {

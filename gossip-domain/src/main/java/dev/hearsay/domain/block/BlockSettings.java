@@ -61,7 +61,8 @@ public record BlockSettings(
    * @param maxBlockBytes the maximum size of a block, including its envelope
    * @param maxNumbers the maximum number of distinct block numbers
    * @param maxCopies the maximum number of distinct copies with the same block number
-   * @param maxBytes the maximum total size; a block that exceeds it is verified on its own
+   * @param maxBytes the maximum total size; a block that is larger than this limit is verified on
+   *     its own
    */
   public record Checks(int maxBlockBytes, int maxNumbers, int maxCopies, long maxBytes) {
 

@@ -51,8 +51,8 @@ final class BlockStore {
   }
 
   /**
-   * Stores a block if there is room and it is not too far behind the highest block. The block is
-   * copied out of the larger buffer in which it arrived.
+   * Stores a block if there is room and the block is not too far behind the highest block. The
+   * block is copied out of the larger buffer in which it arrived.
    */
   void add(long number, Envelope envelope, Now now) {
     Envelope own = envelope.compact();
@@ -98,7 +98,7 @@ final class BlockStore {
     return window.newest(limit).stream().map(Item::number).toList();
   }
 
-  /** Returns the digests to offer to a peer that is missing nothing below {@code height}. */
+  /** Returns the digests to offer to a peer that has no missing blocks below {@code height}. */
   List<Bytes> namesFrom(long height) {
     List<Item> lowest = window.from(height, maxNames + 1);
     List<Item> offered = lowest.size() <= maxNames ? lowest : chosen(lowest.getFirst().number());

@@ -15,7 +15,9 @@ public sealed interface BlockTimer {
   /** The timer for blocks that are sent in parts. */
   record Parts(BlockParts.Tick tick) implements BlockTimer {}
 
-  /** Triggers the removal of expired blocks from the store, and a check for a gap that persists. */
+  /**
+   * Triggers the removal of expired blocks from the store, as well as a check for a persistent gap.
+   */
   record Sweep() implements BlockTimer {}
 
   /** Fires when the response to a range request is overdue. */
@@ -27,7 +29,10 @@ public sealed interface BlockTimer {
   /** Fires when a gap is old enough for its blocks to be pulled. */
   record GapDue() implements BlockTimer {}
 
-  /** Fires to advertise the newest blocks to peers if no new block has arrived for a while. */
+  /**
+   * Fires when no new block has arrived for a while, so that the newest blocks can be advertised to
+   * peers.
+   */
   record DigestDue() implements BlockTimer {}
 
   /** Fires when the push of an expected block, or a lazy push response, may be overdue. */

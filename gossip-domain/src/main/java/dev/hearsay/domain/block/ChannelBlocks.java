@@ -303,7 +303,7 @@ public final class ChannelBlocks {
 
   /**
    * Truncates the request at the first block that is already being sent to the peer. Returns empty
-   * if that leaves nothing to send.
+   * if no blocks remain to be sent.
    */
   private Optional<RangeReader.Request> rangeOf(
       ConnectionInfo from, long nonce, Content.RemoteStateRequest range) {
@@ -321,8 +321,8 @@ public final class ChannelBlocks {
   }
 
   /**
-   * Notes that a peer in the local organization is pushing blocks. The peer may therefore have
-   * older blocks, even if its StateInfo is not known yet.
+   * Records that a peer in the local organization is pushing blocks. Such a peer may have older
+   * blocks, even if its StateInfo is not known yet.
    */
   public void onPushFrom(PkiId peer) {
     fetcher.onPushFrom(peer);

@@ -163,7 +163,7 @@ final class DeliveredBlocks {
     compact();
   }
 
-  /** Advances the height past the run that starts at the height, if there is one. */
+  /** If a run starts at the current height, advances the height past that run. */
   private void compact() {
     if (height != HIGHEST && !runs.isEmpty() && runs.firstKey() == height) {
       long last = runs.pollFirstEntry().getValue();

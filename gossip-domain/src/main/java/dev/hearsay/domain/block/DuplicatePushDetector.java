@@ -2,12 +2,12 @@
 package dev.hearsay.domain.block;
 
 /**
- * Detects that other peers are pushing the same blocks, by counting pushes of blocks that this node
- * already has.
+ * Detects when several peers are pushing the same blocks. It does so by counting pushes of blocks
+ * that this node already has.
  *
  * <p>With a single publisher, the {@link dev.hearsay.domain.routing.PrefixTree} produces no
- * duplicates. Duplicates occur if several members publish each block, or if peers outside the tree
- * push it.
+ * duplicates. Duplicates occur if several members publish the same block, or if peers outside the
+ * tree push blocks.
  */
 final class DuplicatePushDetector {
 

@@ -61,7 +61,10 @@ final class ExpectedBlocks {
     /** Whether the block is known to exist, in which case any peer may have it. */
     private boolean proven;
 
-    /** When to request the block or, if it was requested, when the latest request times out. */
+    /**
+     * The time at which to request the block or, if the block was already requested, the time at
+     * which the latest request times out.
+     */
     private long dueNanos;
 
     private @Nullable PkiId pusher;
@@ -167,7 +170,10 @@ final class ExpectedBlocks {
     return Optional.ofNullable(byNumber.remove(number)).map(block -> block.pusher);
   }
 
-  /** Records that {@code from} sent an invalid copy, so that the next peer is asked immediately. */
+  /**
+   * Records that {@code from} sent an invalid copy. As a result, the next peer is asked
+   * immediately.
+   */
   void rejected(long number, PkiId from, Now now) {
     Expected block = byNumber.get(number);
     if (block != null) {

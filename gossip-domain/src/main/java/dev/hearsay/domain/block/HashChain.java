@@ -47,9 +47,9 @@ final class HashChain {
   }
 
   /**
-   * Returns the reason why a block does not belong to the chain, or empty if it is consistent with
-   * its known neighbors. If a block with this number was already delivered, the two must be
-   * identical.
+   * Returns the reason why a block does not belong to the chain, or empty if the block is
+   * consistent with its known neighbors. If a block with this number was already delivered, the two
+   * blocks must be identical.
    */
   Optional<String> problemWith(long number, BlockLink link) {
     if (!link.isKnown()) {
@@ -134,9 +134,9 @@ final class HashChain {
   }
 
   /**
-   * Returns whether the block that follows the ledger's last block was already delivered and does
-   * not extend the ledger. Only blocks above the lowest gap are considered, because no others can
-   * be withdrawn.
+   * Returns whether an already delivered block directly follows the ledger's last block but does
+   * not contain that block's hash. Only blocks above the lowest gap are considered, because no
+   * others can be withdrawn.
    */
   boolean contradictsLedger(long height, Bytes hash) {
     return !hash.isEmpty()

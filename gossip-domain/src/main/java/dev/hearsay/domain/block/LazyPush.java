@@ -313,7 +313,8 @@ final class LazyPush {
 
   /**
    * Answers a request. If this node has none of the blocks, it sends an empty update. Without a
-   * response, the peer would keep waiting in case a large block was in transit.
+   * response, the peer would keep waiting, because it could not rule out that a large block was in
+   * transit.
    */
   private void answer(DataRequest question, ConnectionInfo from, Now now) {
     if (question.digests().stream().anyMatch(name -> pull.item(name).isPresent())) {

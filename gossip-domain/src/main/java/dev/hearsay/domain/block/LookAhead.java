@@ -5,8 +5,8 @@ import dev.hearsay.domain.InternalApi;
 
 /**
  * Limits how many blocks are fetched at a time, starting at the lowest missing block. A subscriber
- * that reads in order must buffer the other blocks until the lowest one arrives, so both their
- * count and their total size are limited.
+ * that reads in order must buffer the other blocks until the lowest one arrives, so both the number
+ * of blocks and their total size are limited.
  */
 @InternalApi
 public final class LookAhead {
@@ -26,7 +26,10 @@ public final class LookAhead {
     size.add(bytes);
   }
 
-  /** Returns whether a block size estimate is available, which requires one delivered block. */
+  /**
+   * Returns whether a block size estimate is available, which is true once a block has been
+   * delivered.
+   */
   boolean isSizeKnown() {
     return size.bytes() != 0;
   }
@@ -41,7 +44,9 @@ public final class LookAhead {
     return blocksUpTo(MAX_BLOCKS);
   }
 
-  /** Returns how many blocks fit in {@link #MAX_BYTES}, clamped to between 1 and {@code limit}. */
+  /**
+   * Returns how many blocks fit in {@link #MAX_BYTES}, but at least 1 and at most {@code limit}.
+   */
   int blocksUpTo(int limit) {
     return Math.clamp(MAX_BYTES / Math.max(size.bytes(), 1), 1, limit);
   }

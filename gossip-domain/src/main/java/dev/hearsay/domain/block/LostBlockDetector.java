@@ -31,8 +31,9 @@ import java.util.stream.Collectors;
  *       peer's blocks or a range response that omits the missing blocks. The node keeps waiting if
  *       a peer that may have the blocks has left and could return. It also keeps waiting if a peer
  *       has pushed a newer block but is not yet known to be in the channel.
- *   <li>Any other missing blocks are skipped once their gap has been the lowest gap for the time to
- *       live of stored blocks, even if peers claim to have them.
+ *   <li>Any other missing blocks are skipped once their gap has remained the lowest gap for as long
+ *       as blocks are stored (their time to live). This happens even if peers claim to have the
+ *       blocks.
  * </ul>
  */
 final class LostBlockDetector {
@@ -88,7 +89,10 @@ final class LostBlockDetector {
     }
   }
 
-  /** Notes that a peer in the local organization pushed a block, and so may have older blocks. */
+  /**
+   * Records that a peer in the local organization pushed a block. Such a peer may also have older
+   * blocks.
+   */
   void onPushFrom(PkiId peer) {
     if (presentPeers.size() < MAX_ABSENT) {
       presentPeers.add(peer);

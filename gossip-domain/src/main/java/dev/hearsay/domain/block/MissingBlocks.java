@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * peer is only a claim. In both cases, pushes may still be in transit, so a block becomes overdue
  * only if it is neither delivered nor being verified after a wait of at least {@code gapPatience}.
  * A claim may be false, so it triggers only a regular pull round. A gap triggers an urgent round,
- * but only once.
+ * but each gap does so only once.
  */
 final class MissingBlocks {
 
@@ -36,7 +36,10 @@ final class MissingBlocks {
   enum Need {
     /** No block is missing, or all missing blocks are in transit. */
     NONE,
-    /** A block is missing according to a peer's claim, or was already requested before. */
+    /**
+     * A block is missing only according to a peer's claim, or a missing block has already been
+     * requested.
+     */
     SOON,
     /** A block is known to be missing and has not been requested yet. */
     URGENT
@@ -108,7 +111,7 @@ final class MissingBlocks {
 
   /**
    * Records a ledger height published by a peer in another organization. This does not trigger a
-   * pull, because such a peer offers no blocks to this node by pull. The peer does answer range
+   * pull, because this node cannot pull blocks from such a peer. The peer does answer range
    * requests, however.
    */
   void heightClaimedByOtherOrg(long height) {
@@ -133,8 +136,8 @@ final class MissingBlocks {
   }
 
   /**
-   * Ends the waiting period. Blocks that were missing at its start are now overdue. Blocks found to
-   * be missing since then get their own waiting period.
+   * Ends the waiting period. Blocks that were missing when the period began are now overdue. Blocks
+   * found to be missing since then get their own waiting period.
    */
   Due gapDue() {
     Heights before = requireNonNull(waitingSince, "no timer was set");
@@ -178,19 +181,26 @@ final class MissingBlocks {
   }
 
   /**
-   * Returns the height below which ranges are requested. Heights claimed in other organizations
-   * need no waiting period, because peers in those organizations do not push blocks to this node.
+   * Returns the height below which ranges are requested. Heights claimed by peers in other
+   * organizations do not need a waiting period, because those peers do not push blocks to this
+   * node.
    */
   private long overdueOrClaimedByOtherOrg() {
     return higher(overdue, claimedByOtherOrg);
   }
 
-  /** Returns whether there is a range to request, or will be one if a verification fails. */
+  /**
+   * Returns whether there is a range to request, or whether there would be one if a pending
+   * verification failed.
+   */
   boolean isAnyRangeUndelivered() {
     return isBelow(delivered.height(), overdueOrClaimedByOtherOrg());
   }
 
-  /** Returns the lowest range to request at or above a number, excluding blocks being verified. */
+  /**
+   * Returns the lowest range to request that starts at or above the given number. Blocks that are
+   * being verified are excluded.
+   */
   Optional<BlockRange> missingFrom(long number) {
     long bound = overdueOrClaimedByOtherOrg();
     long from = firstMissingFrom(number, bound);

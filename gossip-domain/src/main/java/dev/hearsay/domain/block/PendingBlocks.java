@@ -24,9 +24,9 @@ import java.util.Optional;
  * be forged. Identical copies are verified only once. There are limits on the count of distinct
  * block numbers, on the copies per number, and on the total size.
  *
- * <p>A peer cannot exhaust the verification capacity by pushing forged blocks. Each peer is limited
- * to one pending pushed copy per block number, and to its fair share of the capacity. Requested
- * blocks can use any capacity that remains.
+ * <p>A peer cannot exhaust the verification capacity by pushing forged blocks. For each block
+ * number, only one copy pushed by a given peer can be pending. Each peer is also limited to its
+ * fair share of the capacity. Requested blocks can use any capacity that remains.
  */
 final class PendingBlocks {
 
@@ -57,8 +57,8 @@ final class PendingBlocks {
     }
 
     /**
-     * Returns the peer whose share this copy is charged to. Requested blocks are not charged to any
-     * peer.
+     * Returns the peer whose share of the verification capacity this copy counts against. Requested
+     * blocks do not count against any peer's share.
      */
     PkiId owner() {
       return isPushed() ? from : PkiId.NONE;

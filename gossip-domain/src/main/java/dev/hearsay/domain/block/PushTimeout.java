@@ -8,8 +8,9 @@ import java.time.Duration;
  *
  * <p>The timeout is a {@link DelayEstimate} of the time from learning that a block exists to
  * receiving the block by push. It starts at 50 ms. {@link LargePushDetector} extends the wait while
- * pushed blocks are large. If a push arrives after the block has already been fetched, its delay is
- * left out of the estimate, because it indicates a slow sender rather than a slow network.
+ * pushed blocks are large. If a push arrives after the block has already been fetched, the delay is
+ * left out of the estimate, because such a late push indicates a slow sender rather than a slow
+ * network.
  */
 final class PushTimeout {
 

@@ -33,9 +33,9 @@ import java.util.function.Predicate;
 final class RangeReader {
 
   /**
-   * The maximum total size of the blocks in one response, unless the first block alone is larger.
-   * This is about half of what can be queued for one peer. The requester receives the remaining
-   * blocks with its next request.
+   * The maximum total size of the blocks in one response. A response exceeds this limit only if its
+   * first block alone does. The limit is about half of what can be queued for one peer. The
+   * requester receives the remaining blocks in response to its next request.
    */
   static final int MAX_BYTES = 4 * 1024 * 1024;
 
@@ -123,7 +123,10 @@ final class RangeReader {
     return next -> next.block().length() <= free;
   }
 
-  /** Returns the block numbers to serve, limited to as many as a Fabric peer serves per request. */
+  /**
+   * Returns the block numbers to serve, up to the number of blocks that a Fabric peer serves per
+   * request.
+   */
   static List<Long> numbersOf(RemoteStateRequest range) {
     List<Long> numbers = new ArrayList<>();
     if (!isBelow(range.last(), range.first())) {

@@ -34,8 +34,8 @@ import java.util.Optional;
  * and ranges. If no peer can be asked, the transfer waits. It does not end until the gap is closed.
  *
  * <p>Only one request is sent at first. Once a block from the response is delivered, more requests
- * follow. They never reach too far beyond the lowest missing block, because a ledger cannot append
- * later blocks until that block arrives.
+ * follow. These requests extend only a limited distance beyond the lowest missing block, because a
+ * ledger cannot append later blocks until that block arrives.
  *
  * <p>A request times out after three seconds, or later if its blocks are large. A late response is
  * still accepted. The blocks are verified like any others.
@@ -66,7 +66,7 @@ final class StateTransfer {
   private final BlockFetcher.InTransit inTransit;
   private final RangeRequests requests = new RangeRequests();
 
-  /** The first number of the gap at the previous check, or -1 if there was no gap. */
+  /** The first block number in the gap as of the previous check, or -1 if there was no gap. */
   private long seen = -1;
 
   /** Whether state transfer is being used to close the gap. */
@@ -76,8 +76,8 @@ final class StateTransfer {
   private boolean isServed;
 
   /**
-   * Whether every permitted request has been sent, so that more become possible only when a block
-   * is delivered.
+   * Whether every permitted request has been sent. If so, no more can be sent until a block is
+   * delivered.
    */
   private boolean isFull;
 
@@ -112,7 +112,7 @@ final class StateTransfer {
   // ---- requests
 
   /**
-   * Starts requesting the blocks of the lowest gap if the gap has not moved since the previous
+   * Starts requesting the blocks in the lowest gap if the gap has not moved since the previous
    * call. Called periodically.
    */
   void checkGap(Now now) {
@@ -159,8 +159,8 @@ final class StateTransfer {
   }
 
   /**
-   * Returns the lowest range to request at or above a number, or empty if there is none or the gate
-   * would reject it.
+   * Returns the lowest range to request that starts at or above the given number. Returns empty if
+   * there is no such range or the gate would reject its blocks.
    */
   private Optional<BlockRange> wantedFrom(long number) {
     return missing.missingFrom(number).filter(range -> gate.wants(range.from()));
@@ -219,7 +219,7 @@ final class StateTransfer {
     timers.schedule(pause, new BlockTimer.TransferPauseOver());
   }
 
-  /** Called when a paused peer can be asked again. */
+  /** Called when the pause in requests to a peer ends. */
   void pauseOver(Now now) {
     waiting = false;
     request(now);

@@ -30,15 +30,15 @@ import java.util.function.Supplier;
  * Serves range requests for all of a node's channels.
  *
  * <p>A peer that is allowed to read the channel receives a response even if there are no blocks to
- * return, because it would otherwise wait for three seconds. As in Fabric, requests from any other
- * peer are rejected without a response. A request is also left unanswered if its first block is
- * still being sent to the peer, because an empty response would imply that this node does not have
- * the block.
+ * return, because the peer would otherwise wait for three seconds. As in Fabric, requests from any
+ * other peer are rejected without a response. A request is also left unanswered if its first block
+ * is still being sent to the peer, because an empty response would imply that this node does not
+ * have the block.
  *
  * <p>A {@link RangeReader} reads the blocks outside the node loop. Only a few requests are served
  * at a time, and only one per peer. The remaining requests are queued. If the queue is full, a new
- * request receives an empty response. While slow peers cause a large backlog of unsent data, each
- * response contains only one block.
+ * request receives an empty response. As long as a large backlog of data is waiting to be sent to
+ * slow peers, each response contains only one block.
  *
  * <p>Owned by the node loop.
  */
@@ -71,7 +71,10 @@ public final class StateTransferResponder {
     record NotReader(PkiId requester, ChannelId channel) implements Completed {}
   }
 
-  /** A queued request. Its in-memory blocks are not looked up until it is dequeued. */
+  /**
+   * A queued request. The requested blocks are not looked up in memory until the request is
+   * dequeued.
+   */
   private record Waiting(ConnectionInfo from, Supplier<Optional<RangeReader.Request>> request) {
 
     PkiId peer() {
@@ -80,8 +83,8 @@ public final class StateTransferResponder {
   }
 
   /**
-   * The offload lane for a peer's range requests. A separate lane keeps them from delaying the
-   * peer's heartbeats.
+   * The offload lane for a peer's range requests. Using a separate lane keeps these requests from
+   * delaying the peer's heartbeats.
    */
   private record RangeFor(PkiId peer) {}
 
@@ -154,7 +157,7 @@ public final class StateTransferResponder {
                 .orElseGet(() -> new Completed.NotReader(peer, request.channel())));
   }
 
-  /** Sends the result of a read, and starts reading for the next request. */
+  /** Sends the result of a read, and starts reading the blocks for the next request. */
   public void complete(Completed completed, Now now) {
     ConnectionInfo from = reading.remove(completed.requester());
     if (from == null) {

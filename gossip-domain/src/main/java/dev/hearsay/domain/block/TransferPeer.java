@@ -66,8 +66,8 @@ final class TransferPeer {
   }
 
   /**
-   * Returns the number of timeouts since the peer's last response, excluding any first attempt with
-   * a doubled span.
+   * Returns the number of timeouts since the peer's last response. A timeout does not count if the
+   * request was the first attempt with a doubled span.
    */
   int timeouts() {
     return timeouts;
@@ -83,7 +83,7 @@ final class TransferPeer {
     return now.hasPassed(pause, pausedNanos) ? Duration.ZERO : pause.minus(now.since(pausedNanos));
   }
 
-  /** Returns the number below which the peer's ledger is known to have no blocks. */
+  /** Returns the block number below which the peer's ledger is known to have no blocks. */
   long absentBelow(Now now) {
     return now.hasPassed(ABSENCE_MEMORY, absentNanos) ? 0 : absentBelow;
   }
@@ -140,7 +140,8 @@ final class TransferPeer {
   }
 
   /**
-   * Pauses requests to the peer, for one second at first and twice as long each time after that.
+   * Pauses requests to the peer. The first pause lasts about one second, and the length doubles
+   * with each later pause, up to a limit.
    */
   void pause(Now now) {
     long millis = Math.min(1_000L << Math.min(pauses, MAX_DOUBLINGS), MAX_PAUSE_MILLIS);

@@ -67,7 +67,10 @@ final class TransferPeers {
         });
   }
 
-  /** Chooses a free peer at random, preferring peers that have answered before. */
+  /**
+   * Randomly chooses a peer with no outstanding request, preferring peers that have answered
+   * before.
+   */
   private Optional<Reachable> anyOf(List<Reachable> suitable, Predicate<Reachable> isFree) {
     return Stream.<Predicate<Reachable>>of(peer -> of(peer).hasAnswered(), peer -> true)
         .flatMap(preferred -> randomness.choose(suitable, 1, preferred.and(isFree)).stream())
@@ -99,8 +102,8 @@ final class TransferPeers {
   }
 
   /**
-   * Returns the best peers to ask, among those that may have a block that is in the gap and below
-   * {@code end}.
+   * Returns the best peers to ask. A peer is considered only if it may have one of the gap's blocks
+   * below {@code end}.
    */
   private List<Reachable> best(BlockRange gap, long end, Now now) {
     List<Reachable> own = available(peers.ofOwnOrgAbove(gap.from()), end, now);
@@ -134,7 +137,10 @@ final class TransferPeers {
         .toList();
   }
 
-  /** Returns the lowest number in the gap that a peer has returned, or else the end of the gap. */
+  /**
+   * Returns the lowest block number in the gap that a peer has returned, or the end of the gap if
+   * no peer has returned any of its blocks.
+   */
   long lowestPresent(BlockRange gap) {
     return lowestPresent(above(gap.from()), gap);
   }
@@ -149,8 +155,8 @@ final class TransferPeers {
   }
 
   /**
-   * Returns whether any peer may have a block that is in the gap and below {@code end}, meaning
-   * that the peer claims to have the block and is not known to be missing it.
+   * Returns whether any peer may have one of the gap's blocks below {@code end}. A peer may have a
+   * block if it claims to have the block and is not known to be missing it.
    */
   boolean mayHaveBelow(long end, BlockRange gap, Now now) {
     return above(gap.from()).stream().anyMatch(peer -> mayHaveBelow(end, peer, now));
@@ -219,8 +225,8 @@ final class TransferPeers {
   }
 
   /**
-   * Pauses a peer that returned a rejected block. Further rejected blocks in the same response do
-   * not extend the pause.
+   * Pauses requests to a peer because a block that it returned was rejected. Further rejected
+   * blocks in the same response do not extend the pause.
    */
   void rejected(PkiId peer, Now now) {
     if (stored(peer).pauseLeft(now).isZero()) {

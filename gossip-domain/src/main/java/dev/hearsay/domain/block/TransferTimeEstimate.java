@@ -17,8 +17,8 @@ final class TransferTimeEstimate {
   private final DelayEstimate nanosPerKib = new DelayEstimate(INITIAL_NANOS_PER_KIB);
 
   /**
-   * Records a transfer. Small transfers are ignored, and the sample for a very slow transfer is
-   * capped at the time that a slow link would take.
+   * Records a transfer. Small transfers are ignored. If a transfer was very slow, its recorded
+   * duration is capped at the time that it would take on a slow link.
    */
   void learn(long bytes, Duration took) {
     if (bytes >= SlowLink.LARGE_BYTES) {

@@ -12,8 +12,8 @@ import java.time.Duration;
  * @param minDelay the minimum time without a new block before the height is published. The delay is
  *     randomized so that nodes do not all publish at the same time
  * @param maxDelay the maximum time without a new block before the height is published
- * @param gap the minimum time between two early StateInfos
- * @param redundancy the number of peers that makes early publication unnecessary. If this many
+ * @param gap the minimum time between two early publications
+ * @param redundancy the threshold at which early publication becomes unnecessary. If this many
  *     other peers have published the same height or a greater one, this node waits for the regular
  *     interval
  */

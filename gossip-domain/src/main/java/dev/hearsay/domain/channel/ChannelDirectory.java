@@ -35,7 +35,10 @@ final class ChannelDirectory {
 
   private final BiFunction<PkiId, ChannelId, Bytes> macs;
 
-  /** The sum of the versions of removed channels, so that {@link #version} never decreases. */
+  /**
+   * The sum of the versions of removed channels. It is kept so that {@link #version} never
+   * decreases.
+   */
   private long replaced;
 
   /**
@@ -90,7 +93,7 @@ final class ChannelDirectory {
     return Optional.ofNullable(byName.get(name));
   }
 
-  /** Returns the channel that {@code peer} identifies with {@code mac}. */
+  /** Returns the channel for which {@code peer} uses the given {@code mac}. */
   Optional<GossipChannel> find(PkiId peer, Bytes mac) {
     PeerMac key = new PeerMac(peer, mac);
     ChannelId known = byMac.get(key);

@@ -19,7 +19,7 @@ import dev.hearsay.domain.trust.VerifiedMessage;
 public interface ChannelListener {
 
   /**
-   * Called when a new pushed StateInfo or leadership message has been verified.
+   * Called when a new StateInfo or leadership message has arrived by push and been verified.
    *
    * @param from the peer that sent the message
    */
@@ -28,13 +28,16 @@ public interface ChannelListener {
   /** Called for each block event in a channel. */
   void onBlocks(ChannelId channel, BlockEvent event, Now now);
 
-  /** Called after a configuration is applied, so that the node can connect to its anchor peers. */
+  /**
+   * Called after a configuration is applied, so that the node can connect to the anchor peers that
+   * the configuration lists.
+   */
   void configured(ChannelConfig config, Now now);
 
   /**
-   * Called when this node has left a channel and peers have had time to notice. From then on, this
-   * channel no longer requires the node to trust its organizations. Not called if the node has
-   * rejoined the channel in the meantime.
+   * Called when this node has left a channel and peers have had time to notice. From then on, the
+   * node no longer needs to trust any organization on account of this channel. Not called if the
+   * node has rejoined the channel in the meantime.
    */
   void released(ChannelId channel, Now now);
 

@@ -21,7 +21,7 @@ public final class ChannelMac {
 
   private ChannelMac() {}
 
-  /** Returns the MAC with which {@code peer} identifies {@code channel}. */
+  /** Returns the MAC that {@code peer} uses to identify {@code channel}. */
   public static Bytes of(PkiId peer, ChannelId channel) {
     MessageDigest digest = Sha256.digest();
     digest.update(peer.value().asByteBuffer());

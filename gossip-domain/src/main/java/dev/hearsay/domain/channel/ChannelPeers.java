@@ -58,8 +58,8 @@ final class ChannelPeers implements BlockPeers {
   }
 
   /**
-   * Invalidates the cached lists. A new heartbeat does not change the membership version, so it
-   * does not cause the lists to be rebuilt. Without this call, the lists would keep old heartbeats
+   * Invalidates the cached lists. A new heartbeat does not change the membership version, so the
+   * lists are not rebuilt when one arrives. Without this call, the lists would keep old heartbeats
    * in memory, along with the messages that carried them.
    */
   void refresh() {

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * One period of membership in a channel. It tracks the current phase and guards the operations that
- * depend on it. Rejoining a channel creates a new session.
+ * One period of this node's membership in a channel. A session tracks its current phase and guards
+ * the operations that depend on that phase. Rejoining a channel creates a new session.
  */
 final class ChannelSession {
 
@@ -114,7 +114,8 @@ final class ChannelSession {
   // ---- phase-dependent operations
 
   /**
-   * Queues a StateInfo for verification. It is rejected if the channel is released in the meantime.
+   * Queues a StateInfo for verification. The StateInfo is rejected if the channel is released in
+   * the meantime.
    *
    * @param from the peer that sent the StateInfo
    */
@@ -127,8 +128,8 @@ final class ChannelSession {
   }
 
   /**
-   * Queues a message for verification. It is rejected if the node leaves the channel in the
-   * meantime.
+   * Queues a message for verification. The message is rejected if the node leaves the channel in
+   * the meantime.
    */
   void verifyWhileJoined(
       MessageCheck check,

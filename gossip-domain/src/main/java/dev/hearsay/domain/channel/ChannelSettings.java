@@ -59,7 +59,7 @@ public record ChannelSettings(
   }
 
   /**
-   * Returns how long this node keeps publishing that it has left a channel. The period is long
+   * Returns how long this node keeps announcing that it has left a channel. The period is long
    * enough to allow for slow signing and for retries.
    */
   public Duration farewellTime() {

@@ -78,9 +78,9 @@ public final class ChannelState implements ChannelAudience.Lookup {
 
   /**
    * Returns a one-line reason why a configuration would be rejected, or empty if it would be
-   * accepted. A configuration is rejected if the channel name is invalid, if it lists no
-   * organizations or omits the local organization, if its sequence number is lower than the current
-   * one, or if there are too many channels.
+   * accepted. A configuration is rejected if the channel name is invalid, if the configuration
+   * lists no organizations or omits the local organization, if its sequence number is lower than
+   * the current one, or if there are too many channels.
    */
   public Optional<String> validate(ChannelConfig config) {
     if (stopped) {
@@ -271,7 +271,9 @@ public final class ChannelState implements ChannelAudience.Lookup {
     return node.identities().get(author, now).isPresent();
   }
 
-  /** Finds the channel for a StateInfo, treating a released channel as if it was never joined. */
+  /**
+   * Finds the channel for a StateInfo, treating a released channel as if it had never been joined.
+   */
   private Optional<GossipChannel> findUnreleased(StateInfo info) {
     return directory.find(info.pkiId(), info.channelMac()).filter(channel -> !channel.isReleased());
   }
@@ -294,8 +296,8 @@ public final class ChannelState implements ChannelAudience.Lookup {
   }
 
   /**
-   * Relays a verified StateInfo for an unjoined channel. If this node joined the channel during
-   * verification, the channel handles the StateInfo instead.
+   * Relays a verified StateInfo for a channel that this node has not joined. If this node joined
+   * the channel during verification, the channel handles the StateInfo instead.
    */
   private void relay(VerifiedMessage message, PkiId from, Now now) {
     if (!(message.content() instanceof StateInfo info)) {
@@ -359,7 +361,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
     return directory.all().stream().mapToLong(GossipChannel::unsplitBytes).sum();
   }
 
-  /** Returns the resource usage of all channels' stores. */
+  /** Returns the resource usage of the stores in all channels. */
   public List<ResourceUsage> fills(Now now) {
     List<ResourceUsage> fills = new ArrayList<>(List.of(unjoined.fill()));
     directory.all().forEach(channel -> fills.addAll(channel.fills(now)));

@@ -163,7 +163,10 @@ final class GossipChannel implements ChannelAudience {
     blocks.stop();
   }
 
-  /** Retires this instance because the node has rejoined the channel with a new one. */
+  /**
+   * Retires this instance because the node has rejoined the channel and a new instance has taken
+   * over.
+   */
   void replace() {
     session.replace();
     blocks.stop();
@@ -202,7 +205,7 @@ final class GossipChannel implements ChannelAudience {
 
   // ---- messages
 
-  /** Handles a message for this channel that has a legal tag. */
+  /** Handles a message that belongs to this channel and has a legal tag. */
   void receive(ReceivedMessage message, Now now) {
     ConnectionInfo from = message.from();
     if (!orgs.contains(from.peer().org())) {
@@ -253,15 +256,15 @@ final class GossipChannel implements ChannelAudience {
   }
 
   /**
-   * Admits a message that pulls or offers blocks, or reports its rejection and returns false. The
-   * sender must be in the local organization and be allowed to read the channel. {@link
-   * StateInfoAdmission} already verified the read permission when it accepted the sender's
-   * StateInfo.
+   * Admits a message that pulls or offers blocks. If the message is rejected, reports the rejection
+   * and returns false. The sender must be in the local organization and be allowed to read the
+   * channel. {@link StateInfoAdmission} already verified the read permission when it accepted the
+   * sender's StateInfo.
    *
-   * <p>In contrast, ranges of blocks are served to readers from any organization, even before their
-   * StateInfo is known. For range requests, {@link dev.hearsay.domain.block.StateTransferResponder}
-   * evaluates the Readers policy against the identity that the requester presented in its
-   * handshake.
+   * <p>In contrast, ranges of blocks are served to readers from any organization, even before the
+   * reader's StateInfo is known. For range requests, {@link
+   * dev.hearsay.domain.block.StateTransferResponder} evaluates the Readers policy against the
+   * identity that the requester presented in its handshake.
    */
   private boolean admitPull(ReceivedMessage message) {
     ValidatedIdentity peer = message.from().peer();
@@ -277,7 +280,7 @@ final class GossipChannel implements ChannelAudience {
     return true;
   }
 
-  /** Handles a StateInfo for this channel that was pushed by {@code from}. */
+  /** Handles a StateInfo that belongs to this channel and was pushed by {@code from}. */
   void receive(SignedMessage message, StateInfo info, PkiId from, Now now) {
     admission.receivePushed(message, info, from, now);
   }

@@ -22,7 +22,8 @@ import java.util.Optional;
  * The leadership messages that peers in the local organization have sent in one channel.
  *
  * <p>The newest message from each author is stored and passed to subscribers, but never relayed.
- * Stored messages expire, so outdated messages are rejected only for a limited time.
+ * Stored messages expire, so an older message is rejected as outdated only while the newer one is
+ * still stored.
  */
 final class LeadershipMessages {
 

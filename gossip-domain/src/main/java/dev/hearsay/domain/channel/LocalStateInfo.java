@@ -21,20 +21,21 @@ import org.jspecify.annotations.Nullable;
  * left.
  *
  * <p>Changes are numbered, and this class tracks which change was last signed and which was last
- * published. If a change is made while an older one is being signed, the newer change is therefore
- * never treated as published by mistake.
+ * published. As a result, a change that is made while an older one is being signed is never
+ * mistakenly treated as published.
  *
  * <p>The incarnation is the wall-clock time at which the node joined. If the clock has been set
  * back since a previous session, peers still remember that session's greater incarnation and reject
- * this node's StateInfos. As soon as this node learns that incarnation from a peer, it switches to
- * an even greater one. The sequence number is also based on the wall clock, but never decreases.
+ * this node's StateInfos. As soon as a peer tells this node about that incarnation, the node
+ * switches to an even greater one. The sequence number is also based on the wall clock, but never
+ * decreases.
  */
 final class LocalStateInfo {
 
   /**
-   * How many times the incarnation may be raised before further raises are rate-limited. If more
-   * are needed, another node must be using the same identity. Without a limit, the two nodes would
-   * keep raising their incarnations in turn forever.
+   * How many times the incarnation may be raised before further increases are rate-limited. If more
+   * increases are needed, another node must be using the same identity. Without a limit, the two
+   * nodes would take turns raising their incarnations forever.
    */
   private static final int MAX_RAISES = 8;
 
@@ -70,7 +71,7 @@ final class LocalStateInfo {
     return Long.compareUnsigned(wallNanos, former) > 0 ? wallNanos : former + 1;
   }
 
-  /** Returns the MAC with which this node identifies the channel. */
+  /** Returns the MAC that this node uses to identify the channel. */
   Bytes mac() {
     return mac;
   }
@@ -83,7 +84,7 @@ final class LocalStateInfo {
     return properties.ledgerHeight();
   }
 
-  /** Sets the unsigned height, which is raised to 1 if it is 0, and returns whether it changed. */
+  /** Sets the unsigned height, and returns whether it changed. A height of 0 is treated as 1. */
   boolean ledgerHeight(long height, Now now) {
     return update(
         new Properties(height == 0 ? 1 : height, properties.leftChannel(), properties.chaincodes()),
@@ -112,7 +113,7 @@ final class LocalStateInfo {
   }
 
   /**
-   * Returns whether peers that hold a StateInfo with this timestamp would reject this node's
+   * Returns whether peers that hold a StateInfo with the given timestamp would reject this node's
    * StateInfos.
    */
   boolean isOutdatedBy(PeerTime other) {

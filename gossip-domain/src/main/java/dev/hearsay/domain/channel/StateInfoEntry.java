@@ -21,13 +21,13 @@ import dev.hearsay.domain.message.SignedMessage;
 record StateInfoEntry(SignedMessage message, StateInfo info, OrgId org) {
 
   /**
-   * The nonce with which a node marks its StateInfo to show that it participates in the prefix
+   * The nonce that a node puts in its StateInfo to show that the node participates in the prefix
    * tree. A StateInfo has no other use for a nonce, so all other nodes send 0, and Fabric peers
    * ignore the value.
    */
   static final long IN_TREE = 1;
 
-  @SuppressWarnings("ReferenceEquality") // A compact value is returned as is.
+  @SuppressWarnings("ReferenceEquality") // A value that is already compact is returned as is.
   static StateInfoEntry of(SignedMessage message, StateInfo info, OrgId org) {
     StateInfo compact = compact(info);
     GossipMessage original = message.message();

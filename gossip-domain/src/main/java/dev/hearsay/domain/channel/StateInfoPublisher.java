@@ -17,7 +17,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Publishes this node's StateInfo for one channel whenever it has changed.
+ * Publishes this node's StateInfo for one channel whenever the StateInfo changes.
  *
  * <p>New chaincodes are published immediately. A new ledger height is published at the end of the
  * publish interval, or earlier if the height has been stable for a short random time. Early
@@ -26,7 +26,8 @@ import java.util.Set;
  * peers have published the same height in the meantime. Only peers in the local organization are
  * counted, because blocks are pulled only from them.
  *
- * <p>A change stays unpublished as long as no member is alive or the signing key is unusable.
+ * <p>A change stays unpublished while there are no live members or while the signing key is
+ * unusable.
  */
 final class StateInfoPublisher {
 
@@ -88,7 +89,7 @@ final class StateInfoPublisher {
         node.settings().publishStateInfoInterval(), ChannelTimer.Kind.PUBLISH_STATE_INFO);
   }
 
-  /** Publishes any changes, provided that a member is alive. */
+  /** Publishes any changes, provided that at least one member is alive. */
   void publish(Now now) {
     if (!own.isDirty() || isAlone()) {
       return;

@@ -16,12 +16,12 @@ import java.time.Duration;
 
 /**
  * Periodically asks a few random members of the channel's organizations for the StateInfos that
- * they know.
+ * they have.
  *
- * <p>The response, called a snapshot, contains no nonce that could match it to a request. A
- * snapshot is therefore accepted if its sender was asked recently, and only one is accepted per
- * request. An extra round of requests starts early if more members are alive than in the previous
- * round, so that a new node does not have to wait for the next regular round.
+ * <p>The response, called a snapshot, does not contain a nonce that could be used to match it to a
+ * request. A snapshot is therefore accepted if its sender was asked recently, and only one is
+ * accepted per request. An extra round of requests starts early if more members are alive than in
+ * the previous round, so that a new node does not have to wait for the next regular round.
  */
 final class StateInfoRequests {
 
@@ -80,7 +80,7 @@ final class StateInfoRequests {
         node.settings().requestStateInfoInterval(), ChannelTimer.Kind.REQUEST_STATE_INFOS);
   }
 
-  /** Schedules an extra round, because new members may be alive. */
+  /** Schedules an extra round, because there may be new live members. */
   void requestSoon(Now now) {
     if (!earlyRoundScheduled) {
       earlyRoundScheduled = true;
@@ -139,7 +139,8 @@ final class StateInfoRequests {
   // ---- snapshots
 
   /**
-   * Returns whether a snapshot was requested from {@code from}. Each request admits one snapshot.
+   * Returns whether a snapshot was requested from {@code from}. Only one snapshot is accepted per
+   * request.
    */
   boolean accept(PkiId from, Now now) {
     return asked.accept(from, now);

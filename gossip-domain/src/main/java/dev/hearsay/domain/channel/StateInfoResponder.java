@@ -104,7 +104,7 @@ final class StateInfoResponder {
   }
 
   /**
-   * Answers a request on the connection on which it arrived.
+   * Answers a request, using the connection on which the request arrived.
    *
    * @param knownStateInfos the fingerprint in the request, or 0 if there was none
    */

@@ -20,7 +20,7 @@ import java.util.SequencedSet;
  * <p>The caller immediately removes the StateInfos of organizations that are no longer in the
  * channel. The remaining StateInfos are verified a few at a time. They stay in the store unless
  * they fail verification, so the channel keeps working. A StateInfo that is replaced in the
- * meantime needs no further check, because its replacement was verified against the new
+ * meantime does not need to be checked again, because its replacement was verified against the new
  * configuration.
  */
 final class StateInfoRevalidation {
@@ -77,7 +77,7 @@ final class StateInfoRevalidation {
         });
   }
 
-  /** Handles a result that is based on the configuration currently in effect. */
+  /** Handles a verification result that is based on the configuration currently in effect. */
   private void verified(StateInfoEntry entry, VerificationResult<VerifiedMessage> result, Now now) {
     running--;
     switch (result) {

@@ -25,14 +25,16 @@ import org.jspecify.annotations.Nullable;
  * Stores the newest StateInfo of each peer in one channel.
  *
  * <p>Entries do not expire, but an entry is removed when its author is removed. A newer entry
- * replaces an older one atomically, so the peer remains eligible throughout. The store is limited
- * in count and size. An organization other than the local one may add an entry only if at least as
- * much of the store remains free as that organization uses. This node's StateInfo is stored
- * separately and is exempt from the limits.
+ * replaces an older one atomically, so the peer remains eligible throughout. Both the number of
+ * entries and their total size are limited. An organization other than the local one may add an
+ * entry only if the store's remaining free space is at least as large as the space that the
+ * organization uses. This node's StateInfo is stored separately and is exempt from the limits.
  */
 final class StateInfoStore {
 
-  /** A listener for the MACs with which the stored authors identify the channel. */
+  /**
+   * A listener for the MACs that the authors of the stored StateInfos use to identify the channel.
+   */
   interface MacListener {
     void added(PkiId author, Bytes mac);
 
@@ -90,8 +92,8 @@ final class StateInfoStore {
   }
 
   /**
-   * Returns whether {@code org} has room in its share for a StateInfo of {@code weight} bytes from
-   * {@code author}.
+   * Returns whether {@code org} has enough room in its share of the store for a StateInfo of {@code
+   * weight} bytes from {@code author}.
    */
   boolean hasRoomFor(PkiId author, OrgId org, int weight) {
     Optional<StateInfoEntry> former = others.get(author);

@@ -29,8 +29,8 @@ import java.util.function.BiConsumer;
  *
  * <p>These StateInfos are accepted only from peers in the local organization. The signature is
  * verified, but the author's right to read the channel is not, because this node does not know the
- * channel's configuration. The store is limited in count and size, and is shared fairly among
- * authors. Old entries expire.
+ * channel's configuration. The StateInfos are kept in a store that is limited in entry count and
+ * total size. Its capacity is shared fairly among authors. Old entries expire.
  */
 final class UnjoinedChannels {
 

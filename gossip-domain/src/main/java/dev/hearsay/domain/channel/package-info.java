@@ -4,9 +4,9 @@
  * Tracks which peers participate in each channel, their ledger heights, and which messages they may
  * exchange.
  *
- * <p>Peers publish their ledger height in a signed <em>StateInfo</em>. It identifies the channel
- * only by a hash, the {@link dev.hearsay.domain.channel.ChannelMac}, so that outsiders cannot tell
- * which channel is meant.
+ * <p>Each peer publishes its ledger height in a signed <em>StateInfo</em>. A StateInfo identifies
+ * the channel only by a hash, the {@link dev.hearsay.domain.channel.ChannelMac}, so that outsiders
+ * cannot tell which channel is meant.
  *
  * <p>{@link dev.hearsay.domain.channel.ChannelState} finds a message's channel by name or by MAC.
  * {@code GossipChannel} then dispatches the message by content:
@@ -22,11 +22,12 @@
  *
  * <p>Each of these classes is constructed with either the {@link
  * dev.hearsay.domain.channel.ChannelNode}, which bundles the parts of the node that channels use,
- * or its {@code ChannelSession}. It copies the dependencies that it needs into fields.
+ * or the channel's {@code ChannelSession}. The constructor copies the dependencies that it needs
+ * into fields.
  *
- * <p>Other packages read a {@link dev.hearsay.domain.channel.ChannelView}. {@link
- * dev.hearsay.domain.routing.ChannelAudience} determines the peers to which this node may push a
- * message.
+ * <p>Other packages read a channel's state through a {@link
+ * dev.hearsay.domain.channel.ChannelView}. {@link dev.hearsay.domain.routing.ChannelAudience}
+ * determines the peers to which this node may push a message.
  */
 @NullMarked
 package dev.hearsay.domain.channel;

@@ -8,7 +8,7 @@ import dev.hearsay.domain.id.OrgId;
 import java.util.List;
 
 /**
- * The complete, immutable configuration of a channel at one sequence number.
+ * A complete, immutable version of a channel's configuration, identified by its sequence number.
  *
  * @param channel the channel
  * @param sequence an unsigned number that increases with every configuration

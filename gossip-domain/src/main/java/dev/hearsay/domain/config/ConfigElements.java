@@ -36,7 +36,10 @@ public final class ConfigElements {
     all.forEach(element -> elements.put(element.name(), element));
   }
 
-  /** Returns whether the name is legal for a group, value or policy within its parent group. */
+  /**
+   * Returns whether the given string is a legal name for a group, value or policy. The string is
+   * the name within the parent group, not a full path.
+   */
   public static boolean isLegalName(String name) {
     return !name.isEmpty()
         && name.length() <= MAX_NAME_LENGTH

@@ -4,8 +4,8 @@ package dev.hearsay.domain.config;
 import dev.hearsay.domain.id.PeerIdentity;
 
 /**
- * An orderer in a Byzantine fault tolerant (BFT) channel. Its block signatures contain a number
- * that identifies the orderer, instead of its full identity.
+ * An orderer in a Byzantine fault tolerant (BFT) channel. The orderer's block signatures identify
+ * it by a number instead of by its full identity.
  *
  * @param number the unsigned number that appears in block signatures
  * @param identity the identity that the orderer signs with

@@ -23,7 +23,10 @@ public sealed interface ConfigDecision {
     };
   }
 
-  /** The required administrators signed the update. It takes effect with the next block. */
+  /**
+   * The required administrators signed the update. The new configuration takes effect with the next
+   * block.
+   */
   record Accepted(ChannelConfig config) implements ConfigDecision {}
 
   /**

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The replay of an update against the current configuration (configuration updates §3). The
- * policies of the current configuration must authorize every element whose version the update
- * changes.
+ * A helper that replays an update against the current configuration (configuration updates §3).
+ * Whenever the update changes an element's version, the policies of the current configuration must
+ * authorize that change.
  */
 final class ConfigReplay {
 

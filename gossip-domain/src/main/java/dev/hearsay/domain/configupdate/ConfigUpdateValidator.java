@@ -21,9 +21,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A validator that decides whether a channel adopts the configuration in a block, in the same way
- * as a Fabric peer (configuration updates §1). The orderers' signatures on the block are not
- * enough: administrators must have signed the update that produced the configuration.
+ * A validator that decides whether a channel should adopt the configuration that a block contains.
+ * It applies the same rules as a Fabric peer (configuration updates §1). The orderers' signatures
+ * on the block are not enough: administrators must have signed the update that produced the
+ * configuration.
  *
  * <p>The block must already have been verified, and the crypto service must have the channel's
  * current configuration. This class is thread-safe.

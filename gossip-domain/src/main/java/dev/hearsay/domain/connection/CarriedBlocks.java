@@ -11,9 +11,9 @@ import dev.hearsay.domain.port.MessageCodec;
 import java.util.List;
 
 /**
- * A helper that finds the blocks in an outgoing push, pull response or state transfer response by
- * decoding the message. Decoding does not copy the blocks, and is needed only for messages that
- * cannot be sent immediately.
+ * A helper that decodes an outgoing message to find the blocks that it contains. The message is a
+ * push, a pull response or a state transfer response. Decoding does not copy the blocks, and is
+ * needed only for messages that cannot be sent immediately.
  */
 final class CarriedBlocks {
 

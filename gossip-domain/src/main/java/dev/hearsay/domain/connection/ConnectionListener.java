@@ -29,8 +29,8 @@ public interface ConnectionListener {
   void presumedDead(PkiId peer, Now now);
 
   /**
-   * Reports that the peer {@code expected} has been replaced: a peer with a different identity from
-   * the same organization answered at its endpoint.
+   * Reports that the peer {@code expected} has been replaced: a peer from the same organization,
+   * but with a different identity, answered at the endpoint of {@code expected}.
    */
   void identitySwitched(PkiId expected, ValidatedIdentity actual, Now now);
 
@@ -40,7 +40,9 @@ public interface ConnectionListener {
   /** Reports that {@link Connections#identify} succeeded. */
   void identified(Endpoint endpoint, ValidatedIdentity identity, Now now);
 
-  /** Reports that {@link Connections#identify} found no peer that could prove its identity. */
+  /**
+   * Reports that {@link Connections#identify} did not find a peer that could prove its identity.
+   */
   void identifyFailed(Endpoint endpoint, Rejection reason, String detail, Now now);
 
   /**

@@ -17,12 +17,12 @@ import java.util.function.Function;
 /**
  * The dependencies of the connection layer.
  *
- * @param comm the transport, which its owner starts and closes
+ * @param comm the transport, which is started and closed by its owner
  * @param codec the codec that encodes acknowledgments and the messages that request them
  * @param crypto the service that signs and verifies handshakes
  * @param timers the scheduler that calls {@link Connections#timer} when a timer fires
- * @param offload the executor that signs and verifies outside the node loop and passes the results
- *     to {@link Connections#jobDone}
+ * @param offload the executor that signs and verifies handshakes outside the node loop and passes
+ *     the results to {@link Connections#jobDone}
  * @param randomness a dedicated random stream for nonces and backoff jitter
  * @param metrics the listener that receives an event for each link, dial, message and rejection
  * @param knownIdentity a function that looks up a peer's stored identity

@@ -61,18 +61,19 @@ public record ConnectionSettings(
    * The limits on links.
    *
    * @param total the number of links at which the node stops accepting inbound links. The node can
-   *     still dial at this limit, so unknown peers cannot isolate it by using up all of its links
+   *     still dial after reaching this limit, so unknown peers cannot isolate the node by using up
+   *     all of its links
    * @param pendingHandshakes the maximum number of inbound links whose peer is not authenticated
    *     yet
    * @param inboundPerPeer the maximum number of links that one peer may open; if it opens more, its
    *     oldest link is closed
    * @param handshakeBytes the maximum size of a handshake
-   * @param window the maximum size of a link's receive window, which is the number of messages that
-   *     the link may deliver before earlier ones have been handled
+   * @param window the maximum size of a link's receive window. The receive window is the number of
+   *     messages that the link may deliver without waiting for the node to handle them
    * @param largeMessageBytes the message size above which a link's receive window is reset to 1
-   * @param readAheadBytes the total bytes that all links may deliver before earlier messages have
-   *     been handled. One message per link is exempt. Receive windows shrink to stay within this
-   *     limit
+   * @param readAheadBytes the total number of bytes that all links together may deliver without
+   *     waiting for the node to handle the messages. One message per link is exempt. Receive
+   *     windows shrink to stay within this limit
    */
   public record Links(
       int total,
@@ -245,7 +246,7 @@ public record ConnectionSettings(
   }
 
   /**
-   * Returns a copy of these settings with the delays between failed dials divided by {@code
+   * Returns a copy of these settings in which the delays between failed dials are divided by {@code
    * factor}.
    */
   public ConnectionSettings faster(int factor) {

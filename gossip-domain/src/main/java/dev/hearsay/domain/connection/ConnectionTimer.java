@@ -29,7 +29,7 @@ public sealed interface ConnectionTimer {
   /**
    * The end of the backoff before a peer is dialed again.
    *
-   * @param backOff the sequence number of the backoff, counted per peer
+   * @param backOff the sequence number of the backoff; each peer's backoffs are numbered separately
    */
   record RedialDue(PkiId peer, long backOff) implements ConnectionTimer {}
 

@@ -84,7 +84,8 @@ public final class Connections {
    * the peer is dialed and the message is queued. The message is dropped if the peer cannot be
    * dialed or was recently unreachable.
    *
-   * @throws IllegalArgumentException if the target has no PKI-ID; use {@link #identify} to find it
+   * @throws IllegalArgumentException if the target has no PKI-ID; use {@link #identify} to find the
+   *     PKI-ID
    */
   public void send(PeerAddress target, GossipMessage message, Now now) {
     sender.send(target, message, now);
@@ -182,7 +183,8 @@ public final class Connections {
 
   /**
    * Closes all links and stops accepting and dialing new ones. Queued messages are dropped, pending
-   * acknowledgments fail, and running probes report no result. Subsequent calls have no effect.
+   * acknowledgments fail, and probes in progress never report a result. Subsequent calls have no
+   * effect.
    */
   public void stop(Now now) {
     if (stopped) {
@@ -238,8 +240,8 @@ public final class Connections {
   }
 
   /**
-   * Returns the total size in bytes of all queued blocks, plus the size of each message that has
-   * made a link unwritable and is still being sent.
+   * Returns the total size in bytes of all queued blocks, plus the size of any message that is
+   * still being sent and has made its link unwritable.
    */
   public long unsentBytes() {
     return backlog(Lane.BLOCKS) + context.links().all().stream().mapToLong(Link::unsentBytes).sum();
@@ -261,7 +263,7 @@ public final class Connections {
     return queued;
   }
 
-  /** Returns the current usage of each limit. */
+  /** Returns the current usage of each limited resource. */
   public List<ResourceUsage> fills() {
     LinkTable links = context.links();
     ConnectionSettings settings = context.settings();
@@ -322,7 +324,7 @@ public final class Connections {
       case Link.State.Closing(var connection, var ignored) ->
           rejectLate(connection.peer().pkiId().toString());
       case Link.State.Discarded ignored -> rejectLate(link.address());
-      // No message is requested in these states, so the transport delivers none.
+      // The node does not request messages in these states, so the transport does not deliver any.
       case Link.State.Dialling ignored -> {}
       case Link.State.VerifyingHandshake ignored -> {}
       case Link.State.HandshakeDecided ignored -> {}

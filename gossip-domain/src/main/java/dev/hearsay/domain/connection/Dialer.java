@@ -23,7 +23,8 @@ import java.util.Optional;
  * failures, the messages are dropped and the peer is presumed dead. New messages are also dropped
  * until the backoff ends. After that, the next message triggers a dial. A peer that answered one of
  * the dials and then closed the link is not presumed dead, because it may merely have too many
- * links. Any open link to the peer resets the failure count, regardless of which side dialed.
+ * links. The failure count is reset whenever a link to the peer opens, regardless of which side
+ * dialed.
  */
 final class Dialer {
 
@@ -47,7 +48,7 @@ final class Dialer {
   /**
    * Dials a peer, either now or when its backoff ends, unless there is already a link.
    *
-   * @return the reason why the peer will not be dialed, or empty if a link exists or will be
+   * @return the reason why the peer will not be dialed, or empty if a link exists or a dial will be
    *     attempted
    */
   Optional<String> ensureDialled(Peer peer, Now now) {
@@ -132,7 +133,10 @@ final class Dialer {
     queue.ended(dial);
   }
 
-  /** Returns the peer that is waiting for this dial, or empty if the peer is no longer waiting. */
+  /**
+   * Returns the peer that this dial is intended to reach, or empty if this is no longer the current
+   * dial for that peer.
+   */
   private Optional<Peer> findDialling(Purpose.Connect dial) {
     return context
         .links()
@@ -204,9 +208,9 @@ final class Dialer {
 
   /**
    * Handles the closing of the last open link to a peer. The peer is redialed if messages are
-   * queued for it or if the link was lost. If links to the peer are repeatedly lost soon after
-   * opening, the peer may be closing them on purpose, so it is redialed only when there is a
-   * message to send.
+   * queued for it or if the link was lost. However, if links to the peer are repeatedly lost soon
+   * after opening, the peer may be closing them on purpose. In that case, the peer is redialed only
+   * when there is a message to send.
    *
    * @param lost whether the link broke without either side closing it
    * @param age how long the link was open
@@ -257,8 +261,8 @@ final class Dialer {
   }
 
   /**
-   * Exponential backoff with jitter. When a node goes down, the jitter keeps its peers from all
-   * redialing it at the same time.
+   * Exponential backoff with jitter. When a node goes down, the jitter prevents the other nodes
+   * from redialing it all at once.
    */
   static final class BackOff {
 
@@ -290,8 +294,8 @@ final class Dialer {
     }
 
     /**
-     * Returns a delay of 1 to 20 ms to apply after a link is lost, so that the remote side has time
-     * to notice the loss (comm §2.4).
+     * Returns how long to wait before redialing after a link is lost. The delay of 1 to 20 ms gives
+     * the remote side time to notice the loss (comm §2.4).
      */
     Duration afterLoss() {
       return Duration.ofMillis(1 + randomness.nextInt(MAX_AFTER_LOSS_MILLIS));

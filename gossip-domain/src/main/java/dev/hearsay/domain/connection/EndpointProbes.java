@@ -12,12 +12,12 @@ import java.util.Map;
 /**
  * The probes that determine whether a peer is listening at an endpoint, and which peer it is.
  *
- * <p>A ping needs no handshake. To identify the peer, this node dials it, exchanges handshakes and
- * closes the link. A request for an endpoint that is already being probed shares that probe's
- * result.
+ * <p>A ping does not require a handshake. To identify the peer, this node dials it, exchanges
+ * handshakes and closes the link. A request for an endpoint that is already being probed shares
+ * that probe's result.
  *
- * <p>Pings have their own queue, so that a large number of dead members cannot delay dials to live
- * ones.
+ * <p>Pings have their own queue, so that pings to a large number of dead members cannot delay dials
+ * to live ones.
  */
 final class EndpointProbes {
 

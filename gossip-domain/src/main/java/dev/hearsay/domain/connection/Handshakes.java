@@ -31,13 +31,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The handshake exchange on new links. It sends this node's handshake, reads one message from the
- * peer and verifies it. An accepted link is passed to {@link LinkOpener}, and a rejected link to
- * {@link LinkCloser}.
+ * The component that exchanges handshakes on new links. It sends this node's handshake, and then
+ * reads and verifies one message from the peer. An accepted link is passed to {@link LinkOpener},
+ * and a rejected link to {@link LinkCloser}.
  *
  * <p>Signing and verification run outside the node loop. This node's handshake is signed once per
- * {@link HandshakeKey} and then reused. Until the peer is authenticated, a link costs only one
- * size-limited message and one timer.
+ * {@link HandshakeKey} and then reused. Until the peer is authenticated, the only resources that a
+ * link uses are one size-limited message and one timer.
  */
 final class Handshakes {
 
@@ -117,7 +117,10 @@ final class Handshakes {
     }
   }
 
-  /** Closes every link that is waiting for the handshake. Signing is retried for the next link. */
+  /**
+   * Closes every link that is waiting for the handshake that could not be signed. Signing is
+   * retried for the next link.
+   */
   void signingFailed(HandshakeKey key, String detail, Now now) {
     beingSigned.remove(key);
     context.emit(new GossipEvent.SigningFailed(detail));
@@ -196,9 +199,9 @@ final class Handshakes {
   // ---- Opening or closing the link ----
 
   /**
-   * Opens or closes the link once this node's handshake has been sent. A rejected peer also
-   * receives the handshake, so that it learns who rejected it. If the handshake is not sent within
-   * the handshake timeout, a rejected link is closed anyway.
+   * Opens or closes the link once this node's handshake has been sent. The handshake is sent even
+   * to a rejected peer, so that the peer learns who rejected it. If the handshake is not sent
+   * within the handshake timeout, a rejected link is closed anyway.
    */
   private void decided(Link link, LinkInfo info, HandshakeResult result, Now now) {
     if (link.isHandshakeSent() || link.isDown()) {
@@ -220,8 +223,8 @@ final class Handshakes {
   }
 
   /**
-   * Handles the handshake timeout: either the peer sent nothing in time, or this node's handshake
-   * was not signed in time.
+   * Handles the handshake timeout: either the peer did not send anything in time, or this node's
+   * handshake was not signed in time.
    */
   void timeout(Link link, Now now) {
     if (link.state() instanceof Link.State.AwaitingHandshake) {

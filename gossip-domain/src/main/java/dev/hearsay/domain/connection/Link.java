@@ -54,8 +54,8 @@ final class Link {
      * The peer's handshake is being verified.
      *
      * @param first the handshake
-     * @param trustVersion the value, when verification began, of the counter that tracks changes in
-     *     which identities are trusted; see {@link Handshakes#invalidatePending}
+     * @param trustVersion the value of the trust counter when verification began. This counter
+     *     tracks changes to the set of trusted identities; see {@link Handshakes#invalidatePending}
      */
     record VerifyingHandshake(LinkInfo info, SignedMessage first, long trustVersion)
         implements State {}
@@ -78,7 +78,7 @@ final class Link {
      * This node has finished sending on a previously open link, and is waiting for the peer to do
      * the same.
      *
-     * @param reading whether messages that still arrive are handled
+     * @param reading whether the node still handles incoming messages
      */
     record Closing(ConnectionInfo connection, boolean reading) implements State {}
 
@@ -145,8 +145,8 @@ final class Link {
   }
 
   /**
-   * Returns the dialed endpoint or the remote host. Rejection reports use this address to refer to
-   * the peer until the peer's identity is known.
+   * Returns the dialed endpoint or the remote host. Until the peer's identity is known, rejection
+   * reports refer to the peer by this address.
    */
   String address() {
     return purpose instanceof Purpose.Dial dial

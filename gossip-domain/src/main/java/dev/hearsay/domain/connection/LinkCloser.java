@@ -15,11 +15,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The component that closes links and cleans up after links that the peer or the transport has
- * closed.
+ * The component that closes links. It also cleans up when the peer or the transport has closed a
+ * link.
  *
  * <p>A link is either aborted immediately or closed gracefully. In a graceful close, this node
- * finishes sending and then waits up to the grace period for the peer to do the same.
+ * finishes sending and then waits for the peer to do the same. The wait is limited to the grace
+ * period.
  */
 final class LinkCloser {
 
@@ -94,7 +95,7 @@ final class LinkCloser {
   /**
    * Gracefully closes an open link.
    *
-   * @param reading whether to keep handling messages that still arrive
+   * @param reading whether to keep handling incoming messages
    */
   void close(Link link, boolean reading) {
     if (link.state() instanceof Link.State.Open open) {
@@ -120,9 +121,7 @@ final class LinkCloser {
     context.comm().finish(link.id());
   }
 
-  /**
-   * Aborts a link whose peer has not closed its side in time after this node closed the local side.
-   */
+  /** Aborts a link if this node has closed its side and the peer has not done the same in time. */
   void closeTimeout(Link link, Now now) {
     if (link.state() instanceof Link.State.Closing
         || link.state() instanceof Link.State.Discarded) {

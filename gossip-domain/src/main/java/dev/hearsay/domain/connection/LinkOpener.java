@@ -20,8 +20,9 @@ import java.util.Optional;
  *
  * <p>Two peers that dial each other simultaneously end up with two links. A Fabric peer then closes
  * one of them automatically. If both are still open after the grace period, the side with the
- * higher PKI-ID closes the link that it dialed. This node never closes an inbound link as a
- * duplicate, because a Fabric peer would then lose messages and presume this node dead (comm §11).
+ * higher PKI-ID closes the link that it dialed. This node never closes an inbound link for being a
+ * duplicate, because a Fabric peer at the other end would then lose messages and presume that this
+ * node is dead (comm §11).
  */
 final class LinkOpener {
 
@@ -48,8 +49,7 @@ final class LinkOpener {
   }
 
   /**
-   * Handles a link whose peer has been authenticated and on which this node's handshake has been
-   * sent.
+   * Handles a link once its peer has been authenticated and this node's handshake has been sent.
    */
   void accepted(Link link, LinkInfo info, Accepted accepted, Now now) {
     ValidatedIdentity peer = accepted.peer();

@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The component that sends messages to peers. A message is written to the newest open link, or
- * waits in the peer's {@link SendQueues} while that link is busy or still being dialed. Every
- * message passes through the {@link EnvelopeFilter} first.
+ * The component that sends messages to peers. A message is written to the newest open link. If that
+ * link is busy, or if the peer is still being dialed, the message waits in the peer's {@link
+ * SendQueues}. Every message passes through the {@link EnvelopeFilter} first.
  *
  * <p>A block that is still being sent to a peer is not queued for that peer again.
  */

@@ -14,8 +14,8 @@ import dev.hearsay.domain.time.Now;
  * The interface for sending messages to other nodes. Every method returns immediately, and none
  * guarantees delivery.
  *
- * <p>Discovery, pull and channels depend only on this interface, which {@code GossipMessenger}
- * implements.
+ * <p>Discovery, pull and channels depend only on this interface, not on its implementation, {@code
+ * GossipMessenger}.
  */
 @InternalApi
 public interface Messenger {
@@ -46,8 +46,8 @@ public interface Messenger {
   /**
    * Returns whether a block is already on its way from this node to a peer, in which case another
    * copy would only add to congestion. A block is on its way if it is queued for the peer or is
-   * being written to the peer. It also counts as on its way if this node's uplink is congested and
-   * the block is queued for another member that will forward it.
+   * being written to the peer. It is also considered to be on its way if this node's uplink is
+   * congested and the block is queued for another member that will forward it.
    */
   boolean isSending(PkiId peer, BlockId block);
 

@@ -29,7 +29,8 @@ public record NodeServices<T>(
   /**
    * Returns the services for a subcomponent that has its own timer type.
    *
-   * @param wrap a function that wraps a subcomponent timer in a component timer
+   * @param wrap a function that wraps one of the subcomponent's timers in a timer of the parent
+   *     component
    */
   public <P> NodeServices<P> withTimers(Function<? super P, ? extends T> wrap) {
     return new NodeServices<>(messenger, codec, timers.mapping(wrap), randomness, metrics);

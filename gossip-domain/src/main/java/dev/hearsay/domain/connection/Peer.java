@@ -106,7 +106,7 @@ final class Peer {
     return !open.isEmpty();
   }
 
-  /** Returns whether a message can be sent without starting a dial. */
+  /** Returns whether a message can be sent without starting a new dial. */
   boolean isWithinReach() {
     return isConnected() || dialState instanceof DialState.Dialling;
   }
@@ -161,7 +161,10 @@ final class Peer {
     return next;
   }
 
-  /** Returns whether to dial the peer as soon as the closing link is down. */
+  /**
+   * Returns whether the peer should be dialed as soon as the link that is being closed has gone
+   * down.
+   */
   boolean redialWhenClosed() {
     return redialWhenClosed;
   }

@@ -11,7 +11,7 @@ import java.util.Map;
 /**
  * A bounded set of messages that are waiting for an acknowledgment. They are keyed by nonce and
  * peer, so that only the recipient can acknowledge a message. Each message is completed exactly
- * once.
+ * once, meaning that its outcome is reported to the listener.
  */
 final class PendingAcks {
 

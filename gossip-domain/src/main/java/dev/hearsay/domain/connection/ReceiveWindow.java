@@ -2,8 +2,8 @@
 package dev.hearsay.domain.connection;
 
 /**
- * A link's receive window: the number of messages that the link may deliver before earlier ones
- * have been handled.
+ * A link's receive window: the number of messages that the link may deliver without waiting for the
+ * node to handle them.
  *
  * <p>The window starts at 1 and doubles after each handled message, up to the {@code window}
  * setting. It resets to 1 after a message larger than {@code largeMessageBytes}. It is reduced
@@ -42,8 +42,8 @@ final class ReceiveWindow {
 
   /**
    * Returns how many more messages to request from the transport, and counts them as requested.
-   * Returns 0 while more than half of the window is still outstanding. This batches the requests,
-   * because each call to the transport has some overhead.
+   * Returns 0 while more than half of the window is still outstanding. Requests are batched in this
+   * way because each call to the transport has some overhead.
    */
   int refill() {
     budget.release(reserved);
@@ -55,17 +55,19 @@ final class ReceiveWindow {
     return missing;
   }
 
-  /** Releases the link's reservation. Subsequent calls have no effect. */
+  /**
+   * Releases the memory that the link has reserved in the budget. Subsequent calls have no effect.
+   */
   void close() {
     budget.release(reserved);
     reserved = 0;
   }
 
   /**
-   * The total bytes that a node's links may deliver before earlier messages have been handled. One
-   * message per link is exempt. Each link reserves bytes based on the size of its recent messages.
-   * If a peer's messages suddenly grow, the budget can therefore be exceeded by up to one receive
-   * window of messages.
+   * The total number of bytes that a node's links may deliver without waiting for the node to
+   * handle the messages. One message per link is exempt. Each link reserves bytes based on the size
+   * of its recent messages. If a peer's messages suddenly get larger, the budget can therefore be
+   * exceeded by up to one receive window's worth of messages.
    */
   static final class Budget {
 

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * new message instead, because blocks are needed in order and missing blocks are pulled later.
  *
  * <p>Responses that contain blocks have their own queue, which is drained before the queue of
- * pushed blocks. They take priority because the peer cannot add newer blocks to its ledger until
- * the requested blocks have arrived.
+ * pushed blocks. These responses take priority because the peer cannot add newer blocks to its
+ * ledger until the requested blocks have arrived.
  *
  * <p>Every dropped message is counted.
  */
@@ -73,7 +73,7 @@ final class SendQueues {
   private final GossipMetrics metrics;
   private final Map<Slot, Queue> queues = new EnumMap<>(Slot.class);
 
-  /** The number of queued messages that contain each block. */
+  /** For each block, the number of queued messages that contain it. */
   private final Map<BlockId, Integer> blocks = new HashMap<>();
 
   private int size;
@@ -139,9 +139,9 @@ final class SendQueues {
   }
 
   /**
-   * Returns whether the queue of pushed blocks for this peer is not empty and the given block is
-   * still queued for at least one peer. In that case, the bottleneck is this node's uplink rather
-   * than one slow peer, and the push of the given block is still in progress.
+   * Returns whether two conditions both hold: this peer's queue of pushed blocks is not empty, and
+   * the given block is still queued for at least one peer. If they do, the bottleneck is this
+   * node's uplink rather than one slow peer, and the given block is still being pushed.
    */
   boolean isCongestedWith(BlockId block) {
     Queue pushes = queues.get(Slot.PUSHED_BLOCKS);

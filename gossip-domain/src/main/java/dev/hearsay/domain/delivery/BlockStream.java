@@ -47,7 +47,8 @@ public final class BlockStream {
   private static final Duration IDLE_TIME = Duration.ofMillis(100);
 
   /**
-   * A connection that closes sooner than this is treated as a failure, even if no block is missing.
+   * A connection that closes before this much time has passed is treated as a failure, even if no
+   * block is missing.
    */
   private static final Duration MIN_CONNECTION_LIFETIME = Duration.ofSeconds(2);
 
@@ -75,13 +76,15 @@ public final class BlockStream {
   /** The last time that an orderer was known to be serving this node. */
   private long servedNanos;
 
-  /** The reason for the last orderer failure, or empty if an orderer has been reached since. */
+  /**
+   * The reason for the last orderer failure, or empty if an orderer has been reached since then.
+   */
   private String problem = "";
 
   /**
    * Whether to request the last stored block again, as proof that the orderer is reachable. An
-   * orderer sends that block immediately. A proxy that accepts the connection but cannot reach the
-   * orderer does not.
+   * orderer sends that block immediately, whereas a proxy that cannot reach the orderer accepts the
+   * connection but does not send the block.
    */
   private boolean isProofNeeded;
 
@@ -124,8 +127,8 @@ public final class BlockStream {
     }
 
     /**
-     * Advances the last activity time. It never moves backward, because a queued block may have
-     * arrived before the orderer was last allowed to send more.
+     * Advances the last activity time. A queued block may have arrived before the orderer was last
+     * allowed to send more, so this method never moves the time backward.
      */
     void markBusy(Now now) {
       busyNanos = busyNanos == null ? now.elapsedNanos() : Math.max(busyNanos, now.elapsedNanos());
@@ -214,7 +217,7 @@ public final class BlockStream {
   }
 
   /**
-   * Refreshes the orderer list, and disconnects from an orderer that is no longer in the
+   * Refreshes the orderer list, and disconnects from the current orderer if it is no longer in the
    * configuration.
    */
   private void readOrderers() {
@@ -282,8 +285,8 @@ public final class BlockStream {
   }
 
   /**
-   * Returns how long an orderer may be silent before the other orderers are asked whether it is
-   * withholding blocks.
+   * Returns how long an orderer may be silent before this node queries the other orderers to find
+   * out whether the silent one is withholding blocks.
    */
   private Duration silence() {
     return settings.lagTimeout().dividedBy(SILENCES_PER_TIMEOUT);
@@ -291,7 +294,8 @@ public final class BlockStream {
 
   /**
    * Returns how long an orderer may lag before it is abandoned. The timeout grows once all orderers
-   * have been tried without success, because that suggests that peers are claiming wrong heights.
+   * have been tried without success, because the heights that peers claim are then likely to be
+   * wrong.
    */
   private Duration lagTimeout() {
     int doublings = Math.clamp(fruitlessSwitches - orderers.orderers().size(), 0, MAX_DOUBLINGS);

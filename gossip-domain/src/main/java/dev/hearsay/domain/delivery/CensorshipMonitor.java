@@ -38,7 +38,7 @@ final class CensorshipMonitor {
   }
 
   /**
-   * Asks all orderers except the silent one for a header.
+   * Requests a block header from every orderer except the silent one.
    *
    * @param next the number of the block that the silent orderer has not sent
    * @param interval how long to wait before retrying orderers that failed
@@ -67,7 +67,10 @@ final class CensorshipMonitor {
     return isProved;
   }
 
-  /** Handles a header, or ignores it if the delivery does not belong to this monitor. */
+  /**
+   * Handles a header. The header is ignored if it comes from a delivery that this monitor did not
+   * start.
+   */
   void received(long delivery, Bytes header) {
     if (asked.remove(delivery) != null) {
       ports.client().cancel(delivery);
@@ -78,7 +81,7 @@ final class CensorshipMonitor {
     }
   }
 
-  /** Handles the end of a delivery, which may or may not belong to this monitor. */
+  /** Handles the end of a delivery, whether or not this monitor started that delivery. */
   void ended(long delivery) {
     asked.remove(delivery);
   }

@@ -57,6 +57,6 @@ public interface DeliveryOwner {
    */
   void ended(Orderer orderer, DeliveryEnd cause, String detail, boolean isNew);
 
-  /** Called when the stream has stopped because no orderer was reachable for too long. */
+  /** Called when the stream has stopped because all orderers have been unreachable for too long. */
   void gaveUp();
 }

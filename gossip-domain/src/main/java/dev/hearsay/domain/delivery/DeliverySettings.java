@@ -8,15 +8,15 @@ import java.time.Duration;
  * Timeouts and retry delays for fetching blocks from orderers. The equivalent Fabric settings are
  * under {@code peer.deliveryclient}.
  *
- * @param firstPause the delay before an orderer is retried after a failure, which doubles with each
- *     further failure (Fabric's {@code minimalReconnectInterval})
+ * @param firstPause the delay before an orderer is retried after a failure (Fabric's {@code
+ *     minimalReconnectInterval}). The delay doubles with each further failure
  * @param longestPause the maximum retry delay (Fabric's {@code reConnectBackoffThreshold}). It is
  *     capped at 30 seconds so that delivery resumes quickly after a long outage
  * @param connectTimeout how long the transport tries to reach an orderer (Fabric's {@code
  *     connTimeout})
  * @param giveUpAfter how long a dynamic leader keeps trying while no orderer is reachable (Fabric's
  *     {@code reconnectTotalTimeThreshold})
- * @param lagTimeout how long an orderer may send nothing while other orderers or peers have more
+ * @param lagTimeout how long an orderer may remain silent while other orderers or peers have more
  *     blocks (Fabric's {@code blockCensorshipTimeoutKey})
  */
 public record DeliverySettings(

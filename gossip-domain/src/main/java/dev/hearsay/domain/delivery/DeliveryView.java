@@ -12,14 +12,15 @@ import java.util.Map;
 /**
  * An immutable snapshot of the status of block delivery from a channel's orderers.
  *
- * @param orderer the orderer that is currently asked for blocks, or {@link Endpoint#NONE} if there
- *     is none
+ * @param orderer the orderer from which blocks are currently requested, or {@link Endpoint#NONE} if
+ *     there is none
  * @param lastBlock when the last block arrived from an orderer or, if none has, when delivery
  *     started
  * @param blocks the number of blocks received that the ledger did not already have
  * @param ends how many times orderers stopped sending, by cause; causes that never occurred are
  *     omitted
  * @param problem a one-line reason why no orderer is sending blocks, or empty if an orderer is
+ *     sending them
  */
 public record DeliveryView(
     ChannelId channel,
@@ -37,7 +38,8 @@ public record DeliveryView(
   }
 
   /**
-   * Returns whether an orderer is sending the channel's blocks, or will as soon as there are any.
+   * Returns whether an orderer is sending the channel's blocks, or will send them as soon as there
+   * are any.
    */
   public boolean isConnected() {
     return !orderer.equals(Endpoint.NONE) && problem.isEmpty();

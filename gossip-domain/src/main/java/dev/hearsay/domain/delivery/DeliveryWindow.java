@@ -24,7 +24,10 @@ final class DeliveryWindow {
     expectedBytes = Math.max(bytes, expectedBytes - expectedBytes / DECAY);
   }
 
-  /** Grants as many additional blocks as the window allows, and returns how many were granted. */
+  /**
+   * Allows the orderer to send as many additional blocks as fit in the window, and returns that
+   * number.
+   */
   int take() {
     int limit = Math.clamp(MAX_BYTES / Math.max(expectedBytes, 1), 1, MAX_BLOCKS);
     int more = Math.max(limit - permitted, 0);

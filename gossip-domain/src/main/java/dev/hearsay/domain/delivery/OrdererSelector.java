@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses which orderer to ask next, preferring those with the fewest failures since they last
  * served this node. After a failure, an orderer is not retried for a period that depends on the
- * cause. As a result, the node switches without delay if another orderer is working, and does not
- * flood the orderers with retries if all of them are failing.
+ * cause. As a result, the node switches immediately when another orderer is working, but does not
+ * flood the orderers with retries when all of them are failing.
  */
 final class OrdererSelector {
 
@@ -77,7 +77,10 @@ final class OrdererSelector {
         .min(Duration::compareTo);
   }
 
-  /** Clears an orderer's failures after it has sent a valid block or has no more blocks to send. */
+  /**
+   * Clears an orderer's failure history. Called when the orderer has sent a valid block or has no
+   * more blocks to send.
+   */
   void served(Orderer orderer) {
     Failures failures = known.get(orderer);
     if (failures != null && failures.count > 0) {
@@ -117,8 +120,8 @@ final class OrdererSelector {
   }
 
   /**
-   * Returns a random delay between half and all of the backoff, so that nodes do not all retry at
-   * the same time.
+   * Returns a random delay between 50% and 100% of the backoff time, so that nodes do not all retry
+   * at the same time.
    */
   private Duration pause(Duration first, int doublings) {
     long longest = settings.longestPause().toMillis();

@@ -23,8 +23,8 @@ import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.Optional;
 
 /**
- * The handler that processes heartbeats (alive messages) from other nodes, starting when they
- * arrive and ending when the membership table is updated.
+ * The handler for heartbeats (alive messages) from other nodes. It covers every step from a
+ * heartbeat's arrival to the update of the membership table.
  *
  * <p>A heartbeat can arrive in a push, in a membership request (where it introduces the sender), or
  * in the member lists of a membership response. Each heartbeat goes through three steps:
@@ -34,8 +34,9 @@ import java.util.Optional;
  *       times, so this step precedes the expensive signature check.
  *   <li><b>Verification</b> of the signature runs outside the node loop.
  *   <li><b>Applying</b> the heartbeat starts with another freshness check, because a newer
- *       heartbeat may have arrived in the meantime. The handler then updates the table. It also
- *       forwards the heartbeat if it was pushed, or sends a response if it came in a request.
+ *       heartbeat may have arrived in the meantime. The handler then updates the table. If the
+ *       heartbeat was pushed, the handler forwards it. If it came in a request, the handler sends a
+ *       response.
  * </ol>
  */
 final class AliveHandler {
@@ -226,8 +227,8 @@ final class AliveHandler {
   }
 
   /**
-   * Rejects a heartbeat with this node's PKI-ID if it is already known, and returns whether it was
-   * rejected. Called again after verification.
+   * Rejects a heartbeat with this node's PKI-ID if the heartbeat is already known, and returns
+   * whether it was rejected. Called both before and after verification.
    */
   private boolean rejectIfKnownOwn(PeerTime time, Origin origin, Now now) {
     boolean isKnown = heartbeats.hasSent(time) || !other.isNew(time);
@@ -337,11 +338,11 @@ final class AliveHandler {
   }
 
   /**
-   * Returns whether the author is the identity that this node had before it restarted with a new
-   * certificate. For a while after the restart, peers keep reporting the old identity at this
-   * node's endpoint. Accepting those reports would cause the node to dial itself. A different
-   * member that merely claims this node's endpoint is accepted as soon as it contacts this node
-   * directly.
+   * Returns whether the heartbeat's author is the identity that this node had before it restarted
+   * with a new certificate. For a while after the restart, peers keep reporting the old identity at
+   * this node's endpoint. Accepting those reports would cause the node to dial itself. If an
+   * unrelated member claims this node's endpoint, that member is still accepted as soon as it
+   * contacts this node directly.
    */
   private boolean isFormerSelf(MemberEntry.Update update, Origin origin) {
     return node.policy().isOwn(update.org())
@@ -388,8 +389,8 @@ final class AliveHandler {
             .filter(known -> known.hasHigherIncarnationThan(update))
             .isPresent();
     // If the requester's incarnation is outdated, ignore the fingerprint in the request. The
-    // response then lists all members, including the heartbeat from the requester's higher
-    // incarnation.
+    // response then lists all members, and includes the heartbeat that shows a higher incarnation
+    // for the requester's identity.
     Origin.Requested answered =
         isOutdated ? new Origin.Requested(origin.requester(), origin.nonce(), Bytes.EMPTY) : origin;
     answer(answered, update.externalEndpoint(), wasAlive, now);
@@ -422,7 +423,8 @@ final class AliveHandler {
   }
 
   /**
-   * Forwards a pushed heartbeat if it is its author's newest and has not been forwarded before.
+   * Forwards a pushed heartbeat if it is the newest one from its author and has not been forwarded
+   * before.
    *
    * @return whether this call forwarded the heartbeat
    */

@@ -48,7 +48,8 @@ public final class Discovery implements MembershipView {
   private Phase phase = Phase.NEW;
 
   /**
-   * Creates an instance that knows no peers. Nothing happens until {@link #start} is called.
+   * Creates an instance that does not know any peers yet. Nothing happens until {@link #start} is
+   * called.
    *
    * @param created the creation time, whose wall-clock value becomes the incarnation number. This
    *     number should be higher than in any earlier run with this identity. If it is not, the node
@@ -105,9 +106,9 @@ public final class Discovery implements MembershipView {
   }
 
   /**
-   * Connects to a bootstrap or anchor peer, retrying until the connection succeeds. Has no effect
-   * if an attempt to reach the seed's endpoint is in progress or the peer at that endpoint is
-   * alive. Members at that endpoint never expire from the membership table.
+   * Connects to a seed (a bootstrap or anchor peer), retrying until the connection succeeds. Has no
+   * effect if an attempt to reach the seed's endpoint is in progress or the peer at that endpoint
+   * is alive. Members at that endpoint never expire from the membership table.
    *
    * @throws IllegalStateException if called before {@link #start}
    */
@@ -216,7 +217,7 @@ public final class Discovery implements MembershipView {
 
   /**
    * Removes a peer whose identity was replaced or removed. If the peer was a seed, the node
-   * reconnects to its endpoint, where a different peer may now be listening.
+   * reconnects to the seed's endpoint, where a different peer may now be listening.
    */
   public void purge(PkiId peer, Now now) {
     if (isRunning()) {
@@ -242,7 +243,7 @@ public final class Discovery implements MembershipView {
 
   /**
    * Handles a failed attempt to identify the peer at an endpoint. Either no peer answered, or the
-   * peer had no valid identity.
+   * peer did not have a valid identity.
    */
   public void identifyFailed(Endpoint endpoint, Rejection reason, String detail, Now now) {
     if (isRunning()) {

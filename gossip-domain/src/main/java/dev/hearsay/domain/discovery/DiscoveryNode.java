@@ -11,7 +11,8 @@ import dev.hearsay.domain.trust.MessageVerificationQueue;
 import dev.hearsay.domain.trust.SigningQueue;
 
 /**
- * The local node's description, settings and services that {@link Discovery} needs.
+ * Everything that {@link Discovery} needs from the local node: its description, settings and
+ * services.
  *
  * @param self the description of this node
  * @param services the node's services, which deliver timers back to {@link Discovery#timer}

@@ -59,9 +59,10 @@ public record DiscoverySettings(
   }
 
   /**
-   * Returns how long a node may batch heartbeats from known members before pushing them: 5% of
-   * {@link #aliveTimeInterval}. A heartbeat reaches all members within about five hops, so even
-   * with this delay at every hop, it arrives long before the next heartbeat is sent.
+   * Returns how long a node may hold heartbeats from known members in a batch before pushing them.
+   * The delay is 5% of {@link #aliveTimeInterval}. A heartbeat reaches all members within about
+   * five hops, so even if it is delayed at every hop, it arrives long before the next heartbeat is
+   * sent.
    */
   public Duration heartbeatBatchDelay() {
     return aliveTimeInterval.dividedBy(HEARTBEAT_BATCHES_PER_INTERVAL);
@@ -73,7 +74,7 @@ public record DiscoverySettings(
    * @deprecated use {@link #heartbeatBatchDelay}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The suggested annotation would add a dependency.
+  @SuppressWarnings("InlineMeSuggester") // @InlineMe would add a dependency.
   public Duration renewalPatience() {
     return heartbeatBatchDelay();
   }
@@ -104,8 +105,8 @@ public record DiscoverySettings(
   }
 
   /**
-   * Returns a copy of these settings with every duration except {@code publishCertPeriod} divided
-   * by {@code factor}.
+   * Returns a copy of these settings in which all durations are divided by {@code factor}, except
+   * for {@code publishCertPeriod}.
    */
   public DiscoverySettings faster(int factor) {
     return with(faster -> {

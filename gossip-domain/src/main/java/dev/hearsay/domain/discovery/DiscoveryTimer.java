@@ -23,7 +23,7 @@ public sealed interface DiscoveryTimer {
   /** The next check for members whose heartbeats have timed out. */
   record ExpirationCheckDue() implements DiscoveryTimer {}
 
-  /** The next sweep for expired members to remove. */
+  /** The next sweep that removes expired members. */
   record SweepDue() implements DiscoveryTimer {}
 
   /** The next round of probing dead members. */

@@ -30,22 +30,23 @@ import org.jspecify.annotations.Nullable;
  * incarnation for this identity reject this node's heartbeats. {@link OtherIncarnation} decides
  * when this node should raise its incarnation in response.
  *
- * <p>Only one heartbeat is signed at a time, and all callers that need a heartbeat while it is
- * being signed receive that same one. If signing fails, the waiting callers receive nothing, and
- * signing is retried for the next periodic heartbeat. An overdue signature is reported at every
- * heartbeat interval, because a signing call that hangs reports no error of its own.
+ * <p>Only one heartbeat is signed at a time. All callers that ask for a heartbeat while one is
+ * being signed receive that heartbeat. If signing fails, the waiting callers do not receive a
+ * heartbeat, and signing is retried for the next periodic heartbeat. If signing takes too long, a
+ * failure is reported at every heartbeat interval, because a signing call that hangs does not
+ * report an error itself.
  */
 final class HeartbeatPublisher {
 
   /**
-   * The heartbeat interval is divided by this number to get the delay before each extra heartbeat
-   * that follows the discovery of the first member.
+   * The heartbeat interval is divided by this number to get the delay before each extra heartbeat.
+   * Extra heartbeats are sent after the first member is discovered.
    */
   private static final int EARLY_HEARTBEAT_FRACTION = 25;
 
   /**
-   * The time after which a pending signature is reported as a failure. The signature is still used
-   * if it arrives later.
+   * How long a signing call may take before it is reported as a failure. The signature is still
+   * used if it arrives later.
    */
   private static final Duration SIGNING_DEADLINE = Duration.ofSeconds(15);
 
@@ -126,8 +127,9 @@ final class HeartbeatPublisher {
 
   /**
    * Schedules two extra heartbeats when the first member is discovered, so that the network forms
-   * without waiting for a full interval. A single extra heartbeat would miss a few peers, and those
-   * peers would reject this node's later messages because they would not know the node yet.
+   * without waiting for a full interval. With only one extra heartbeat, a few peers would not be
+   * reached. Those peers would not know this node yet, and would therefore reject its later
+   * messages.
    */
   void onMemberAlive() {
     if (!earlyHeartbeatScheduled && !hasLivePeers) {
@@ -213,7 +215,7 @@ final class HeartbeatPublisher {
 
   /**
    * Returns the identity to include in a heartbeat. Peers need the identity to verify this node's
-   * first heartbeats. Later heartbeats omit it, because peers have stored it by then.
+   * first heartbeats. Later heartbeats omit the identity, because peers have stored it by then.
    */
   private PeerIdentity identityAt(Now now) {
     boolean isPublished = now.hasPassed(settings.publishCertPeriod(), startNanos);
@@ -267,8 +269,8 @@ final class HeartbeatPublisher {
    * Raises this node's incarnation above another incarnation of the same identity, and sends a
    * heartbeat immediately.
    *
-   * @return false if nothing changed, because the other incarnation is not higher or is already the
-   *     maximum value
+   * @return false if the incarnation was not raised, either because the other incarnation is not
+   *     higher than this node's or because the other incarnation has the maximum possible value
    */
   boolean raiseIncarnation(PeerTime other, Now now) {
     long next = other.incarnation() + 1;

@@ -92,8 +92,8 @@ record MemberEntry(
   }
 
   /**
-   * Returns this entry updated with a newer heartbeat. If that heartbeat has no secret, the known
-   * internal endpoint is kept.
+   * Returns a copy of this entry that reflects a newer heartbeat. If that heartbeat has no secret,
+   * the known internal endpoint is kept.
    */
   MemberEntry updatedBy(Update newer, long nowNanos) {
     return new MemberEntry(
@@ -101,8 +101,9 @@ record MemberEntry(
   }
 
   /**
-   * Returns this entry updated with a copy of its newest heartbeat that includes the previously
-   * missing secret. This does not count as hearing from the member again.
+   * Returns a copy of this entry with the missing secret filled in. The secret is taken from
+   * another copy of the member's newest heartbeat. This does not count as hearing from the member
+   * again.
    */
   MemberEntry withSecretFrom(Update copy) {
     return new MemberEntry(

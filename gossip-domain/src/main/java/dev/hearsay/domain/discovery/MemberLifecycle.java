@@ -19,12 +19,12 @@ import java.util.Optional;
  * The component that decides when a member is alive, dead or forgotten (removed from the table). It
  * owns the {@link MembershipTable}.
  *
- * <p>A member is alive from its first verified heartbeat until it has been silent for longer than
- * {@code aliveExpirationTimeout} or becomes unreachable. Only a newer heartbeat from the member
- * revives it. A member is forgotten after it has been silent for {@code msgExpirationFactor} times
- * that timeout. A member that this node has never seen alive is forgotten after half that time.
- * Without the shorter limit, nodes would keep relearning dead members from each other's reports and
- * would never forget them.
+ * <p>A member is alive from its first verified heartbeat until it becomes unreachable or has been
+ * silent for longer than {@code aliveExpirationTimeout}. A dead member is revived only when it
+ * sends a newer heartbeat. A member is forgotten after it has been silent for {@code
+ * msgExpirationFactor} times that timeout. A member that this node has never seen alive is
+ * forgotten after half that time. Without the shorter limit, nodes would keep rediscovering dead
+ * members through each other's reports and would never forget those members.
  */
 final class MemberLifecycle {
 
@@ -50,7 +50,10 @@ final class MemberLifecycle {
     BECAME_ALIVE,
     UPDATED,
     UNCHANGED,
-    /** The organization has no room for another member or for a larger heartbeat. */
+    /**
+     * The membership table does not have room for another member or a larger heartbeat from the
+     * author's organization.
+     */
     FULL
   }
 
@@ -160,8 +163,8 @@ final class MemberLifecycle {
 
   /**
    * Evicts a dead member to make room for a live one. Dead members at a seed's endpoint are evicted
-   * last, and only if a live member now has the same endpoint. They cannot be exempt from eviction
-   * altogether, because any peer can claim to be at a seed's endpoint.
+   * last, and only if a live member now has the same endpoint. Such dead members cannot be exempt
+   * from eviction altogether, because any peer can claim to be at a seed's endpoint.
    */
   private boolean displaceDeadMember(MemberEntry.Update update, Now now) {
     Optional<MemberEntry> displaced =
@@ -177,7 +180,7 @@ final class MemberLifecycle {
   }
 
   /**
-   * Returns the newest heartbeat of {@code author} and marks it as forwarded, provided that it
+   * Returns the newest heartbeat from {@code author} and marks it as forwarded, provided that it
    * matches {@code copy} and has not been forwarded yet. The stored heartbeat is returned instead
    * of {@code copy}, because the stored one has been verified, whereas {@code copy} may carry an
    * unverified secret.
@@ -192,9 +195,9 @@ final class MemberLifecycle {
   // ---- Declaring members dead ----
 
   /**
-   * Declares members dead if they have sent no heartbeat within {@code aliveExpirationTimeout}. The
-   * check is skipped if this process was just paused, because heartbeats that arrived during the
-   * pause may still be waiting to be read.
+   * Declares members dead if they have not sent a heartbeat within {@code aliveExpirationTimeout}.
+   * The check is skipped if this process has just resumed from a pause, because heartbeats that
+   * arrived during the pause may still be waiting to be read.
    */
   void expireSilentMembers(Now now) {
     boolean wasPaused = checkPauses.isOverdue(now);
@@ -222,9 +225,10 @@ final class MemberLifecycle {
   // ---- Forgetting members ----
 
   /**
-   * Forgets members that have been silent for too long. Members at seed endpoints are kept. Their
-   * identities are marked as used, because an unused identity is eventually removed, and its member
-   * is then forgotten too. The sweep is skipped if this process was just paused.
+   * Forgets members that have been silent for too long. Members at seed endpoints are kept, and
+   * their identities are marked as used. Otherwise, those identities would eventually be removed as
+   * unused, and the members would be forgotten along with them. The sweep is skipped if this
+   * process has just resumed from a pause.
    */
   void forgetExpiredMembers(Now now) {
     boolean wasPaused = sweepPauses.isOverdue(now);

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The fingerprints (hashes) of the live membership, one per organization. Each covers the live
- * members that both this node and a peer in that organization are allowed to know. If a membership
- * request carries a matching fingerprint, the response can omit the list of live members.
+ * The fingerprints (hashes) of the live membership, one per organization. An organization's
+ * fingerprint covers the live members that both this node and a peer in that organization are
+ * allowed to know about. If a membership request carries a matching fingerprint, the response can
+ * omit the list of live members.
  *
  * <p>The set of members includes both this node and the peer. Fingerprints are cached until the set
  * of live members changes.

@@ -24,11 +24,11 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * The component that responds to membership requests with the members that the requester is allowed
- * to know.
+ * The component that responds to membership requests. Each response lists the members that the
+ * requester is allowed to know about.
  *
  * <p>Responses are rate-limited per peer. The member lists depend only on the requester's
- * organization, so they are cached until the table changes.
+ * organization, so they are cached until the membership table changes.
  */
 final class MembershipResponder {
 
@@ -66,14 +66,15 @@ final class MembershipResponder {
   /**
    * Responds to a peer, or disconnects the peer if it is not allowed to learn about this node.
    *
-   * <p>If this node considered the peer alive, the response can reuse a recent heartbeat.
-   * Otherwise, the response contains a freshly signed heartbeat, because the peer may have declared
-   * this node dead, and only a newer heartbeat can change that.
+   * <p>If this node already considered the peer alive before the request, the response can reuse
+   * one of this node's recent heartbeats. Otherwise, the response contains a freshly signed
+   * heartbeat, because the peer may have declared this node dead, and only a newer heartbeat can
+   * reverse that decision.
    *
    * <p>The response also contains the newest heartbeat that this node has from the requester, even
-   * if the requester has been removed from the membership table. A requester whose clock was set
-   * back can tell from this heartbeat that an earlier run had a higher incarnation, and that this
-   * is why its heartbeats are rejected.
+   * if the requester has been removed from the membership table. If the requester's clock was set
+   * back, this heartbeat shows the requester why its heartbeats are being rejected: one of its
+   * earlier runs had a higher incarnation.
    *
    * @param external the external endpoint that the requester claims
    * @param knownMembers the fingerprint in the request; empty if there was none

@@ -34,8 +34,8 @@ import java.util.function.BiConsumer;
 final class MembershipSync {
 
   /**
-   * The pull interval is divided by this number to get the delay before the extra round that
-   * follows the discovery of a new member.
+   * The pull interval is divided by this number to get the delay between the discovery of a new
+   * member and the extra round of requests that follows.
    */
   private static final int EARLY_ROUND_FRACTION = 8;
 
@@ -111,7 +111,8 @@ final class MembershipSync {
     peers.addAll(aboutSilent);
     for (MemberEntry peer : peers) {
       // A peer with a matching fingerprint omits the heartbeats of live members from its response.
-      // While any member is silent, this node needs those heartbeats, so it sends no fingerprint.
+      // This node needs those heartbeats as long as any member is silent, so it does not send a
+      // fingerprint in that case.
       List<Bytes> known =
           aboutSilent.isEmpty() ? List.of(fingerprints.sharedWith(peer.org())) : List.of();
       send(peer.member().address(), ownAlive, known, now);
@@ -119,13 +120,13 @@ final class MembershipSync {
   }
 
   /**
-   * Returns the peers to ask about members that have been silent for half the expiration timeout.
+   * Returns the peers to query when some members have been silent for half the expiration timeout.
    * Two peers are chosen from each affected organization: the one heard from least recently, which
    * may be dead, and the one heard from most recently.
    *
-   * <p>Asking is necessary because heartbeats from a small organization have few paths to other
-   * organizations. This node may therefore miss several heartbeats in a row even though nothing is
-   * wrong.
+   * <p>These queries are necessary because heartbeats from a small organization can reach other
+   * organizations by only a few paths. This node may therefore miss several heartbeats in a row
+   * even though nothing is wrong.
    */
   private Set<MemberEntry> peersToAskAboutSilentMembers(Now now) {
     Duration tolerated = settings.aliveExpirationTimeout().dividedBy(2);

@@ -24,13 +24,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of known members, both alive and dead, and the last heartbeats of forgotten members. It
- * does not include the local node.
+ * The table of known members, both alive and dead. It also holds the last heartbeats of forgotten
+ * members. It does not include the local node.
  *
  * <p>Owned by {@link MemberLifecycle}, which makes every change; other classes only read the table.
  * Members are listed in PKI-ID order. {@link DiscoveryLimits} bounds the number of members per
- * organization and the number of forgotten members. {@link #MAX_BYTES} bounds the size of their
- * heartbeats.
+ * organization and the number of forgotten members. {@link #MAX_BYTES} bounds the total size of the
+ * stored heartbeats.
  */
 final class MembershipTable {
 
@@ -101,7 +101,7 @@ final class MembershipTable {
     return Collections.unmodifiableCollection(dead.values());
   }
 
-  /** Returns the live members that have sent no heartbeat for longer than {@code age}. */
+  /** Returns the live members that have been silent for longer than {@code age}. */
   List<MemberEntry> silentFor(Duration age, Now now) {
     return alive.values().stream()
         .filter(entry -> now.since(entry.heardNanos()).compareTo(age) > 0)
@@ -121,9 +121,9 @@ final class MembershipTable {
   }
 
   /**
-   * Returns the live members. Each entry is refreshed only by a change that increments {@link
-   * #rosterVersion}, so it may not reflect the member's newest heartbeat. The same list is returned
-   * until that version increases.
+   * Returns the live members. An entry is refreshed only by a change that increments {@link
+   * #rosterVersion}, so the entry might not reflect the member's newest heartbeat. The same list is
+   * returned until the roster version increases.
    */
   List<NetworkMember> roster() {
     return roster.members();
@@ -172,7 +172,8 @@ final class MembershipTable {
 
   /**
    * Returns a counter that increases when a member is added, declared dead, revived or removed, or
-   * when its endpoints or incarnation change. An ordinary heartbeat does not increase it.
+   * when a member's endpoints or incarnation change. An ordinary heartbeat does not increase the
+   * counter.
    */
   long rosterVersion() {
     return rosterVersion;
@@ -220,7 +221,10 @@ final class MembershipTable {
     return updated;
   }
 
-  /** Adds the secret from a copy of a member's newest heartbeat. */
+  /**
+   * Fills in a member's missing secret, which is taken from another copy of the member's newest
+   * heartbeat.
+   */
   void complete(MemberEntry known, MemberEntry.Update copy) {
     replace(isAlive(known.pkiId()) ? alive : dead, known, known.withSecretFrom(copy));
   }

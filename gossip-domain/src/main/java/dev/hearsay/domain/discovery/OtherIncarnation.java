@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * identity.
  *
  * <p>Peers accept only the highest incarnation of an identity. The highest incarnation belongs to
- * the process whose clock showed the latest time at startup. If another process has it, this node
- * switches to an even higher incarnation, but only once the other process is no longer alive. If
- * this node did not wait, the two processes would outbid each other forever. This node learns about
- * the other process from its peers, because a membership response includes the newest heartbeat
+ * the process whose clock showed the latest time at startup. If another process has the highest
+ * incarnation, this node switches to an even higher one, but only after the other process is no
+ * longer alive. If this node did not wait, the two processes would outbid each other forever. This
+ * node's peers tell it about the other process: a membership response includes the newest heartbeat
  * that the responder has for the requester's identity.
  */
 final class OtherIncarnation {
@@ -53,8 +53,8 @@ final class OtherIncarnation {
   }
 
   /**
-   * Returns whether members that have seen the other incarnation's newest heartbeat reject this
-   * node's heartbeats.
+   * Returns whether this node's heartbeats would be rejected by members that have seen the other
+   * incarnation's newest heartbeat.
    */
   boolean isGreater() {
     return newest != null && heartbeats.isOutdatedBy(newest);
@@ -81,8 +81,8 @@ final class OtherIncarnation {
   }
 
   /**
-   * Handles a known heartbeat that a peer has sent again. If it is still the newest one, its author
-   * may have stopped.
+   * Handles an already known heartbeat that a peer has sent again. If that heartbeat is still the
+   * newest one, the process that created it may have stopped.
    */
   void onKnown(PeerTime time, Now now) {
     if (time.equals(newest)) {
@@ -98,8 +98,8 @@ final class OtherIncarnation {
   }
 
   /**
-   * Returns the endpoint that a heartbeat contains if it differs from this node's endpoint, and
-   * empty otherwise.
+   * Returns the heartbeat's external or internal endpoint if it differs from the corresponding
+   * endpoint of this node. Returns empty if neither differs.
    */
   private Optional<Endpoint> findOtherEndpoint(VerifiedMessage message, AliveMessage alive) {
     Endpoint external = alive.membership().externalEndpoint();

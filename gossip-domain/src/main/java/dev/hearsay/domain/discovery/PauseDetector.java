@@ -5,8 +5,8 @@ import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 
 /**
- * A detector for pauses of the whole process. It infers a pause when a periodic check runs far too
- * late.
+ * A detector for pauses of the whole process. It concludes that the process was paused when a
+ * periodic check runs much later than scheduled.
  *
  * <p>Messages that arrived during the pause may still be unread, so a member's silence proves
  * nothing until the next check.

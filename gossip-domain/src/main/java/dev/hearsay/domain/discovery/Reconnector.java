@@ -106,7 +106,8 @@ final class Reconnector {
             .toList();
     for (MemberEntry entry : members) {
       PeerAddress address = new PeerAddress(entry.pkiId(), endpoint);
-      // If too many callers are already waiting for a heartbeat, the next round tries again.
+      // If too many callers are already waiting for a heartbeat, the request is retried in the next
+      // round.
       var ignored =
           heartbeats.tryRequestNew((alive, later) -> sync.request(address, alive, later), now);
     }

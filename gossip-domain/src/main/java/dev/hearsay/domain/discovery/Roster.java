@@ -9,10 +9,10 @@ import java.util.List;
 /**
  * The live members, sorted by PKI-ID.
  *
- * <p>Each change is applied to a copy of the sorted list, so the list never has to be rebuilt. This
- * matters while a network is forming, when nearly every message causes the list to be changed and
- * then read. In a large network, collecting and sorting all members each time would dominate the
- * running time.
+ * <p>Each change is applied to a copy of the sorted list, so the list never has to be rebuilt from
+ * scratch. This matters while a network is forming, when nearly every message causes the list to be
+ * changed and then read. In a large network, collecting and sorting all members each time would
+ * dominate the running time.
  */
 final class Roster {
 

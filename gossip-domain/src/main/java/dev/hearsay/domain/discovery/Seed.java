@@ -30,11 +30,11 @@ public sealed interface Seed {
   }
 
   /**
-   * A peer that an organization declares in a channel's configuration. An anchor peer declared by
-   * the local organization must belong to that organization. Anchor peers of other organizations
+   * An anchor peer, which an organization lists in a channel's configuration. An anchor peer listed
+   * by the local organization must belong to that organization. Anchor peers of other organizations
    * are not checked in this way. An endpoint that is not dialable is ignored.
    *
-   * @param declaredOrg the organization that declares the anchor peer
+   * @param declaredOrg the organization that lists the anchor peer
    */
   record Anchor(Endpoint endpoint, OrgId declaredOrg) implements Seed {}
 }

@@ -34,8 +34,8 @@ final class SeedConnector {
   private static final int DOUBLINGS = 5;
 
   /**
-   * A retry delay is divided by this number to get the maximum jitter. The jitter keeps nodes whose
-   * attempts failed at the same time from retrying at the same time.
+   * A retry delay is divided by this number to get the maximum jitter. Without jitter, nodes whose
+   * attempts failed at the same time would also retry at the same time.
    */
   private static final int JITTER_FRACTION = 10;
 
@@ -48,7 +48,7 @@ final class SeedConnector {
     /** A handshake is in progress to identify the peer at the endpoint. */
     record Identifying(Seed seed, int attempt) implements State {}
 
-    /** This node's heartbeat for the request is being signed. */
+    /** The heartbeat that this node will include in its membership request is being signed. */
     record Preparing(Seed seed, int attempt) implements State {}
 
     /** The request was sent. */

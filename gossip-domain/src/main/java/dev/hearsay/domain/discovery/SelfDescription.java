@@ -8,7 +8,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 
 /**
- * The description of itself that a node publishes in its heartbeats.
+ * The information that a node publishes about itself in its heartbeats.
  *
  * @param externalEndpoint the endpoint that other organizations use; {@link Endpoint#NONE} makes
  *     the node invisible to them

@@ -9,8 +9,8 @@ import java.time.Duration;
  *
  * @param startupGracePeriod the maximum time that a candidate waits at startup to discover its
  *     peers
- * @param membershipSampleInterval how often a starting candidate checks whether the number of peers
- *     it knows has changed
+ * @param membershipSampleInterval how often a candidate that is starting up checks for a change in
+ *     the number of known peers
  * @param leaderAliveThreshold how long a follower waits for a leadership declaration. The leader
  *     sends two declarations within this time
  * @param leaderElectionDuration how long a candidate waits to hear from others after proposing

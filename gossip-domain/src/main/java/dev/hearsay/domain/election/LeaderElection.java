@@ -82,7 +82,7 @@ public final class LeaderElection {
   private boolean yielding;
   private long yields;
 
-  /** Creates a candidate, which takes no part in elections until {@link #start} is called. */
+  /** Creates a candidate, which does not take part in elections until {@link #start} is called. */
   public LeaderElection(
       PkiId self,
       ElectionSettings settings,
@@ -223,9 +223,9 @@ public final class LeaderElection {
   }
 
   /**
-   * Steps down as the leader, because this node is not receiving blocks. The node does not propose
-   * itself again until another peer has been the leader or a timeout has passed (one minute with
-   * the default settings). Has no effect unless this node is the leader.
+   * Steps down as the leader. Called when this node is not receiving blocks. The node does not
+   * propose itself again until another peer has become the leader or a timeout has elapsed (one
+   * minute with the default settings). Has no effect unless this node is the leader.
    */
   public void yieldLeadership() {
     if (leading) {
@@ -240,8 +240,8 @@ public final class LeaderElection {
   }
 
   /**
-   * Withdraws from the election. If this node is the leader, it steps down, and its peers notice
-   * after a while.
+   * Withdraws from the election. If this node is the leader, it steps down, and its peers
+   * eventually notice that there is no leader.
    */
   public void stop() {
     state = State.STOPPED;

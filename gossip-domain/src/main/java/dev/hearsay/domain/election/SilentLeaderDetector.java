@@ -8,21 +8,24 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A detector for leaders that do not forward their blocks, such as a Fabric peer that is the leader
- * in a channel with BFT ordering. A leader is considered silent if new blocks have appeared since
- * this node first heard from the leader, but no peer has pushed any of those blocks to this node.
+ * A detector for leaders that do not forward the blocks they fetch. For example, a Fabric peer
+ * behaves this way when it is the leader in a channel with BFT ordering. A leader is considered
+ * silent if new blocks have appeared since this node first heard from the leader, but no peer has
+ * pushed any of those blocks to this node.
  */
 final class SilentLeaderDetector {
 
   /**
-   * The number of blocks without a push after which a leader is considered silent. It is very
-   * unlikely for this many consecutive pushes to be lost.
+   * The number of new blocks that must appear, without any being pushed to this node, before a
+   * leader is considered silent. It is very unlikely that this many consecutive pushes would be
+   * lost.
    */
   private static final int BLOCKS = 10;
 
   /**
-   * The greatest known ledger height at the time of each leader's first declaration. A pushed block
-   * resets the map, so only declarations since the last push count.
+   * For each leader, the greatest known ledger height at the time of its first declaration. The map
+   * is cleared when a pushed block arrives, so only declarations since the last push are
+   * considered.
    */
   private final Map<PkiId, Long> heard = new HashMap<>();
 
@@ -39,7 +42,8 @@ final class SilentLeaderDetector {
   }
 
   /**
-   * Returns whether too many blocks have appeared without a push since the leader declared itself.
+   * Returns whether too many blocks have appeared since the leader's declaration without any being
+   * pushed to this node.
    */
   boolean contains(PkiId leader, BlockProgress now) {
     return now.newest() - heard.getOrDefault(leader, now.newest()) >= BLOCKS;

@@ -17,13 +17,13 @@ import java.util.function.ToIntFunction;
  * per batch.
  *
  * <p>The first message after an idle period is emitted immediately. Subsequent messages are
- * collected until the configured latency has passed since the last batch, or until the burst size
- * is reached. As a result, no message waits longer than the latency, and small batches are emitted
- * at most once per latency period.
+ * collected until the configured latency has elapsed since the last batch, or until their number
+ * reaches the configured burst size. As a result, no message waits longer than the latency, and
+ * small batches are emitted at most once per latency period.
  *
- * <p>Confined to the node loop. A batch is removed from the buffer before it is emitted, so the
- * listener may add more messages. This class does not deduplicate messages. A full buffer drops its
- * oldest messages, and nothing is emitted after {@link #stop()}.
+ * <p>Confined to the node loop. A batch is removed from the buffer before the batch is passed to
+ * the listener, so the listener can safely add more messages. This class does not deduplicate
+ * messages. A full buffer drops its oldest messages. Nothing is emitted after {@link #stop()}.
  *
  * @param <M> the type of the messages
  */
@@ -63,8 +63,9 @@ public final class BatchingEmitter<M> {
   }
 
   /**
-   * Adds a message. The message is emitted immediately if the emitter has been idle or the message
-   * completes a burst. Otherwise, it is emitted within the configured latency.
+   * Adds a message. The message is emitted immediately if the emitter has been idle or if the
+   * number of pending messages reaches the burst size. Otherwise, it is emitted within the
+   * configured latency.
    *
    * @return the number of older messages that were dropped to make room
    */

@@ -11,7 +11,7 @@ import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 
 /**
- * An event in a node. Metrics, logs and live views are built from these events.
+ * An event that occurs in a node. Metrics, logs and live views are built from these events.
  *
  * <p>An event reports something that has already happened. The domain does not depend on event
  * listeners.
@@ -41,7 +41,10 @@ public sealed interface GossipEvent {
     CONTROL_LANE,
     /** The lane that carries heartbeats, membership messages and identities to a peer. */
     MEMBERSHIP_LANE,
-    /** The lane that carries StateInfo messages, and block pull requests and digests, to a peer. */
+    /**
+     * The lane that carries StateInfo messages to a peer, along with the requests and digests used
+     * to pull blocks.
+     */
     STATE_INFO_LANE,
     /** The lane that carries blocks and private data to a peer. */
     BLOCK_LANE,
@@ -90,9 +93,9 @@ public sealed interface GossipEvent {
 
   /** The source of a seed's endpoint. A seed is a bootstrap or anchor peer. */
   enum SeedKind {
-    /** This node's settings. */
+    /** The endpoint comes from this node's settings. */
     BOOTSTRAP,
-    /** A channel's configuration. */
+    /** The endpoint comes from a channel's configuration. */
     ANCHOR
   }
 
@@ -108,7 +111,7 @@ public sealed interface GossipEvent {
   enum AliveCause {
     /** The member was previously unknown. */
     LEARNED,
-    /** The member had been declared dead and sent a new heartbeat. */
+    /** The member had been declared dead, but then sent a new heartbeat. */
     RESURRECTED
   }
 
@@ -178,8 +181,8 @@ public sealed interface GossipEvent {
     /** A peer pushed the block. */
     PUSHED,
     /**
-     * This node requested the block through pull, through state transfer, or after a peer announced
-     * the block (lazy push).
+     * This node requested the block, either in a pull exchange, in a state transfer, or in response
+     * to a peer's announcement of the block (lazy push).
      */
     PULLED
   }
@@ -235,8 +238,8 @@ public sealed interface GossipEvent {
   record BlockPushed(ChannelId channel, long number, int copies) implements GossipEvent {}
 
   /**
-   * The node skipped missing blocks, either because no live peer has them anymore or because they
-   * are too far behind the newest blocks.
+   * The node skipped missing blocks, either because no live peer has them anymore or because the
+   * blocks are too far behind the newest ones.
    *
    * @param below the block number below which all missing blocks are skipped
    * @param count the number of blocks that were never delivered
@@ -250,12 +253,12 @@ public sealed interface GossipEvent {
    */
   record Verified(Lane lane, Duration elapsed) implements GossipEvent {}
 
-  /** A subscriber's consumer threw an exception. Delivery continues with the next message. */
+  /** A subscriber's callback threw an exception. Delivery continues with the next message. */
   record SubscriberFailed(String detail) implements GossipEvent {}
 
   /**
-   * The node closed a subscription that had too many unread blocks. Closing it allows the node to
-   * accept blocks again in the subscription's channels.
+   * The node closed a subscription that had too many unread blocks. Closing the subscription allows
+   * the node to resume accepting blocks in the channels that the subscription covered.
    *
    * @param patience the timeout; nothing was read from the subscription for at least this long
    */
@@ -270,7 +273,7 @@ public sealed interface GossipEvent {
   enum PrivateDataStep {
     /** A block was validated. */
     VALIDATION,
-    /** A block's missing private data was listed. */
+    /** The private data that is missing for a block was identified. */
     LIST_MISSING,
     /** Missing private data was fetched from peers. */
     FETCH,
@@ -280,7 +283,10 @@ public sealed interface GossipEvent {
     PURGE,
     /** One element of private data was sent to the peers that are authorized to receive it. */
     SEND,
-    /** One round of reconciliation was completed. */
+    /**
+     * One round of reconciliation, which fetches missing private data for committed blocks, was
+     * completed.
+     */
     RECONCILIATION,
     /** One element of private data was pulled from a peer. */
     PULL,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-/** The events that a node reports to metrics, logs and live views, each with its cause. */
+/**
+ * The events that a node reports to metrics, logs and live views. Each event includes its cause.
+ */
 @NullMarked
 package dev.hearsay.domain.event;
 

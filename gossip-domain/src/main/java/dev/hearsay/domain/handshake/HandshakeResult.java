@@ -9,7 +9,8 @@ import dev.hearsay.domain.message.Rejection;
 public sealed interface HandshakeResult {
 
   /**
-   * The peer has the identity that it claims, and sent the handshake on this link.
+   * The handshake is valid: the peer is who it claims to be, and it sent the handshake on this
+   * link.
    *
    * @param peer the peer's identity
    * @param proof the handshake as it arrived, without any secret; it is verified again later

@@ -198,7 +198,10 @@ public final class Bytes implements Comparable<Bytes> {
     return h;
   }
 
-  /** Hashes eight bytes at a time for speed, because every received message is hashed. */
+  /**
+   * Computes the hash code eight bytes at a time. Speed matters because every received message is
+   * hashed.
+   */
   private int computeHash() {
     long sum = length;
     int end = offset + length;
@@ -217,7 +220,10 @@ public final class Bytes implements Comparable<Bytes> {
     return mixed ^ (mixed >>> 32);
   }
 
-  /** Returns the first eight bytes in hexadecimal and the length, for logging. */
+  /**
+   * Returns a string for logging that contains the length and, in hexadecimal, the first eight
+   * bytes.
+   */
   @Override
   public String toString() {
     return length <= 8

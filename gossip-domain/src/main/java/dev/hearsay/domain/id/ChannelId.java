@@ -62,7 +62,7 @@ public record ChannelId(Bytes name) implements Comparable<ChannelId> {
 
   /**
    * Returns the name. A name that is far too long to be valid is truncated, because a peer could
-   * send one that is many megabytes long.
+   * send a name that is many megabytes long.
    */
   @Override
   public String toString() {

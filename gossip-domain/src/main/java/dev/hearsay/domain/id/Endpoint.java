@@ -91,7 +91,10 @@ public final class Endpoint implements Comparable<Endpoint> {
     return false;
   }
 
-  /** Returns the number after {@code colon}, or -1 if it does not consist of one to five digits. */
+  /**
+   * Returns the number that follows the index {@code colon}, or -1 if the text there does not
+   * consist of one to five digits.
+   */
   private int portAfter(int colon) {
     int digits = text.length() - colon - 1;
     if (digits == 0 || digits > 5) {

@@ -28,9 +28,9 @@ public final class Fingerprint {
   }
 
   /**
-   * Extracts a fingerprint from a message field that Fabric leaves empty. Returns a compact copy of
-   * the fingerprint, or an empty byte string if the field is empty or contains something other than
-   * a fingerprint.
+   * Extracts a fingerprint from a message field. Fabric peers leave this field empty. Returns a
+   * compact copy of the fingerprint, or an empty byte string if the field is empty or contains
+   * something other than a fingerprint.
    */
   public static Bytes in(List<Bytes> elements) {
     return elements.size() == 1 && elements.getFirst().length() == LENGTH

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ID of a link, which is one stream of envelopes between this node and a peer.
  *
- * <p>The node numbers outbound streams, and its transport numbers inbound streams. Numbers are
- * unique per direction within one run of the node.
+ * <p>The node assigns numbers to outbound streams, and its transport assigns numbers to inbound
+ * streams. Numbers are unique per direction within one run of the node.
  *
  * @param direction which side opened the stream
  * @param number a counter that increases with every stream in that direction

@@ -11,12 +11,13 @@ package dev.hearsay.domain.id;
  */
 public record PeerIdentity(Bytes serialized) {
 
-  /** The absence of an identity, as in most heartbeats. */
+  /** A placeholder for an omitted identity. Most heartbeats omit the identity. */
   public static final PeerIdentity NONE = new PeerIdentity(Bytes.EMPTY);
 
   /**
-   * The maximum identity size that the default limits allow. A typical identity is 900 bytes, but
-   * one with the largest certificate for SLH-DSA, a post-quantum signature algorithm, is 68 KB.
+   * The maximum identity size that the default limits allow. A typical identity is 900 bytes.
+   * However, with the post-quantum signature algorithm SLH-DSA, an identity can be as large as 68
+   * KB.
    */
   public static final int MAX_BYTES = 96 << 10;
 

@@ -146,7 +146,7 @@ public final class CertStore {
     engine.timer(timer, now);
   }
 
-  /** Stops offering a peer's identity. The next round may fetch it again. */
+  /** Stops offering a peer's identity. The next pull round may fetch the identity again. */
   public void remove(PkiId peer) {
     messages.remove(peer);
   }
@@ -163,9 +163,9 @@ public final class CertStore {
   }
 
   /**
-   * Works like {@link #requestSoon}, but makes the round prefer the peer that forwarded the
-   * rejected message. That peer is allowed to disclose the author's identity. A randomly chosen
-   * peer may belong to a third organization, in which case it is not allowed to do so.
+   * Works like {@link #requestSoon}, but the pull round gives preference to the peer that forwarded
+   * the rejected message. That peer is allowed to disclose the identity of the message's author. A
+   * randomly chosen peer might not be allowed to, because it may belong to a third organization.
    */
   public void requestFrom(PkiId provider, PkiId peer, Now now) {
     if (isWanted(peer, now)) {
@@ -202,8 +202,8 @@ public final class CertStore {
   }
 
   /**
-   * Remembers an identity that matches the claimed PKI-ID but has expired, so that it is not
-   * requested again for a while.
+   * Records that an identity has expired, provided that it matches the claimed PKI-ID, so that the
+   * identity is not requested again for a while.
    */
   private void noteExpiry(Rejection reason, PkiId claimed, Now now) {
     if (reason == Rejection.EXPIRED_IDENTITY) {
@@ -300,8 +300,9 @@ public final class CertStore {
     }
 
     /**
-     * Returns the fingerprint of the identities that this node offers to a peer, to be sent in the
-     * message that starts a pull. A peer with the same fingerprint has nothing new to offer.
+     * Returns the fingerprint of the identities that this node offers to a peer. The fingerprint is
+     * sent in the message that starts a pull. A peer with the same fingerprint has nothing new to
+     * offer.
      */
     @Override
     public Bytes hint(PkiId peer, Now now) {

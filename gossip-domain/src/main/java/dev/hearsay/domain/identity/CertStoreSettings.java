@@ -43,7 +43,7 @@ public record CertStoreSettings(
     return new CertStoreSettings(pull, 10_000, PeerIdentity.MAX_MESSAGE_BYTES, 64L * 1024 * 1024);
   }
 
-  /** Returns a copy of these settings with every duration divided by {@code factor}. */
+  /** Returns a copy of these settings in which every duration is divided by {@code factor}. */
   public CertStoreSettings faster(int factor) {
     return new CertStoreSettings(pull.faster(factor), maxItems, maxItemBytes, maxTotalBytes);
   }

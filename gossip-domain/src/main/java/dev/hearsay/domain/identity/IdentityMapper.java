@@ -122,9 +122,9 @@ public final class IdentityMapper implements IdentityStore {
   }
 
   /**
-   * Returns the identities that match the filter and marks them as used. Unused identities are
-   * removed first. The caller should revalidate the returned identities outside the node loop and
-   * pass the results to {@link #revalidated}.
+   * Removes unused identities, and then returns the remaining identities that match the filter and
+   * marks them as used. The caller should revalidate the returned identities outside the node loop
+   * and pass the results to {@link #revalidated}.
    */
   public List<ValidatedIdentity> identitiesToRevalidate(
       Predicate<ValidatedIdentity> filter, Now now) {
@@ -207,7 +207,10 @@ public final class IdentityMapper implements IdentityStore {
     scheduleNextExpiry(now);
   }
 
-  /** Sets a timer for the next certificate expiry if it falls before the next sweep. */
+  /**
+   * Sets a timer for the next certificate expiry, but only if that expiry falls before the next
+   * sweep.
+   */
   private void scheduleNextExpiry(Now now) {
     Instant next = table.nextExpiry();
     if (stopped
@@ -227,7 +230,7 @@ public final class IdentityMapper implements IdentityStore {
     return false;
   }
 
-  /** Returns the table's current usage of its limits. */
+  /** Returns the table's current usage relative to each of its limits. */
   public List<ResourceUsage> fills() {
     return List.of(
         new ResourceUsage("identities", table.others(), settings.maxIdentities()),

@@ -25,8 +25,8 @@ final class IdentityMessages {
   private static final int MAX_EXPIRED = 1_000;
 
   /**
-   * An identity message and its verified identity. The message is copied out of the larger buffer
-   * in which it arrived.
+   * An identity message and the verified identity that it contains. The message is copied out of
+   * the larger buffer in which it arrived.
    */
   record Item(Envelope envelope, ValidatedIdentity identity) {
     Item {

@@ -9,10 +9,10 @@ import java.util.Map;
 
 /**
  * The peers that can provide an identity that this node lacks. A peer qualifies if it recently
- * forwarded a message whose author has that identity. Pull rounds prefer these peers.
+ * forwarded a message whose author has that identity. Pull rounds give preference to these peers.
  *
- * <p>A peer is kept for only two pull intervals, so that it is not preferred for long if it turns
- * out not to have the identity.
+ * <p>A peer stays in this set for only two pull intervals, so that a peer that turns out not to
+ * have the identity is not preferred for long.
  */
 final class IdentityProviders {
 

@@ -17,12 +17,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A table of identities and their last-use times, with an index by expiry.
  *
- * <p>Nearly every message uses an identity, but the table is rarely searched by time of last use.
- * The table therefore records each use without keeping the entries sorted by that time.
+ * <p>An identity is used for nearly every message, but the table is rarely searched by time of last
+ * use. The table therefore records each use without keeping the entries sorted by that time.
  */
 final class IdentityTable {
 
-  /** An identity with the monotonic time and the sequence number of its last use. */
+  /**
+   * An identity, together with the time (on the monotonic clock) and the sequence number of its
+   * last use.
+   */
   private static final class Entry {
     private final ValidatedIdentity identity;
     private long usedNanos;
@@ -94,7 +97,9 @@ final class IdentityTable {
     }
   }
 
-  /** Returns a peer's identity and marks it as used, or returns null if there is none. */
+  /**
+   * Returns a peer's identity and marks it as used, or returns null if the identity is not stored.
+   */
   @Nullable ValidatedIdentity use(PkiId peer, long nowNanos) {
     Entry entry = entries.get(peer);
     if (entry == null) {

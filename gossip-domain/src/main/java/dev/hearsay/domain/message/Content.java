@@ -200,7 +200,8 @@ public sealed interface Content {
    *
    * @param time the timestamp that orders the author's StateInfo messages
    * @param pkiId the author's PKI-ID
-   * @param channelMac a value that identifies the channel, but only to peers that know its name
+   * @param channelMac a value that identifies the channel, but only to peers that know the
+   *     channel's name
    * @param properties the state
    */
   record StateInfo(PeerTime time, PkiId pkiId, Bytes channelMac, Properties properties)
@@ -295,7 +296,7 @@ public sealed interface Content {
     }
   }
 
-  /** An identifier for the private data of one collection in one transaction. */
+  /** An identifier for the private data that one transaction writes to one collection. */
   record PrivateDataDigest(
       String txId, String namespace, String collection, long blockNumber, long positionInBlock) {}
 

@@ -6,8 +6,8 @@ public enum DecodeFailure {
   /** The bytes are not a valid encoding. The rest of the stream is unreadable too. */
   MALFORMED(true),
   /**
-   * The message has more fields and list elements than any valid message. Once decoded, they would
-   * occupy far more memory than they do in encoded form.
+   * The message has more fields and list elements than any valid message. If they were decoded,
+   * they would occupy far more memory than they do in encoded form.
    */
   TOO_MANY_PARTS(false),
   /** The envelope has no payload. */

@@ -108,7 +108,7 @@ public final class Envelope {
   }
 
   /**
-   * Returns a key that is equal for all copies of a message. It consists of the payload and
+   * Returns a key that is the same for all copies of a message. The key consists of the payload and
    * signature, without the secret.
    */
   public Key key() {

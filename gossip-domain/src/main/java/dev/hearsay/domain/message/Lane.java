@@ -2,8 +2,8 @@
 package dev.hearsay.domain.message;
 
 /**
- * The send queues between two peers, in order of decreasing priority. Order is preserved only
- * within a lane, so that a heartbeat never has to wait behind a block.
+ * The send queues between two peers, in order of decreasing priority. Messages are kept in order
+ * only within each lane, so a heartbeat never has to wait behind a block.
  */
 public enum Lane {
   /** Handshakes, acknowledgments and leadership messages. */

@@ -28,8 +28,8 @@ public final class MessageComparator {
   /**
    * Creates a comparator for stores that keep a window of blocks.
    *
-   * @param blockCapacity the maximum difference between two block numbers for which both blocks are
-   *     kept
+   * @param blockCapacity how far apart the numbers of two blocks can be without one block
+   *     superseding the other
    */
   public MessageComparator(long blockCapacity) {
     if (blockCapacity < 0) {

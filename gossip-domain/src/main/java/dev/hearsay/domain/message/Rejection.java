@@ -41,15 +41,15 @@ public enum Rejection {
   STALE_ALIVE,
   /** Another node is using this node's PKI-ID. */
   OWN_PKI_ID,
-  /**
-   * A membership request contains the heartbeat of a different peer instead of the sender's own.
-   */
+  /** A membership request contains another peer's heartbeat instead of the sender's own. */
   SENDER_MISMATCH,
   /** The author's identity is unknown, so the message cannot be verified. */
   UNKNOWN_IDENTITY,
   /** This node has not joined the channel. */
   UNKNOWN_CHANNEL,
-  /** The response matches no request, or came from a peer other than the one that was asked. */
+  /**
+   * The response does not match any request, or came from a peer other than the one that was asked.
+   */
   UNSOLICITED,
   /** The membership table is full. */
   MEMBERSHIP_FULL,
@@ -82,7 +82,7 @@ public enum Rejection {
   NOT_ELIGIBLE,
   /** This node has left the channel. */
   CHANNEL_LEFT,
-  /** The author of an element is not a known member. */
+  /** A message that is nested in another message has an author that is not a known member. */
   UNKNOWN_MEMBER,
   /** One of the channel's stores is full. */
   CHANNEL_FULL,
@@ -102,7 +102,7 @@ public enum Rejection {
   PKI_ID_MISMATCH,
   /** A required signature is missing. */
   MISSING_SIGNATURE,
-  /** The signature is not a valid signature by the author. */
+  /** The signature cannot be verified with the author's identity. */
   BAD_SIGNATURE,
   /** The author does not satisfy the channel's Readers policy, or the signature is invalid. */
   READERS_RULE_NOT_MET,
@@ -113,8 +113,8 @@ public enum Rejection {
   /** The block has an invalid hash, number, channel or signature. */
   BAD_BLOCK,
   /**
-   * A part of a large block is malformed, or does not match the signed manifest in which the
-   * block's source describes the parts.
+   * One of the parts that a large block was split into is malformed, or does not match the block's
+   * manifest. The manifest is a description of the parts, signed by the block's source.
    */
   BAD_PART,
   /**
@@ -123,8 +123,8 @@ public enum Rejection {
    */
   INCOMPLETE_BLOCK,
   /**
-   * A peer was supposed to forward some parts of a large block, but most of them did not reach the
-   * other members. That peer is not asked to forward parts for a while.
+   * A peer was supposed to forward some parts of a large block, but most of those parts did not
+   * reach the other members. That peer will not be asked to forward parts again for a while.
    */
   PARTS_NOT_RELAYED,
   /** The block does not chain to the previous block, so it belongs to a fork of the channel. */
@@ -155,8 +155,8 @@ public enum Rejection {
    */
   UNEXPECTED_PEER,
   /**
-   * The remote side has this node's identity. Either the node dialed itself or another node is
-   * using its key.
+   * The remote side has this node's identity. Either this node dialed itself or another node is
+   * using this node's key.
    */
   SELF_CONNECTION,
   /** There are too many streams, either in total or from one peer. */
@@ -184,7 +184,7 @@ public enum Rejection {
   SUBSCRIBER_FULL,
 
   // ---- Private data ----
-  /** The store rejected the private data, usually because it is full. */
+  /** The store rejected the private data, usually because the store is full. */
   NOT_STORED,
   /** Private data could not be read or written. */
   STORE_FAILED;

@@ -3,7 +3,10 @@ package dev.hearsay.domain.message;
 
 import dev.hearsay.domain.InternalApi;
 
-/** The rules for which content types are signed, and which identity is used to verify them. */
+/**
+ * The rules that determine which content types are signed, and which identity is used to verify the
+ * signatures.
+ */
 @InternalApi
 public final class SigningRules {
 

@@ -58,8 +58,8 @@ public final class TagRules {
   }
 
   /**
-   * Returns whether {@code content} is exempt from the tag rule, because such messages are handled
-   * before the rule is checked.
+   * Returns whether {@code content} is exempt from the tag rule. Exempt messages are those that are
+   * handled before the rule is checked.
    */
   public static boolean isExempt(Content content) {
     return switch (content) {

@@ -38,9 +38,9 @@ public final class BlockWindow<M> {
   /**
    * Creates an empty window.
    *
-   * @param settings the limits, in which {@code maxEntries} is the maximum distance from the
-   *     highest block. As with Fabric's {@code maxBlockCountToStore}, the window holds one more
-   *     block than this value
+   * @param settings the limits. Here, {@code maxEntries} is the maximum distance from the highest
+   *     block. As with Fabric's {@code maxBlockCountToStore}, the window holds one more block than
+   *     this value
    */
   public BlockWindow(MessageStoreSettings settings) {
     this.settings = settings;
@@ -70,8 +70,8 @@ public final class BlockWindow<M> {
   }
 
   /**
-   * Returns whether the block with this number is neither stored already nor too far behind the
-   * highest block. This does not guarantee that there is room for it.
+   * Returns whether the block with this number is not yet stored and is not too far behind the
+   * highest block. A result of true does not guarantee that there is room for the block.
    */
   public boolean wouldAccept(long number) {
     return !contains(number) && (numbers.isEmpty() || !isTooFarBehind(number, numbers.last()));
@@ -93,8 +93,8 @@ public final class BlockWindow<M> {
   }
 
   /**
-   * Returns the lowest blocks at or above {@code number}, in ascending order. The running time
-   * depends on the number of blocks requested, not on the number stored.
+   * Returns the lowest-numbered blocks at or above {@code number}, in ascending order. The running
+   * time depends on the number of blocks requested, not on the number stored.
    *
    * @param limit the maximum number of blocks to return
    */

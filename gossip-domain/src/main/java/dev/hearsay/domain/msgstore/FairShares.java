@@ -6,9 +6,9 @@ import java.util.Map;
 
 /**
  * Divides limited capacity fairly among owners. An owner that already has entries may add more only
- * if at least as much capacity remains free as the owner uses. An owner with no entries may always
- * add one, so the limit can be exceeded by one entry per owner. The component that stores the
- * entries must therefore enforce its own hard limit.
+ * if the remaining free capacity is at least as large as the capacity that the owner uses. An owner
+ * with no entries may always add one, so the limit can be exceeded by one entry per owner. The
+ * component that stores the entries must therefore enforce its own hard limit.
  *
  * @param <K> the type of the owners
  */

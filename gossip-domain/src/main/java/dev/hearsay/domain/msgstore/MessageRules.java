@@ -6,7 +6,7 @@ import dev.hearsay.domain.message.SignedMessage;
 import java.util.function.Function;
 
 /**
- * Defines how a store identifies, compares and weighs its messages.
+ * Defines how a store identifies and compares its messages, and how it measures their size.
  *
  * @param <K> the type of the keys
  * @param <M> the type of the messages

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * live. The store's owner must call {@link #expire} once per {@link
  * MessageStoreSettings#scanInterval()}.
  *
- * <p>The store is limited in count and size. When it is full, expired messages are evicted, oldest
- * first. Live messages are never evicted.
+ * <p>Both the number of messages and their total size are limited. When the store is full, expired
+ * messages are evicted, oldest first. Live messages are never evicted.
  *
  * @param <K> the type of the keys
  * @param <M> the type of the messages
@@ -74,8 +74,8 @@ public final class MessageStore<K, M> {
   }
 
   /**
-   * Returns whether no live or expired message takes precedence over {@code message}. This does not
-   * guarantee that there is room for it.
+   * Returns true unless a live or expired message takes precedence over {@code message}. A result
+   * of true does not guarantee that there is room for the message.
    */
   public boolean wouldAccept(M message) {
     @Nullable Entry<M> stored = find(rules.keyOf(message));

@@ -19,7 +19,10 @@ public record MessageStoreSettings(int maxEntries, long maxBytes, Duration ttl) 
 
   private static final int SCANS_PER_TTL = 100;
 
-  /** About 146 years, so that twice the duration in nanoseconds still fits in a {@code long}. */
+  /**
+   * The maximum time to live, about 146 years. Twice this duration in nanoseconds still fits in a
+   * {@code long}.
+   */
   private static final Duration MAX_TTL = Duration.ofNanos(Long.MAX_VALUE / 2);
 
   /**
@@ -48,7 +51,10 @@ public record MessageStoreSettings(int maxEntries, long maxBytes, Duration ttl) 
     return !ttl.equals(FOREVER);
   }
 
-  /** Returns how often {@code expire} should be called, which is 100 times per time to live. */
+  /**
+   * Returns the interval at which {@code expire} should be called, which is one hundredth of the
+   * time to live.
+   */
   public Duration scanInterval() {
     return ttl.dividedBy(SCANS_PER_TTL);
   }

@@ -65,8 +65,9 @@ final class Assembler {
   private final Map<Manifest, PartialBlock> finished = BoundedCollections.map(MAX_FINISHED);
 
   /**
-   * Recently completed blocks. If this node has queued the same block for sending, it keeps
-   * deferring to the other source while the completed block is being verified.
+   * Recently completed blocks. If this node has queued one of these blocks for sending, it
+   * continues to defer to the source that sent the completed copy while that copy is being
+   * verified.
    */
   private final Map<Long, PartialBlock> completed = BoundedCollections.map(MAX_FINISHED);
 
@@ -105,8 +106,8 @@ final class Assembler {
   // ---- authenticated messages
 
   /**
-   * Opens a partial block for a new manifest, or acknowledges the block if this node already has
-   * it.
+   * Starts tracking a partial block for a new manifest, or acknowledges the block if this node
+   * already has it.
    */
   void begin(Announcement announcement, Reachable source, Now now) {
     Manifest manifest = announcement.manifest();
@@ -185,7 +186,9 @@ final class Assembler {
 
   // ---- deadlines
 
-  /** Requests late parts, and closes blocks that have expired or are no longer needed. */
+  /**
+   * Requests overdue parts, and stops tracking blocks that have expired or are no longer needed.
+   */
   void check(Now now) {
     for (PartialBlock partial :
         open.values().stream().flatMap(all -> all.values().stream()).toList()) {
@@ -208,8 +211,8 @@ final class Assembler {
   }
 
   /**
-   * Abandons an expired block. The block's source is not blamed if it left the sending to another
-   * source of the same block.
+   * Abandons an expired block. The block's source is not blamed if it deferred to another source
+   * that was sending the same block.
    */
   private void abandon(PartialBlock partial, Now now) {
     Manifest manifest = partial.manifest();
@@ -269,7 +272,10 @@ final class Assembler {
     return partial.isPromised() && reputation.isReliable(partial.manifest().source());
   }
 
-  /** Returns the open and recently completed copies of a block that come from reliable sources. */
+  /**
+   * Returns the copies of a block that come from reliable sources and are either incomplete or
+   * recently completed.
+   */
   Stream<PartialBlock> reliableCopiesOf(long number, Now now) {
     return Stream.concat(open.values().stream(), Stream.of(completed))
         .filter(all -> all.containsKey(number))

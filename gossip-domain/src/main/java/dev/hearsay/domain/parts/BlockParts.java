@@ -68,7 +68,7 @@ public final class BlockParts {
   private final Dealer dealer;
   private final PartAuthenticator authenticator;
 
-  /** The blocks that this node has offered or assembled. */
+  /** The blocks that this node has split into parts or assembled from parts. */
   private final Set<Long> split = BoundedCollections.set(REMEMBERED);
 
   /** The valid blocks that other sources have distributed. */
@@ -80,8 +80,8 @@ public final class BlockParts {
    * Creates an instance with no blocks in progress.
    *
    * @param maxBlockBytes the maximum size of a block
-   * @param maxBufferedBytes the memory limit for incomplete blocks, which is raised to {@code
-   *     maxBlockBytes} if it is lower
+   * @param maxBufferedBytes the memory limit for incomplete blocks; a value below {@code
+   *     maxBlockBytes} is raised to {@code maxBlockBytes}
    */
   public BlockParts(
       ChannelId channel,
@@ -153,7 +153,7 @@ public final class BlockParts {
    * Handles a pull message from an eligible member, provided that the message belongs to the
    * protocol for block parts.
    *
-   * @return false if it is a regular pull message
+   * @return false if the message is a regular pull message
    */
   public boolean receive(ReceivedMessage received, Now now) {
     if (!isPartMessage(received.signed().message())) {

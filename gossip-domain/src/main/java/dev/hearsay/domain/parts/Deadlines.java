@@ -17,10 +17,11 @@ import java.time.Duration;
  *   <li>no part arrives for 40% of the baseline, which indicates a dead or malicious relay; or
  *   <li>they are still incomplete after another 70% of the baseline, which indicates a slow relay.
  *       This allowance is doubled during a continuous stream of blocks, because slower links then
- *       fall further behind faster ones, and resending parts unnecessarily reduces throughput.
+ *       fall further behind faster ones, and unnecessary retransmissions would reduce throughput.
  * </ul>
  *
- * <p>Until there is a baseline, parts are late after {@link Layout#longestGap}.
+ * <p>Until there is a baseline, parts are considered late after {@link Layout#longestGap} has
+ * elapsed.
  */
 final class Deadlines {
 
@@ -91,8 +92,9 @@ final class Deadlines {
   }
 
   /**
-   * Postpones the block's expiry, but only by the time that the part would take on a slow link. A
-   * trickle of parts therefore cannot keep a block open.
+   * Postpones the block's expiration when a part arrives, but only by the time that a slow link
+   * needs to carry that part. A trickle of parts therefore cannot keep an incomplete block from
+   * expiring.
    */
   private void postponeGivingUp(int bytes, Now now) {
     giveUpNanos = Math.min(giveUpNanos + SlowLink.timeFor(bytes).toNanos(), latestGiveUpNanos(now));

@@ -25,16 +25,16 @@ import java.util.function.Consumer;
  * One block that this node is dealing, that is, distributing in parts. This class sends each relay
  * its share of the parts and resends missing parts.
  *
- * <p>If a relay fails, every member is missing that relay's share, and answering each member would
- * cost the source almost another full copy of the block. A missing part is therefore sent to a
- * different relay, which forwards it. The source sends the part directly to a member only if using
- * another relay did not help, or if most members already have the block.
+ * <p>If a relay fails, every member is missing that relay's share. Resending the share to each
+ * member would cost the source almost another full copy of the block. A missing part is therefore
+ * sent to a different relay, which forwards it. The source sends the part directly to a member only
+ * if using another relay did not help, or if most members already have the block.
  */
 final class Deal {
 
   /**
-   * The minimum gap between a member's requests. If a request arrives sooner than this, the
-   * requests must have been held up in a queue, so it is ignored.
+   * The minimum interval between a member's requests. A request that arrives sooner is ignored,
+   * because the member's requests must have been held up in a queue.
    */
   private static final Duration MIN_REQUEST_GAP = Duration.ofMillis(50);
 
@@ -138,8 +138,8 @@ final class Deal {
   // ---- acknowledgments
 
   /**
-   * Records that a member needs no more parts, and returns whether this is its first
-   * acknowledgment.
+   * Records that a member does not need any more parts, and returns whether this is the member's
+   * first acknowledgment.
    */
   boolean acknowledge(PkiId member) {
     return recipients.containsKey(member) && acknowledged.add(member);
@@ -156,8 +156,8 @@ final class Deal {
   // ---- repair
 
   /**
-   * Schedules the parts that a member is missing, unless this node still has unsent parts for that
-   * member.
+   * Schedules retransmission of the parts that a member is missing, unless this node still has
+   * unsent parts for that member.
    *
    * @param onFailedRelay called once for each relay that failed to forward most of its share
    */

@@ -20,7 +20,10 @@ import java.util.List;
  */
 final class DealWindow {
 
-  /** The size of the window in bytes. Two blocks may be in flight even if they exceed it. */
+  /**
+   * The size of the window in bytes. Two blocks may be in flight even if their combined size
+   * exceeds the window.
+   */
   private static final int WINDOW_BYTES = 2 << 20;
 
   private static final int MAX_IN_FLIGHT = 32;
@@ -54,7 +57,7 @@ final class DealWindow {
   /**
    * Creates an empty window.
    *
-   * @param maxBytes the number of bytes of parts that a member can buffer
+   * @param maxBytes the total size of the parts that a member can buffer
    */
   DealWindow(PartServices services, long maxBytes) {
     this.services = services;
@@ -102,7 +105,10 @@ final class DealWindow {
     services.rejections().add(Rejection.PARTS_NOT_RELAYED, relay, block.deal.manifest().block());
   }
 
-  /** Sends as much as the queues have room for, oldest block first, and retires finished blocks. */
+  /**
+   * Sends as many parts as the send queues have room for, starting with the oldest block, and
+   * retires finished blocks.
+   */
   void advance(Now now) {
     for (Started each : started) {
       boolean hasSent = each.deal.send(now);

@@ -61,7 +61,7 @@ final class Dealer {
      */
     private final Set<PkiId> acknowledged = new HashSet<>();
 
-    /** The signed block, or null until the block is announced. */
+    /** The block with its signed manifest, or null until the block is announced. */
     private Deal.@Nullable Prepared prepared;
 
     private long announcedNanos;
@@ -90,7 +90,7 @@ final class Dealer {
   /**
    * Creates a dealer with no blocks.
    *
-   * @param maxBytes the number of bytes of parts that a member can buffer
+   * @param maxBytes the total size of the parts that a member can buffer
    * @param pushWhole the fallback for a block whose manifest cannot be signed
    */
   Dealer(
@@ -150,7 +150,7 @@ final class Dealer {
 
   /**
    * Makes as much progress as currently possible: sends parts, starts dealing queued blocks, and
-   * has the next manifest signed.
+   * requests a signature for the next manifest.
    */
   void advance(Now now) {
     if (isIdle()) {

@@ -42,7 +42,8 @@ record Layout(int size, int shares, int rounds) {
   }
 
   /**
-   * Returns whether the part length is within the limits. The other methods require a valid layout.
+   * Returns whether the part length is within the allowed range. The other methods require a valid
+   * layout.
    */
   boolean isValid() {
     long parts = (long) shares * rounds;
@@ -77,8 +78,8 @@ record Layout(int size, int shares, int rounds) {
   }
 
   /**
-   * Returns the longest normal gap between two parts, which is the time for one round on a slow
-   * link, capped at 5 s.
+   * Returns the longest gap between two parts that is considered normal. This is the time that one
+   * round takes on a slow link, capped at 5 s.
    */
   Duration longestGap() {
     Duration gap = JITTER.plus(SlowLink.timeFor(size / rounds));

@@ -5,11 +5,11 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 
 /**
- * A source's signed description of a block that it splits.
+ * The description of a split block, signed by the block's source.
  *
  * <p>The orderers' signature covers only the whole block, so it cannot authenticate a part. If a
- * part does not match the manifest, its sender is at fault. If all parts match but the block is
- * invalid, the source is at fault.
+ * part does not match the manifest, the part's sender is at fault. If all parts match but the block
+ * is invalid, the source is at fault.
  *
  * @param number the unsigned block number
  * @param root the root of the {@link MerkleTree} of the parts

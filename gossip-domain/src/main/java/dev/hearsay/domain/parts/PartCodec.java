@@ -35,7 +35,10 @@ final class PartCodec {
 
   private static final int LAYOUT_BYTES = 3 * Integer.BYTES;
 
-  /** An upper bound on the size of a manifest's fields, even with the longest channel name. */
+  /**
+   * An upper bound on the size of a manifest's fields. The bound holds even for the longest channel
+   * name.
+   */
   private static final int MAX_MANIFEST_BYTES = 512;
 
   private final ChannelId channel;
@@ -57,7 +60,7 @@ final class PartCodec {
 
   // ---- encoding
 
-  /** Returns the message for the source to sign. */
+  /** Returns the message that the source must sign. */
   GossipMessage draft(Manifest manifest) {
     Layout layout = manifest.layout();
     ByteBuffer numbers = ByteBuffer.allocate(LAYOUT_BYTES);
@@ -123,8 +126,8 @@ final class PartCodec {
   }
 
   /**
-   * Decodes an announcement from a copy of its bytes, so that storing the announcement does not
-   * keep the part that it arrived with in memory.
+   * Decodes an announcement from a copy of its bytes. Without the copy, a stored announcement would
+   * keep the accompanying part in memory.
    */
   private Optional<Announcement> announcement(Envelope envelope) {
     if (envelope.payload().length() > MAX_MANIFEST_BYTES

@@ -18,8 +18,8 @@ sealed interface PartMessage {
   record Announcement(Manifest manifest, SignedMessage signed) implements PartMessage {}
 
   /**
-   * One part of a block. It includes a copy of the announcement, because it may arrive before the
-   * announcement does.
+   * One part of a block. It includes a copy of the announcement, because a part may arrive before
+   * the separately sent announcement does.
    *
    * @param proof the proof that the part belongs to the manifest
    * @param isDealt whether the receiver is the relay for this part

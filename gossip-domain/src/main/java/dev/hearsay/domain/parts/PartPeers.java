@@ -81,7 +81,7 @@ public interface PartPeers {
       BiConsumer<SignedMessage, Now> onSigned,
       BiConsumer<String, Now> onFailed);
 
-  /** Verifies that {@code author} signed a message received from {@code from}. */
+  /** Verifies that a message received from {@code from} was signed by {@code author}. */
   void verify(
       SignedMessage message,
       PkiId author,

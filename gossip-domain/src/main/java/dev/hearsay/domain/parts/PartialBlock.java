@@ -163,7 +163,7 @@ final class PartialBlock {
     return Bytes.concat(parts.values());
   }
 
-  /** Releases the parts, and tells the source that this node needs no more. */
+  /** Releases the parts, and tells the source that this node does not need any more. */
   void finish(Now now) {
     isFinished = true;
     parts.clear();

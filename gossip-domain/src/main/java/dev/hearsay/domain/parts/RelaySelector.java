@@ -13,7 +13,7 @@ import java.util.Map;
 /**
  * Chooses the relays for each block. A relay that fails is suspended for the next two blocks. Each
  * time the relay fails again right after a suspension, the next suspension is four times as long. A
- * suspended relay is given no share to forward, but still receives all parts.
+ * suspended relay is not given a share to forward, but still receives all parts.
  */
 final class RelaySelector {
 
@@ -34,7 +34,8 @@ final class RelaySelector {
   private long turn;
 
   /**
-   * Returns the number of blocks dealt so far, which identifies the latest call to {@link #next}.
+   * Returns the number of blocks dealt so far. This number identifies the latest call to {@link
+   * #next}.
    */
   long turn() {
     return turn;

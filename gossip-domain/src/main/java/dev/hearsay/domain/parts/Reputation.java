@@ -54,8 +54,8 @@ final class Reputation {
   }
 
   /**
-   * Returns whether this node may relay for the source. A ban is lifted after ten minutes without
-   * an offense, but the source is still considered unreliable.
+   * Returns whether this node may relay parts for the source. A ban on relaying is lifted after ten
+   * minutes without an offense, but the source is still considered unreliable.
    */
   boolean mayRelayFor(PkiId source, Now now) {
     Offenses offenses = sources.get(source);

@@ -31,12 +31,13 @@ public sealed interface Policy {
   }
 
   /**
-   * A policy that is satisfied when enough of the direct subgroups satisfy their own policy.
+   * A policy that is satisfied when the signers satisfy a named policy in enough of the direct
+   * subgroups.
    *
    * @param policy the name of the policy in each subgroup, or its path relative to the subgroup. A
    *     path with a leading slash is instead relative to the parent group, so {@code /Org1/Readers}
    *     matches a policy only in the subgroup Org1
-   * @param share how many of the subgroups must satisfy their policy
+   * @param share the proportion of the subgroups in which the policy must be satisfied
    */
   record OfGroups(String policy, Share share) implements Policy {}
 

@@ -59,7 +59,8 @@ public sealed interface Principal {
   record Nominal() implements Principal {}
 
   /**
-   * A condition that requires all of the given conditions. It is never met if the list is empty.
+   * A condition that is met only if all of the given conditions are met. If the list is empty, the
+   * condition is never met.
    */
   record Combined(List<Principal> principals) implements Principal {
     /** Makes an unmodifiable copy of the list of principals. */

@@ -20,7 +20,7 @@ public sealed interface Rule {
    *
    * @param count the number of rules that must be satisfied; if 0 or less, this rule is always
    *     satisfied
-   * @param rules the nested rules, which are each tried once, in order
+   * @param rules the nested rules, each of which is tried once, in order
    */
   record AtLeast(int count, List<Rule> rules) implements Rule {
     /** Makes an unmodifiable copy of the list of rules. */
@@ -30,9 +30,10 @@ public sealed interface Rule {
   }
 
   /**
-   * Checks that every principal this rule refers to exists.
+   * Checks that this rule refers only to principals that exist.
    *
-   * @throws IllegalArgumentException if a principal does not exist; the message includes its index
+   * @throws IllegalArgumentException if a principal does not exist; the exception's message
+   *     includes the principal's index
    */
   default void requireBelow(int principals) {
     switch (this) {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A parser that extracts the information needed to commit a serialized block. Implementations are
- * thread-safe and stateless: the same bytes always produce the same result.
+ * A parser that reads, from a serialized block, the information needed to commit that block.
+ * Implementations are thread-safe and stateless: the same bytes always produce the same result.
  *
  * <p>Not promised: that a block is valid. Signatures and hashes are checked by {@link
  * MessageCryptoService}.
@@ -34,14 +34,15 @@ public interface BlockFormat {
   Optional<ChannelConfig> configuration(Bytes block);
 
   /**
-   * Reads the orderers from a block that {@link #configuration} accepts.
+   * Reads the list of orderers from a block. The block must be one that {@link #configuration}
+   * accepts.
    *
    * @return the ordering service, or empty if the block is not a configuration block
    */
   Optional<OrderingService> orderingService(Bytes block);
 
   /**
-   * Extracts the transaction from a configuration block. The transaction proves who approved the
+   * Extracts a configuration block's transaction, which proves who approved the configuration
    * change. Never throws.
    *
    * @return the transaction, or empty if the block is malformed or is not a configuration block
@@ -62,9 +63,9 @@ public interface BlockFormat {
       ChannelId channel, long number, int transactions, int signatures, long lastConfiguration) {}
 
   /**
-   * The transaction of a configuration block. Its body is parsed on demand, so all methods other
-   * than {@link #channel} and {@link #signature} throw {@link InvalidConfigException} if the body
-   * is malformed. Not thread-safe.
+   * The transaction that a configuration block contains. The transaction's body is parsed on
+   * demand, so all methods other than {@link #channel} and {@link #signature} throw {@link
+   * InvalidConfigException} if the body is malformed. Not thread-safe.
    */
   interface ConfigTransaction {
     /** Returns the channel that the transaction claims to belong to. */
@@ -76,7 +77,7 @@ public interface BlockFormat {
      */
     Optional<SignedData> signature();
 
-    /** Returns the unsigned sequence number of the new configuration. */
+    /** Returns the sequence number of the new configuration, as an unsigned value. */
     long sequence();
 
     /** Returns the complete new configuration. */

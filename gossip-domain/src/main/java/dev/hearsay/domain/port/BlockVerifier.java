@@ -15,9 +15,10 @@ public interface BlockVerifier {
   BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block);
 
   /**
-   * Verifies a block without its data, which orderers send on request. Checks that the block has
-   * the claimed number and is signed as the channel's policy requires. The default implementation
-   * rejects every header, which disables {@link SecurityCheck#BLOCK_WITHHOLDING}.
+   * Verifies a header-only block, that is, a block without its data. Orderers send such blocks on
+   * request. This method checks that the block has the claimed number and is signed as the
+   * channel's policy requires. The default implementation rejects every header, which disables
+   * {@link SecurityCheck#BLOCK_WITHHOLDING}.
    *
    * <p>Not promised: that the block belongs to {@code channel}, if the same orderers serve several
    * channels.
@@ -28,13 +29,13 @@ public interface BlockVerifier {
   }
 
   /**
-   * Returns the lowest height at which the ledger contains the configuration that a block claims to
-   * depend on. A block that is rejected while the ledger is below this height is reported as early
-   * rather than invalid. The block is rejected either way, so the default implementation does not
-   * disable any security check.
+   * Returns the height that the ledger must reach to contain the configuration that a block claims
+   * to depend on. A block that is rejected while the ledger is below this height is reported as
+   * having arrived early rather than as invalid. The block is rejected either way, so the default
+   * implementation does not disable any security check.
    *
-   * @return the unsigned height, or 0 if no configuration would make the block valid or this
-   *     service cannot tell
+   * @return the height as an unsigned value, or 0 if no configuration would make the block valid or
+   *     if this service cannot tell
    */
   default long verifiableFrom(ChannelId channel, long claimedNumber, Bytes block) {
     return 0;

@@ -22,8 +22,8 @@ public interface ChannelAuthorizer {
   boolean verifyByChannel(ChannelId channel, PeerIdentity author, Bytes signature, Bytes message);
 
   /**
-   * Returns whether a peer satisfies the Readers policy of a channel, based on the handshake of its
-   * link. Returns false for an unknown channel.
+   * Returns whether a peer satisfies the Readers policy of a channel, based on the handshake that
+   * the peer sent on its link. Returns false for an unknown channel.
    */
   default boolean isReader(ChannelId channel, ConnectionInfo peer) {
     return verifyByChannel(

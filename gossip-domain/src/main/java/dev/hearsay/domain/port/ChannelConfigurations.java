@@ -6,7 +6,7 @@ import dev.hearsay.domain.id.ChannelId;
 
 /**
  * The port that passes each accepted channel configuration to the crypto adapter, so that the
- * adapter can enforce its rules. Implementations are thread-safe.
+ * adapter can enforce the rules in that configuration. Implementations are thread-safe.
  *
  * <p>Not promised: that a verification already in progress uses the new configuration.
  */

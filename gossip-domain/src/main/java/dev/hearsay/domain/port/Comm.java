@@ -36,10 +36,10 @@ public interface Comm extends AutoCloseable {
   void dial(LinkId link, Endpoint endpoint);
 
   /**
-   * Allows the link to deliver the given number of additional messages. A new link has no
-   * allowance, and messages beyond the allowance wait at the sender. The call is ignored if the
-   * link is down. An implementation may apply a lower size limit to the first message on a link,
-   * because its sender has not been authenticated yet.
+   * Allows the link to deliver the given number of additional messages. A new link may not deliver
+   * any messages until this method is called, and messages beyond the allowed number wait at the
+   * sender. The call is ignored if the link is down. An implementation may apply a lower size limit
+   * to the first message on a link, because the sender has not been authenticated yet.
    */
   void request(LinkId link, int messages);
 

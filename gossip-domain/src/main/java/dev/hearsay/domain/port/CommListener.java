@@ -9,8 +9,9 @@ import dev.hearsay.domain.message.Rejection;
  * A listener for transport events. It is called on the transport's threads, so an implementation
  * should only queue the event and return.
  *
- * <p>Calls for the same link never overlap. {@link #linkUp} is called first, although an outbound
- * link may never come up. {@link #linkDown} is called last, exactly once.
+ * <p>Calls for the same link never overlap. The first call for a link is {@link #linkUp}, unless
+ * the link is outbound and never comes up. The last call is {@link #linkDown}, which occurs exactly
+ * once.
  */
 public interface CommListener {
 
@@ -20,7 +21,10 @@ public interface CommListener {
    */
   void linkUp(LinkId link, LinkInfo info);
 
-  /** Reports that an envelope has arrived. It counts as one of the requested messages. */
+  /**
+   * Reports that an envelope has arrived. The envelope counts toward the number of messages allowed
+   * by {@link Comm#request}.
+   */
   void received(LinkId link, Envelope envelope);
 
   /** Reports that the link is writable again after {@link Comm#write} returned false. */

@@ -3,12 +3,12 @@ package dev.hearsay.domain.port;
 
 /**
  * The reason why an orderer stopped sending blocks (orderer delivery §11). An {@link OrdererClient}
- * reports all reasons except {@link #INVALID_BLOCK} and {@link #LAGGING}. In those two cases, the
- * node cancels the delivery itself.
+ * can report any of these reasons except {@link #INVALID_BLOCK} and {@link #LAGGING}. In those two
+ * cases, the node itself cancels the delivery.
  */
 public enum DeliveryEnd {
   /**
-   * The request was never sent, because the orderer was unreachable, its TLS certificate is not
+   * The request was never sent, because the orderer was unreachable, its TLS certificate was not
    * trusted, or this node could not sign the request.
    */
   UNREACHABLE,

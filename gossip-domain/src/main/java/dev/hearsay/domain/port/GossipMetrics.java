@@ -25,10 +25,11 @@ public interface GossipMetrics {
    * Reports that a bootstrap or anchor peer was reached, either on the first attempt or after
    * {@link GossipEvent.SeedUnavailable}. The default implementation does nothing.
    *
-   * <p>This is not a {@link GossipEvent}, because listeners switch exhaustively over the event
-   * types.
+   * <p>This is a method rather than a {@link GossipEvent}, because a new event type would break
+   * listeners that switch exhaustively over the event types.
    *
-   * @param peer the peer listening at the endpoint, which is this node if the endpoint is its own
+   * @param peer the peer listening at the endpoint; this node itself if {@code seed} is the node's
+   *     own endpoint
    */
   default void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {}
 

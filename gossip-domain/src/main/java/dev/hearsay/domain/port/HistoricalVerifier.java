@@ -6,8 +6,8 @@ import dev.hearsay.domain.id.ChannelId;
 
 /**
  * The part of {@link MessageCryptoService} that selects an earlier configuration for verifying
- * older blocks. A node needs this ability if it joins a channel from a configuration block that its
- * ledger has not reached yet.
+ * older blocks. A node needs this ability if it joins a channel using a configuration block that
+ * the node's ledger has not reached yet.
  */
 public interface HistoricalVerifier {
 

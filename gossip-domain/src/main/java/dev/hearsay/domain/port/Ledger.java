@@ -27,16 +27,17 @@ import java.util.Optional;
 public interface Ledger extends BlockReader, AutoCloseable {
 
   /**
-   * Returns the unsigned number of the first block, or the number of the next block if the ledger
-   * is empty. The ledger may also hold individual blocks below this number.
+   * Returns the number of the first block, or the number of the next block if the ledger is empty.
+   * The value is unsigned. The ledger may also hold individual blocks below this number.
    */
   long first();
 
-  /** Returns the unsigned number of the next block. */
+  /** Returns the number of the next block to be appended, as an unsigned value. */
   long height();
 
   /**
-   * Returns the latest appended block whose configuration took effect, or empty if there is none.
+   * Returns the most recently appended block whose configuration took effect, or empty if there is
+   * no such block.
    */
   Optional<Bytes> configuration();
 
@@ -54,10 +55,10 @@ public interface Ledger extends BlockReader, AutoCloseable {
   void append(long number, Bytes block, boolean configures);
 
   /**
-   * Appends a block whose configuration, if it has one, never takes effect. Either the block's
-   * transaction is invalid, or the node joined the channel with a later configuration. A ledger
-   * that determines the active configuration on its own must record that this block's configuration
-   * is to be ignored.
+   * Appends a block whose configuration, if it has one, never takes effect. This is the case when
+   * the block's transaction is invalid, or when the node joined the channel with a later
+   * configuration. A ledger that determines the active configuration on its own must record that
+   * this block's configuration is to be ignored.
    *
    * @param number the block number, as for {@link #append}
    */
@@ -65,7 +66,7 @@ public interface Ledger extends BlockReader, AutoCloseable {
     append(number, block, false);
   }
 
-  /** Makes all appended blocks as durable as this ledger allows. */
+  /** Makes all appended blocks durable, to the extent that this ledger supports durability. */
   void force();
 
   /**

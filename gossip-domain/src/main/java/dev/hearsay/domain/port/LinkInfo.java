@@ -18,8 +18,9 @@ public record LinkInfo(
     boolean secured, Bytes ownTlsHash, Bytes remoteTlsHash, String remoteAddress) {
 
   /**
-   * Returns the remote address without its port. This value is the key for rate-limiting
-   * unauthenticated peers. It omits the port because the port is different for every connection.
+   * Returns the remote address without its port. The node uses this value to identify
+   * unauthenticated peers for rate limiting. The port is omitted because it is different for every
+   * connection.
    */
   public String remoteHost() {
     Endpoint remote = new Endpoint(remoteAddress);

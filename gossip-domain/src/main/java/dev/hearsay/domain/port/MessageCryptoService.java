@@ -59,7 +59,7 @@ public interface MessageCryptoService
    */
   record BlockLink(Bytes hash, Bytes previousHash) {
 
-    /** The link of a block whose hashes are not known. */
+    /** The value that is used for a block whose hashes are not known. */
     public static final BlockLink UNKNOWN = new BlockLink(Bytes.EMPTY, Bytes.EMPTY);
 
     private static final Bytes ZEROS = Bytes.wrap(new byte[32]);
@@ -76,8 +76,8 @@ public interface MessageCryptoService
     }
 
     /**
-     * Returns whether the block's previous hash is all zeros. This is allowed in block 1, even
-     * though a genesis block precedes it.
+     * Returns whether the hash that this block records for its predecessor is all zeros. This is
+     * allowed in block 1, even though a genesis block precedes it.
      */
     public boolean hasZerosAsPrevious() {
       return previousHash.equals(ZEROS);

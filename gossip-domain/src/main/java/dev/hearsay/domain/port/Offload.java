@@ -28,9 +28,9 @@ public interface Offload<A> {
   void submit(Object lane, Supplier<? extends A> job);
 
   /**
-   * Submits a job like {@link #submit}, but for work that takes no longer than waking another
-   * thread. The node may run such a job itself when it is otherwise idle. The result is still
-   * delivered as an input.
+   * Submits a job, as {@link #submit} does. This variant is for jobs that take no longer to run
+   * than it takes to wake another thread. The node may run such a job on its own thread when it is
+   * otherwise idle. The result is still delivered as an input.
    */
   default void submitShort(Object lane, Supplier<? extends A> job) {
     submit(lane, job);

@@ -28,9 +28,10 @@ public interface OrdererClient extends AutoCloseable {
   void deliver(long delivery, Orderer orderer, DeliverRequest request);
 
   /**
-   * Allows a delivery to report the given number of additional blocks. A new delivery has no
-   * allowance, and blocks beyond the allowance wait at the orderer. The end of a delivery is
-   * reported regardless of the allowance. The call is ignored if the delivery has ended.
+   * Allows a delivery to report the given number of additional blocks. A new delivery may not
+   * report any blocks until this method is called, and blocks beyond the allowed number wait at the
+   * orderer. The end of a delivery is reported even if no more blocks are allowed. The call is
+   * ignored if the delivery has ended.
    */
   void request(long delivery, int blocks);
 

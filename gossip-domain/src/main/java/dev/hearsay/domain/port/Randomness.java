@@ -29,10 +29,10 @@ public interface Randomness {
   Randomness fork(String label);
 
   /**
-   * Chooses up to {@code count} distinct elements that satisfy {@code filter}, uniformly and in
-   * random order.
+   * Chooses up to {@code count} distinct elements that satisfy {@code filter}. The elements are
+   * chosen uniformly and returned in random order.
    *
-   * <p>Selection stops as soon as there are enough elements, so the filter may not be called for
+   * <p>Selection stops as soon as there are enough elements, so the filter might not be called for
    * every candidate.
    *
    * @param candidates the elements to choose from, which must be in the same order in every run

@@ -8,8 +8,8 @@ import java.util.function.Function;
  * A scheduler that delivers a timer to the node as an input after a delay.
  *
  * <p>Timers are values rather than callbacks, so that they can be recorded and replayed. They
- * cannot be canceled. Instead, when a timer fires, the component that set it checks whether it
- * still applies.
+ * cannot be canceled. Instead, when a timer fires, the component that set it checks whether the
+ * timer is still relevant.
  *
  * <p>Not promised: exact timing. A timer never fires early, but may fire late.
  *

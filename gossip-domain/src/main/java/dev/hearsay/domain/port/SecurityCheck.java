@@ -12,30 +12,36 @@ import java.util.List;
  * {@code hearsay doctor} and the contract test all report the result of {@link #missingFrom}.
  */
 public enum SecurityCheck {
-  /** Administrators have signed each configuration update. */
+  /** The check that administrators have signed each configuration update. */
   ADMIN_SIGNATURES(
       "administrator signatures",
       "signers",
       "configuration updates are accepted without the signatures of administrators"),
 
-  /** A peer that requests private data has the role that the collection's policy requires. */
+  /**
+   * The check that a peer that requests private data has the role required by the collection's
+   * policy.
+   */
   MEMBER_ROLES(
       "member roles",
       "signer",
       "every member counts as a peer, so a client can fetch private data that is meant for peers"),
 
-  /** Each block contains the hash of the previous block. */
+  /** The check that each block contains the hash of the previous block. */
   HASH_CHAIN(
       "hash chain", "linkOf", "a signed block is accepted even if it does not extend the ledger"),
 
-  /** Older blocks are verified with the configuration that was in effect for them. */
+  /** The check of each older block against the configuration that was in effect for that block. */
   HISTORICAL_CONFIGURATION(
       "historical configuration",
       "verifyPast",
       "after joining with a later configuration, the node verifies older blocks and updates against"
           + " the wrong orderers and administrators"),
 
-  /** Signed headers from other orderers reveal an orderer that withholds blocks. */
+  /**
+   * The check that uses signed headers from other orderers to detect when an orderer is withholding
+   * blocks.
+   */
   BLOCK_WITHHOLDING(
       "block withholding", "verifyHeader", "a BFT orderer that withholds blocks is not detected");
 

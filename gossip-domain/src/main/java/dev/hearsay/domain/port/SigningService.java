@@ -7,7 +7,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 /** The part of {@link MessageCryptoService} that signs on behalf of this node. */
 public interface SigningService {
 
-  /** Returns this node's identity, which is valid at startup. */
+  /** Returns this node's identity, which is known to have been valid at startup. */
   ValidatedIdentity self();
 
   /**

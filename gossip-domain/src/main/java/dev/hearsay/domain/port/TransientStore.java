@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 public interface TransientStore extends AutoCloseable {
 
   /**
-   * Stores the data of one collection in one transaction. When this method returns {@link
-   * Outcome.Kept}, the data is as durable as this store allows.
+   * Stores the private data that one transaction writes to one collection. When this method returns
+   * {@link Outcome.Kept}, the data is durable, to the extent that this store supports durability.
    *
    * <p>If several endorsers send different data for the same transaction, every version is kept.
-   * Data that is sent again takes no additional space, and is kept for the longest lifetime it was
-   * given.
+   * Data that is sent again does not take up additional space, and is kept for the longest of the
+   * lifetimes specified for it.
    *
    * <p>If there is not enough space, the oldest data is evicted, but only for transactions that are
    * already in a block. If that would not free enough space, nothing is evicted and the new data is
@@ -40,9 +40,9 @@ public interface TransientStore extends AutoCloseable {
   Outcome put(ChannelId channel, PrivatePayload data, Lifetime lifetime);
 
   /**
-   * Stores data like {@link #put(ChannelId, PrivatePayload, Lifetime)}, but rejects data that
-   * writes a key that was purged after the data was endorsed. The data's transaction may be in a
-   * block that precedes the purge, in which case storing the data would bring back the purged
+   * Stores data as {@link #put(ChannelId, PrivatePayload, Lifetime)} does, but rejects the data if
+   * any key that it writes was purged after the data was endorsed. The data's transaction may be in
+   * a block that precedes the purge, in which case storing the data would bring back the purged
    * value.
    *
    * <p>The default implementation does not perform this check.
@@ -55,9 +55,9 @@ public interface TransientStore extends AutoCloseable {
   }
 
   /**
-   * Returns every stored version of a collection's data in a transaction, in descending order of
-   * the ledger height at which the transaction was simulated. The list is empty if there is no such
-   * data.
+   * Returns every stored version of the private data that a transaction writes to a collection. The
+   * versions are in descending order of the ledger height at which the transaction was simulated.
+   * The list is empty if there is no such data.
    */
   List<PrivatePayload> find(ChannelId channel, String txId, String namespace, String collection);
 
@@ -68,9 +68,9 @@ public interface TransientStore extends AutoCloseable {
   Optional<String> txIdAt(ChannelId channel, long block, long position);
 
   /**
-   * Notifies the store of the next block in a channel. The store records the positions of the
-   * transactions that it holds data for, and removes the data that expires with this block. The
-   * same block may be reported more than once.
+   * Notifies the store of the next block in a channel. For each transaction that it holds data for,
+   * the store records the transaction's position in the block. It also removes the data that
+   * expires with this block. The same block may be reported more than once.
    *
    * @param block the block number, unsigned
    * @param txIds the IDs of all transactions in the block, in order
@@ -108,8 +108,7 @@ public interface TransientStore extends AutoCloseable {
   record Lifetime(long height, long blockToLive) {
 
     /**
-     * Returns the number of the block at which the data of a transaction in {@code block} is
-     * removed.
+     * Returns the block number at which the data is removed if its transaction is in {@code block}.
      */
     public long endAfter(long block) {
       long end = block + blockToLive + 1;
@@ -119,7 +118,7 @@ public interface TransientStore extends AutoCloseable {
   }
 
   /**
-   * The keys that a block's transactions purge from a collection.
+   * The keys that the transactions in a block purge from a collection.
    *
    * @param keys a map from the SHA-256 hash of each key to the position of the last transaction
    *     that purges it
@@ -136,8 +135,8 @@ public interface TransientStore extends AutoCloseable {
   interface WriteSets {
 
     /**
-     * Returns the keys that a block's transactions purge, whether or not the transactions are
-     * valid.
+     * Returns the keys that are purged by the transactions in a block, whether or not the
+     * transactions are valid.
      */
     List<Purge> purges(Bytes block);
 

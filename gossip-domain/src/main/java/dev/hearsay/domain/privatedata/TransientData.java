@@ -33,7 +33,7 @@ public final class TransientData {
   private static final int OVERHEAD_BYTES = 512;
 
   /**
-   * The maximum number of keys indexed per entry. An entry that writes more is indexed by its
+   * The maximum number of keys indexed per entry. An entry that writes more keys is indexed by its
    * collection instead.
    */
   private static final int MAX_NAMES = 1_000;
@@ -62,8 +62,8 @@ public final class TransientData {
   }
 
   /**
-   * Creates an instance that resumes from the current contents of the tables, and that signals when
-   * they can be saved.
+   * Creates an instance that resumes from the current contents of the tables and signals when the
+   * tables can be saved.
    *
    * @param maxBytes the size limit, which includes about half a kilobyte of overhead per entry
    * @param maySave called whenever it is safe to save the tables in the middle of an operation. One
@@ -147,7 +147,7 @@ public final class TransientData {
             .filter(key -> tables.entry(key).hasSameContentAs(payload))
             .findFirst();
     if (known.isPresent()) {
-      // A later endorsement of the same data extends its lifetime.
+      // A later endorsement of the same data extends the data's lifetime.
       long height = tables.entry(known.get()).lifetime().height();
       if (BlockNumbers.isBelow(height, entry.lifetime().height())) {
         tables.renew(channel, known.get(), entry);
@@ -231,7 +231,7 @@ public final class TransientData {
     return removed;
   }
 
-  /** Returns the index names of the purged keys and of their collection. */
+  /** Returns the names under which the purged keys and their collection are indexed. */
   private static Stream<String> names(Purge purge) {
     return Stream.concat(Stream.of(Bytes.EMPTY), purge.keys().keySet().stream())
         .map(keyHash -> TransientTables.name(purge.namespace(), purge.collection(), keyHash));
@@ -272,7 +272,10 @@ public final class TransientData {
         .findFirst();
   }
 
-  /** Returns the index names of all keys that an entry writes, or empty if there are too many. */
+  /**
+   * Returns the names under which the keys that an entry writes are indexed, or empty if there are
+   * too many keys.
+   */
   private static Optional<List<String>> namesIn(Entry entry, WriteSets writeSets) {
     PrivatePayload payload = entry.payload();
     List<String> names =
@@ -292,8 +295,8 @@ public final class TransientData {
   }
 
   /**
-   * Rebuilds the index if the tables were saved without a call to {@link #seal}. Rebuilding
-   * requires reading all data.
+   * Rebuilds the index if the tables were saved without a call to {@link #seal}. A rebuild has to
+   * read all of the data.
    */
   public void repair() {
     tables.repair();

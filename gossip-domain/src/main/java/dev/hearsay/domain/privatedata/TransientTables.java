@@ -67,7 +67,7 @@ final class TransientTables {
   /** The index key for the total size of all data. */
   private static final String BYTES = "total\0bytes";
 
-  /** The index key for the size of the data whose transactions are in a block. */
+  /** The index key for the total size of the data that belongs to committed transactions. */
   private static final String REMOVABLE_BYTES = "total\0removable";
 
   private static final String NEXT_NUMBER = "total\0next";
@@ -131,7 +131,9 @@ final class TransientTables {
     addBytes(key, entry, 1);
   }
 
-  /** Records where a transaction was committed, which makes its data removable. */
+  /**
+   * Records where a transaction was committed. From then on, the transaction's data can be removed.
+   */
   void place(ChannelId channel, String transaction, long block, long position) {
     Place place = new Place(block, position, nextNumber());
     for (String key : keysOf(transaction)) {
@@ -170,7 +172,7 @@ final class TransientTables {
     String oldest = index.ceilingKey(ORDER).flatMap(index::get).orElseThrow();
     List<String> keys = keysOf(oldest);
     if (keys.isEmpty()) {
-      // Removing nothing would make the caller loop forever.
+      // Returning without removing anything would make the caller loop forever.
       throw new NoSuchElementException("the index lists a transaction that has no data");
     }
     keys.forEach(key -> remove(channelOf(oldest), key));
@@ -284,7 +286,10 @@ final class TransientTables {
     return WRITTEN + channel + SEPARATOR + name;
   }
 
-  /** Returns the name of a key, or the name of its collection if the hash is empty. */
+  /**
+   * Returns the name under which a key is indexed, or the name for the key's collection if the key
+   * hash is empty.
+   */
   static String name(String namespace, String collection, Bytes keyHash) {
     MessageDigest digest = Sha256.digest();
     digest.update((namespace + SEPARATOR + collection + SEPARATOR).getBytes(UTF_8));
@@ -432,7 +437,7 @@ final class TransientTables {
         .map(Optional::orElseThrow);
   }
 
-  /** Returns the keys of all entries of a transaction. */
+  /** Returns the keys of all entries that belong to a transaction. */
   List<String> keysOf(String transaction) {
     return keys(data, transaction).toList();
   }

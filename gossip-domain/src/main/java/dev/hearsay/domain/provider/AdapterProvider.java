@@ -2,7 +2,7 @@
 package dev.hearsay.domain.provider;
 
 /**
- * A plugin that creates an adapter for the nodes that the Hearsay CLI runs.
+ * A plugin that creates an adapter for each node started by the Hearsay CLI.
  *
  * @param <T> the type of the adapter
  */

@@ -6,7 +6,7 @@ import dev.hearsay.domain.port.TlsTrust;
 import java.util.function.IntSupplier;
 
 /**
- * The transport of one node, before it is started.
+ * A node's transport, which has not been started yet.
  *
  * @param comm the transport that provides the node's links
  * @param trust the interface that receives the TLS CA certificates of the node's channels

@@ -8,9 +8,9 @@ import java.time.Duration;
 /**
  * Schedules extra pull rounds.
  *
- * <p>There is a minimum gap between the starts of two rounds. An extra round that yields nothing
- * doubles the gap, up to the pull interval, so that peers cannot keep a node pulling with false
- * claims. A successful round resets the gap.
+ * <p>There is a minimum gap between the starts of two rounds. An extra round that does not fetch
+ * anything doubles the gap, up to the pull interval, so that peers cannot use false claims to make
+ * a node pull continuously. A successful round resets the gap.
  */
 final class EarlyRounds {
 
@@ -36,7 +36,7 @@ final class EarlyRounds {
     requested = true;
   }
 
-  /** Requests an extra round, and resets the gap. */
+  /** Requests an extra round, and resets the minimum gap between rounds. */
   void requestUrgently() {
     requested = true;
     gap = settings.earlyRoundGap();

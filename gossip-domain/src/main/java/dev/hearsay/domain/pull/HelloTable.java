@@ -38,7 +38,7 @@ final class HelloTable {
     this.limits = limits;
   }
 
-  /** Remembers a hello, or returns false if there are too many. */
+  /** Remembers a hello, or returns false if too many are already remembered. */
   boolean remember(PkiId peer, long nonce, Now now) {
     forgetOld(now);
     Key key = new Key(peer, nonce);

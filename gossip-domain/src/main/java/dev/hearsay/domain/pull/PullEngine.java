@@ -76,14 +76,14 @@ public final class PullEngine {
   }
 
   /**
-   * Schedules an extra round, because an item is known to be missing. Unlike with {@link
-   * #startRoundSoon}, earlier unsuccessful rounds do not delay it.
+   * Schedules an extra round, because an item is known to be missing. Unlike a round scheduled by
+   * {@link #startRoundSoon}, this round is not delayed by earlier unsuccessful rounds.
    */
   public void startRoundUrgently(Now now) {
     initiator.startUrgently(now);
   }
 
-  /** Handles a pull message for this topic that has a legal tag. */
+  /** Handles a pull message that belongs to this engine's topic and has a legal tag. */
   public void receive(ReceivedMessage message, Now now) {
     if (!(message.content() instanceof Content.Pull pull) || pull.type() != topic.type()) {
       String detail = "not a pull message of this kind";
@@ -111,7 +111,10 @@ public final class PullEngine {
     initiator.timer(timer, now);
   }
 
-  /** Notifies the engine that the item with this digest is now stored, however it arrived. */
+  /**
+   * Notifies the engine that the item with the given digest is now stored, regardless of how it
+   * arrived.
+   */
   public void accepted(Bytes digest, Now now) {
     initiator.accepted(digest, now);
   }
@@ -122,8 +125,8 @@ public final class PullEngine {
   }
 
   /**
-   * Notifies the engine that the item with this digest was rejected. The item is requested from
-   * another owner if the round allows it.
+   * Notifies the engine that the item with this digest was rejected. If the round allows it, the
+   * item is requested from another peer that offered it.
    */
   public void rejected(Bytes digest, Now now) {
     initiator.rejected(digest, now);

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class PullInitiator {
 
   /**
-   * A peer that offered an item is considered unresponsive after {@code requestWaitTime} divided by
-   * this value.
+   * The divisor that is applied to {@code requestWaitTime} to get the time after which a peer that
+   * offered an item is considered unresponsive.
    */
   private static final int SILENCE_FRACTION = 4;
 
@@ -291,8 +291,8 @@ final class PullInitiator {
   }
 
   /**
-   * Requests an item from another peer that offered it if the peer that was asked is unresponsive.
-   * This check repeats for as long as the round may send requests.
+   * If the peer that was asked for an item is unresponsive, requests the item from another peer
+   * that offered it. This check repeats for as long as the round may send requests.
    */
   private void retry(PullRound active, Now now) {
     Duration silence = settings.requestWaitTime().dividedBy(SILENCE_FRACTION);
@@ -357,7 +357,7 @@ final class PullInitiator {
     }
   }
 
-  /** Schedules another attempt when there was no peer to ask, because one may appear soon. */
+  /** Schedules another attempt after finding no peer to ask, because a peer may appear soon. */
   private void tryAgainSoon(Now now) {
     if (mediator.isBehind()) {
       earlyRounds.roundEnded();
@@ -373,8 +373,8 @@ final class PullInitiator {
   }
 
   /**
-   * Discards a digest that arrives late because the previous round ended without waiting for it.
-   * The {@code hello} message that the digest responds to is marked as answered.
+   * Discards a late digest that the previous round did not wait for. The {@code hello} message that
+   * the digest responds to is marked as answered.
    *
    * @return whether the digest is the first response to a {@code hello} message from that round
    */

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Provides a pull engine with everything it needs to know about its items. All methods are called
- * on the node loop. Implemented by {@code BlockPull} for blocks and by {@code CertStore} for
- * identities.
+ * Provides a pull engine with everything it needs to know about the items that it exchanges. All
+ * methods are called on the node loop. Implemented by {@code BlockPull} for blocks and by {@code
+ * CertStore} for identities.
  */
 @InternalApi
 public interface PullMediator {
@@ -26,8 +26,8 @@ public interface PullMediator {
   List<Reachable> peers();
 
   /**
-   * Returns the subset of {@link #peers} that claim to have items that this node is missing. These
-   * peers are asked first. Because a claim may be false, each round also includes at least one peer
+   * Returns those {@link #peers} that claim to have items that this node is missing. These peers
+   * are asked first. Because a claim may be false, each round also includes at least one peer
    * chosen at random from all peers.
    */
   default List<Reachable> preferredPeers() {
@@ -36,16 +36,16 @@ public interface PullMediator {
 
   /**
    * Returns whether an item is known to exist and is overdue. If so, requests are sent as soon as
-   * the first useful digest arrives, and rounds run back to back. The pause between rounds grows as
-   * long as they yield nothing.
+   * the first useful digest arrives, and rounds run back to back. If those rounds keep failing to
+   * fetch anything, the pause between them grows.
    */
   default boolean isBehind() {
     return false;
   }
 
   /**
-   * Returns the maximum number of items in flight. More items are requested only while at most half
-   * this number are being verified.
+   * Returns the maximum number of items in flight. More items are requested only while the number
+   * of items being verified is at most half of this maximum.
    */
   default int maxInFlight() {
     return Integer.MAX_VALUE;
@@ -61,8 +61,8 @@ public interface PullMediator {
   }
 
   /**
-   * Returns whether this node wants the item with this digest, which {@code owner} has offered. The
-   * implementation reports malformed digests.
+   * Returns whether this node wants the item with the given digest, which {@code owner} has
+   * offered. The implementation is responsible for reporting malformed digests.
    */
   boolean wants(Bytes digest, ConnectionInfo owner, Now now);
 
@@ -77,8 +77,8 @@ public interface PullMediator {
   default void onRequest(PkiId owner, List<Bytes> names, Now now) {}
 
   /**
-   * Returns whether a requested item may still be in transit, even though its owner seems
-   * unresponsive.
+   * Returns whether a requested item may still be in transit, even though the peer that was asked
+   * for it seems unresponsive.
    */
   default boolean isInTransit(Bytes digest, Now now) {
     return false;
@@ -95,7 +95,7 @@ public interface PullMediator {
 
   /**
    * Decodes an item. Returns empty if the item's bytes are already known or the item is invalid.
-   * The implementation reports invalid items.
+   * The implementation is responsible for reporting invalid items.
    */
   Optional<PullItem> open(Envelope envelope, ConnectionInfo from, Now now);
 

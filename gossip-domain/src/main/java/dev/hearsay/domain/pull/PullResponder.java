@@ -34,7 +34,10 @@ final class PullResponder {
   private final Rejections rejections;
   private final HelloTable hellos;
 
-  /** Limits the bytes of items sent to each peer. Each bucket holds one second's worth. */
+  /**
+   * Limits the rate, in bytes per second, at which items are sent to each peer. Each peer's token
+   * bucket holds one second's worth of bytes.
+   */
   private final RateLimiter<PkiId> byteLimiter;
 
   private boolean stopped;
@@ -61,8 +64,8 @@ final class PullResponder {
 
   /**
    * Responds with the digests that the requester is allowed to receive. As in Fabric, no response
-   * is sent if there are none. However, a peer whose {@code hello} message includes a hint about
-   * what it already has receives an empty response, so that it does not have to wait.
+   * is sent if there are none. However, if the peer's {@code hello} message includes a hint about
+   * what the peer already has, an empty response is sent, so that the peer does not have to wait.
    */
   void hello(Content.GossipHello hello, ConnectionInfo from, Now now) {
     if (stopped) {
@@ -80,7 +83,7 @@ final class PullResponder {
 
   /**
    * Responds with the items that the requester is allowed to receive. No response is sent if there
-   * are none, but a peer that exceeds its rate limit immediately receives an empty response.
+   * are none. If a peer exceeds its rate limit, however, an empty response is sent immediately.
    */
   void request(Content.DataRequest request, ConnectionInfo from, Now now) {
     if (stopped) {
@@ -116,7 +119,8 @@ final class PullResponder {
   }
 
   /**
-   * Returns the items that fit in one response. The first item is always included, however large.
+   * Returns the items that fit in one response. The first item is always included, no matter how
+   * large it is.
    */
   private List<Envelope> collect(Set<Bytes> names, Predicate<Bytes> disclosed) {
     List<Envelope> items = new ArrayList<>();

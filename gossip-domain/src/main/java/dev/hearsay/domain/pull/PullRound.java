@@ -80,7 +80,7 @@ final class PullRound {
       askedNanos = now.elapsedNanos();
     }
 
-    /** Returns whether the latest request is at least this old. */
+    /** Returns whether the latest request was sent at least {@code age} ago. */
     boolean wasAskedBefore(Duration age, Now now) {
       return now.hasPassed(age, askedNanos);
     }
@@ -125,7 +125,7 @@ final class PullRound {
 
   private boolean fetching;
 
-  /** Whether an item or an owner became available since the last assignment. */
+  /** Whether an item or an owner has become available since items were last assigned to owners. */
   private boolean mayAssign;
 
   PullRound(long number, long startedNanos) {
@@ -204,10 +204,10 @@ final class PullRound {
   }
 
   /**
-   * Assigns missing items, in the order in which they were offered, to owners that have not been
-   * asked for them and have no outstanding request. Each owner is given only a share of the items,
-   * so that an unresponsive owner does not delay everything. Nothing is assigned while many items
-   * are being verified.
+   * Assigns missing items to owners, in the order in which the items were offered. An item is
+   * assigned only to an owner that has not been asked for it and has no outstanding request. Each
+   * owner is given only a share of the items, so that an unresponsive owner does not delay
+   * everything. Nothing is assigned while many items are being verified.
    *
    * @param quota the limits on how much may be requested
    * @param pick a function that selects an index into a list of owners
@@ -251,8 +251,8 @@ final class PullRound {
    * Limits on how much may be requested, so that items do not arrive faster than they can be
    * verified.
    *
-   * @param inFlight the maximum number of items in flight; more are requested only while at most
-   *     half this number are being verified
+   * @param inFlight the maximum number of items in flight; more are requested only while the number
+   *     of items being verified is at most half of this maximum
    * @param requests the number of requests that one peer answers per round
    */
   record Quota(int inFlight, int requests) {}

@@ -71,8 +71,8 @@ public record PullSettings(
   /**
    * Returns how long this node may keep sending requests after the {@code hello} message that
    * starts a round. The period is short enough for requests to arrive while the responder still
-   * accepts them, and long enough to allow a request even after the last digest that the round
-   * waits for.
+   * accepts them. It is also long enough that a request can be sent even if a digest arrives at the
+   * very end of the wait for digests.
    */
   Duration requestingTime() {
     Duration spare = requestWaitTime.minus(digestWaitTime).dividedBy(2);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Implements pull, in which peers offer each other digests of the items they have and request the
- * items they are missing. Pull is used for identities and blocks.
+ * Implements the pull protocol, in which peers offer each other digests of the items they have and
+ * request the items they are missing. Pull is used for identities and blocks.
  *
  * <p>{@link dev.hearsay.domain.pull.PullEngine} is the entry point, and relies on a {@link
  * dev.hearsay.domain.pull.PullMediator} to interpret the items. {@code PullInitiator} sends

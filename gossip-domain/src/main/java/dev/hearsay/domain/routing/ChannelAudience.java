@@ -46,7 +46,10 @@ public interface ChannelAudience {
     return Collections.emptySet();
   }
 
-  /** Finds the audience of a channel that this node has joined, even if it has since left. */
+  /**
+   * Finds the audience of a channel that this node has joined, even if the node has since left the
+   * channel.
+   */
   interface Lookup {
 
     /** Returns the audience of the named channel, or empty if this node has not joined it. */

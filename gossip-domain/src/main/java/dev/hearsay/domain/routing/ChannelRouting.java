@@ -24,8 +24,8 @@ import java.util.function.Predicate;
  *   <li>Leadership messages are sent to all members of the local organization that participate in
  *       the channel.
  *   <li>StateInfos are sent to a few members of the channel's organizations. A StateInfo stays
- *       within the local organization if this node has not joined the channel, or if its author has
- *       no external endpoint.
+ *       within the local organization if this node has not joined the channel, or if the
+ *       StateInfo's author has no external endpoint.
  * </ul>
  *
  * <p>A message is never sent back to the peer that it came from.

@@ -24,7 +24,10 @@ import java.util.List;
  */
 public interface DisseminationStrategy {
 
-  /** Returns the settings for batching blocks before {@link #selectTargets} is called. */
+  /**
+   * Returns the settings that control how blocks are batched before they are passed to {@link
+   * #selectTargets}.
+   */
   EmitterSettings batching();
 
   /**
@@ -36,9 +39,9 @@ public interface DisseminationStrategy {
   }
 
   /**
-   * Returns whether this node sends and accepts large blocks in parts, which requires {@link
-   * #isPrefixTree}. Such blocks are still passed to {@link #selectTargets}, which should then
-   * select only members that are not among the {@link PushingNode#recipientsOfParts}.
+   * Returns whether this node sends and accepts large blocks in parts. Doing so requires {@link
+   * #isPrefixTree} to return true. Large blocks are still passed to {@link #selectTargets}, which
+   * should then select only members that are not among the {@link PushingNode#recipientsOfParts}.
    */
   default boolean splitsLargeBlocks() {
     return false;

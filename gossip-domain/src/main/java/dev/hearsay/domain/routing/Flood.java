@@ -23,8 +23,8 @@ public final class Flood implements DisseminationStrategy {
   /**
    * Creates the strategy.
    *
-   * @param usual the regular emitter settings, which provide the limits; if they disable pushing,
-   *     so does this strategy
+   * @param usual the regular emitter settings, which provide the limits; if these settings disable
+   *     pushing, this strategy does not push either
    */
   public Flood(EmitterSettings usual) {
     this.batching = usual.unbatched();

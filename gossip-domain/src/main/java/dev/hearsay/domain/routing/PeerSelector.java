@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 public final class PeerSelector {
 
   /**
-   * The selection is restricted to members with an open link only if there are at least this many.
-   * With fewer, relayed messages would always take the same paths.
+   * The minimum number of members that must have an open link before the selection is restricted to
+   * such members. With fewer, relayed messages would always take the same paths.
    */
   private static final int MIN_LINKED = 6;
 
@@ -32,17 +32,17 @@ public final class PeerSelector {
   /** The number of positions that have been shuffled so far. */
   private int drawn;
 
-  /** The members with an open link among the first {@link #searched} positions. */
+  /** The members in the first {@link #searched} positions that have an open link. */
   private final List<NetworkMember> linked = new ArrayList<>();
 
   private int searched;
 
-  /** Creates a selector with a new random order of {@code candidates}. */
+  /** Creates a selector that considers {@code candidates} in a new random order. */
   public PeerSelector(List<NetworkMember> candidates, Randomness randomness) {
     this(candidates, randomness, member -> false);
   }
 
-  /** Creates a selector for one batch, with a new random order of the live members. */
+  /** Creates a selector for one batch. It considers the live members in a new random order. */
   PeerSelector(RoutingView view, Randomness randomness) {
     this(view.members().roster(), randomness, view.linked());
   }

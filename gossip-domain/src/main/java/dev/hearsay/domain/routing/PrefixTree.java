@@ -41,8 +41,8 @@ import java.util.Map;
 public final class PrefixTree {
 
   /**
-   * The value to use as the number of shared digits when a node publishes a block itself, which
-   * makes the node responsible for all members.
+   * The value to use as the number of shared digits when a node publishes a block itself. This
+   * value makes the node responsible for all members.
    */
   public static final int ROOT = -1;
 
@@ -52,8 +52,8 @@ public final class PrefixTree {
   private PrefixTree() {}
 
   /**
-   * The members that share exactly {@code shared} leading digits with a node, followed by the digit
-   * {@code next}.
+   * The members whose PKI-IDs share exactly {@code shared} leading digits with a node's PKI-ID and
+   * have {@code next} as the following digit.
    */
   private record Branch(int shared, int next) {}
 

@@ -16,7 +16,7 @@ import java.util.Set;
 /**
  * Sends each block along the {@link PrefixTree}, so that each member receives about one copy.
  *
- * <p>The publisher sends up to ten of these copies itself, which takes too long for a large block.
+ * <p>The publisher sends up to ten of these copies itself. For a large block, that takes too long.
  * Large blocks are therefore sent in parts (see {@code BlockParts}), and are pushed whole only to
  * peers that do not accept parts.
  *
@@ -28,11 +28,11 @@ import java.util.Set;
  *
  * <p>Each member that publishes a block starts its own tree. When a node receives many duplicates,
  * it concludes that many members are publishing the same blocks. The node then pushes each block to
- * no more peers than {@link FabricPush} would. Like that strategy, it also chooses random peers for
- * the blocks that it publishes itself. If this node publishes a block that a peer has already
- * pushed to it, the block is already on its way to all members and is not pushed again.
+ * at most as many peers as {@link FabricPush} would. As in that strategy, the node also chooses
+ * random peers for the blocks that it publishes itself. If this node publishes a block that a peer
+ * has already pushed to it, the block is already on its way to all members and is not pushed again.
  *
- * <p>If a block does not reach a node through the tree, because a member is dead or not known yet,
+ * <p>If a block does not reach a node through the tree because a member is dead or not known yet,
  * the node requests the block from its peers (see {@code LazyPush}).
  */
 public final class PrefixTreePush implements DisseminationStrategy {
@@ -144,7 +144,7 @@ public final class PrefixTreePush implements DisseminationStrategy {
 
   /**
    * Returns the members of {@code others} that lie between this node and the next tree node on the
-   * ring.
+   * ring of PKI-IDs.
    */
   private List<NetworkMember> served(List<NetworkMember> inTree, List<NetworkMember> others) {
     Comparator<NetworkMember> afterSelf =

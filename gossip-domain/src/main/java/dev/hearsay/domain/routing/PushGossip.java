@@ -37,16 +37,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pushes messages to a few peers. It briefly batches the messages, asks the {@link Router} to
- * select the targets for the batch, and sends a copy to each target.
+ * Pushes messages to a few peers. It collects the messages into a batch for a short time, asks the
+ * {@link Router} to select the targets for the batch, and sends a copy to each target.
  *
  * <p>Owned by the node loop. Messages in one {@link Buffer} do not delay messages in another. Each
- * buffer is bounded. When it overflows, its oldest messages are dropped and counted.
+ * buffer is bounded. When a buffer overflows, its oldest messages are dropped and counted.
  */
 @InternalApi
 public final class PushGossip {
 
-  /** The source reported in rejections, which identifies a local step rather than a peer. */
+  /**
+   * The source reported in rejections. It identifies a local processing step rather than a peer.
+   */
   private static final String SOURCE = "push";
 
   private final PushSettings settings;
@@ -68,8 +70,8 @@ public final class PushGossip {
     /** Blocks, which are batched as specified by the {@link DisseminationStrategy}. */
     BLOCKS,
     /**
-     * Heartbeats that carry no identity. Peers already know their authors, so these heartbeats can
-     * wait longer than other messages.
+     * Heartbeats that do not carry an identity. Peers already know the authors of these heartbeats,
+     * so the heartbeats can wait longer than other messages.
      */
     HEARTBEATS,
     /** All other messages, such as a node's first heartbeats. */
@@ -87,7 +89,7 @@ public final class PushGossip {
   /** Sends one copy of a message to one peer, as {@code Connections} does. */
   @FunctionalInterface
   public interface Sender {
-    /** Sends the envelope on an open link, or dials the peer if there is none. */
+    /** Sends the envelope on an open link, or dials the peer if no link is open. */
     void send(PeerAddress target, Envelope envelope, Lane lane, Now now);
   }
 
@@ -251,9 +253,9 @@ public final class PushGossip {
   }
 
   /**
-   * Returns a peer's organization. This node's own organization is always returned, so its
-   * heartbeats are pushed even if its certificate has expired. It is up to the receivers to reject
-   * them.
+   * Returns a peer's organization. For this node itself, the organization is always returned, so
+   * the node's heartbeats are pushed even if its certificate has expired. It is up to the receivers
+   * to reject those heartbeats.
    */
   private @Nullable OrgId orgOf(PkiId peer, Now now) {
     ValidatedIdentity self = identities.self();

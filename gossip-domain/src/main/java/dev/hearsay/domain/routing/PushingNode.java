@@ -7,8 +7,8 @@ import java.util.Collections;
 import java.util.Set;
 
 /**
- * The view of a node that a {@link DisseminationStrategy} receives when it is created. Only Hearsay
- * implements this interface, so methods may be added in later releases.
+ * The view of a node that is passed to a {@link DisseminationStrategy} when the strategy is
+ * created. Only Hearsay implements this interface, so methods may be added in later releases.
  */
 public interface PushingNode {
 
@@ -20,8 +20,8 @@ public interface PushingNode {
 
   /**
    * Returns whether a peer has announced in a channel that it forwards blocks along the {@link
-   * PrefixTree}. The result can change over time. It is available by the time the strategy is first
-   * asked to push blocks.
+   * PrefixTree}. The result can change over time. This information is available by the time the
+   * strategy is first asked to push blocks.
    */
   boolean isInTree(ChannelId channel, PkiId peer);
 
@@ -32,9 +32,9 @@ public interface PushingNode {
   boolean getsManyCopies(ChannelId channel);
 
   /**
-   * Returns the members that receive the block in parts and therefore need no whole copy. The set
-   * is empty if the block is sent whole, which is always the case unless the strategy {@linkplain
-   * DisseminationStrategy#splitsLargeBlocks splits large blocks}.
+   * Returns the members that receive the block in parts and therefore do not need a whole copy. The
+   * set is empty if the block is sent whole, which is always the case unless the strategy
+   * {@linkplain DisseminationStrategy#splitsLargeBlocks splits large blocks}.
    */
   default Set<PkiId> recipientsOfParts(ChannelId channel, long number) {
     return Collections.emptySet();

@@ -19,7 +19,7 @@ public record RoutingResult(List<PeerMessage> messages, List<Unrouted> unrouted)
     unrouted = List.copyOf(unrouted);
   }
 
-  /** Returns a result in which every message was routed, though possibly to no peers. */
+  /** Returns a result in which every message was routed, even if some messages have no targets. */
   public static RoutingResult of(List<PeerMessage> messages) {
     return new RoutingResult(messages, List.of());
   }

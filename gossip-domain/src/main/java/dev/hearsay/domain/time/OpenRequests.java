@@ -11,9 +11,10 @@ import java.util.Map;
  * The requests that are waiting for a response. They are tracked so that unsolicited responses can
  * be rejected.
  *
- * <p>Each request allows one response, for a limited time. Several requests with the same key allow
- * as many responses, and they all expire when the most recent request does. When the limit on keys
- * is reached, the key whose last request is the oldest is evicted.
+ * <p>One response is accepted for each request, and only for a limited time. If several requests
+ * have the same key, one response is accepted for each of them, and they all expire when the most
+ * recent one does. When the maximum number of keys is reached, the key that has gone the longest
+ * without a new request is evicted.
  *
  * @param <K> the key that matches a response to its request: the peer, and possibly a nonce
  */

@@ -29,8 +29,8 @@ public final class RateLimiter<K> {
 
   /**
    * The time at which each bucket will be full again, in nanoseconds on the monotonic clock. The
-   * least recently used bucket comes first. The number of tokens that a bucket is missing is
-   * derived from the time that remains until the bucket is full.
+   * least recently used bucket comes first. A bucket's current token count is derived from the time
+   * that remains until the bucket is full.
    */
   private final SequencedMap<K, Long> fullAt = new LinkedHashMap<>();
 

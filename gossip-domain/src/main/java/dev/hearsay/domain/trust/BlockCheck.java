@@ -25,7 +25,7 @@ public record BlockCheck(
     long ledgerHeight)
     implements Check {
 
-  /** Returns the unsigned block number that the message claims. */
+  /** Returns the block number claimed in the message, as an unsigned value. */
   public long number() {
     return data.payload().number();
   }
@@ -41,8 +41,8 @@ public record BlockCheck(
   }
 
   /**
-   * Returns whether the block was pushed. Requested blocks are not rate-limited, because this node
-   * controls how many it requests.
+   * Returns true only if the block was pushed. Requested blocks are not rate-limited, because this
+   * node controls how many it requests.
    */
   @Override
   public boolean isRateLimited() {

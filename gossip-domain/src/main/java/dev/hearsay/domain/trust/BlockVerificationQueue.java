@@ -18,13 +18,15 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
   private static final int MAX_CHECKS = 4_096;
 
   /**
-   * The number of concurrent checks that peers share. The remaining capacity is reserved for peers
-   * that have no check running, so that each of them can still have one block checked.
+   * The number of concurrent checks that are shared among all peers. The remaining capacity is
+   * reserved for peers that have no check running, so that each of them can still have one block
+   * checked.
    */
   static final int MAX_SHARED_CHECKS = MAX_CHECKS / 2;
 
   /**
-   * The block size up to which the cost of a check is almost entirely the signature verification.
+   * The maximum size of a small block. For small blocks, signature verification accounts for almost
+   * the entire cost of a check.
    */
   private static final int SMALL_BLOCK_BYTES = 32 * 1024;
 
@@ -33,7 +35,7 @@ public class BlockVerificationQueue extends VerificationQueue<BlockCheck, Verifi
 
   /**
    * The offload lane for one peer's blocks. Blocks have their own lanes, so that a peer's
-   * heartbeats do not wait behind them.
+   * heartbeats do not wait behind its blocks.
    */
   private record BlocksFrom(PkiId peer) {}
 

@@ -18,8 +18,8 @@ public interface IdentityStore {
   Optional<ValidatedIdentity> get(PkiId peer, Now now);
 
   /**
-   * Stores an identity. If an identity with the same PKI-ID is already stored, it is kept and is
-   * not marked as used.
+   * Stores an identity. If an identity with the same PKI-ID is already stored, the existing
+   * identity is kept and is not marked as used.
    *
    * @return whether the identity is now stored; if not, the rejection has been reported
    */

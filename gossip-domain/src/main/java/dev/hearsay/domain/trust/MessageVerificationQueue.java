@@ -29,8 +29,9 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
   private static final int MAX_CHECKS_FOR_ONE_PEER = MAX_CHECKS / 8;
 
   /**
-   * The number of concurrent checks that peers share. The remaining capacity is reserved for peers
-   * that have no check running, so that each of them can still have one message checked.
+   * The number of concurrent checks that are shared among all peers. The remaining capacity is
+   * reserved for peers that have no check running, so that each of them can still have one message
+   * checked.
    */
   private static final int MAX_SHARED_CHECKS = MAX_CHECKS - MAX_CHECKS_FOR_ONE_PEER;
 
@@ -76,8 +77,8 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
   }
 
   /**
-   * Looks up a check in the cache. Readers policy checks bypass the cache, because a cached
-   * signature does not prove that the author may read a channel.
+   * Looks up a check in the cache. Checks against a channel's Readers policy bypass the cache,
+   * because a cached signature does not prove that the author may read the channel.
    */
   private Optional<VerifiedMessage> cached(MessageCheck check) {
     return check.signer() instanceof Signer.Reader
@@ -145,8 +146,8 @@ public class MessageVerificationQueue extends VerificationQueue<MessageCheck, Ve
 
   /**
    * Removes an author's cached message and repeats any verifications in progress for that author.
-   * Called when the author's identity has been removed, since the reason for the removal may be
-   * that its certificate was revoked.
+   * Called when the author's identity has been removed, because the author's certificate may have
+   * been revoked.
    */
   public void forget(PkiId author) {
     cache.remove(author);

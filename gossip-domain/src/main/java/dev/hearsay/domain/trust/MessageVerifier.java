@@ -20,8 +20,8 @@ import java.util.Optional;
 
 /**
  * A verifier for messages and blocks. For a message, it checks the author, the signature and the
- * secret's signature. For a block, it checks the channel's policy. It is stateless and is called
- * outside the node loop.
+ * secret's signature. For a block, it checks that the channel's policy is satisfied. The verifier
+ * is stateless and is called outside the node loop.
  */
 public final class MessageVerifier {
 

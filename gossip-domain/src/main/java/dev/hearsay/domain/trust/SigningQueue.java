@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A heartbeat's secret is signed once and then reused until it changes, so that each peer has to
  * verify the secret's signature only once.
  *
- * <p>Confined to the node loop. The queue needs no size limit of its own, because each caller has
- * at most one request outstanding.
+ * <p>Confined to the node loop. The queue does not need a size limit of its own, because each
+ * caller has at most one request outstanding.
  */
 public class SigningQueue {
 

@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * message and last verified secret.
  *
  * <p>An author signs its secret once and attaches it to every heartbeat, so a new heartbeat often
- * carries a secret that has already been verified. The reverse also happens. The secret is stripped
- * from a heartbeat that passes through another organization, so a copy with the secret often
- * arrives after the heartbeat itself has been verified.
+ * carries a secret that has already been verified. Conversely, the secret may be new while the
+ * heartbeat is not. The secret is stripped from a heartbeat that passes through another
+ * organization, so a copy with the secret often arrives after the heartbeat itself has been
+ * verified.
  *
  * <p>Confined to the node loop. The number of authors is bounded, and they are evicted in insertion
  * order. An author whose identity is no longer trusted must be removed immediately.

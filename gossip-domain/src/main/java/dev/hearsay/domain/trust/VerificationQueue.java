@@ -214,15 +214,16 @@ public abstract class VerificationQueue<C extends Check, V> {
   // ---- Trust changes ----
 
   /**
-   * Marks all running verifications as outdated so that they are repeated. Called when the trusted
-   * identities or channel configurations change.
+   * Marks all running verifications as outdated, which causes them to be repeated. Called when the
+   * trusted identities or channel configurations change.
    */
   public void invalidatePending() {
     outdated.addAll(running.keySet());
   }
 
   /**
-   * Marks the running verifications that match the predicate as outdated so that they are repeated.
+   * Marks the running verifications that match the predicate as outdated, which causes them to be
+   * repeated.
    */
   void invalidate(Predicate<C> affected) {
     running.forEach((key, waiters) -> {

@@ -8,7 +8,7 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 
 /**
  * A block that satisfies its channel's policy. Only {@link MessageVerifier} creates instances, so
- * code that receives one does not need to verify it again.
+ * code that receives an instance does not need to verify the block again.
  */
 public final class VerifiedBlock {
 
@@ -25,7 +25,7 @@ public final class VerifiedBlock {
     return check.channel();
   }
 
-  /** Returns the unsigned block number. */
+  /** Returns the block number as an unsigned value. */
   public long number() {
     return check.number();
   }

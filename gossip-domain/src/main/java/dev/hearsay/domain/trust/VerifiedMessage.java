@@ -10,8 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message whose signature has been verified. Only {@link MessageVerifier} and the cache of its
- * results create instances, so code that receives one does not need to verify it again.
+ * A message whose signature has been verified. Instances are created only by {@link
+ * MessageVerifier} and by the cache that holds the verifier's results, so code that receives an
+ * instance does not need to verify the message again.
  */
 public final class VerifiedMessage {
 
