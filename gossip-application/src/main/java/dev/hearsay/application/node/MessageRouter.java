@@ -99,7 +99,7 @@ final class MessageRouter implements ConnectionListener {
       boolean known = components.channels.view(channel).isPresent();
       reject(known ? Rejection.NO_SUBSCRIBER : Rejection.UNKNOWN_CHANNEL, message);
       if (message.content() instanceof Content.PrivateDataMessage) {
-        components.connections.acknowledge(message, "this node keeps no private data", now);
+        components.connections.acknowledge(message, "this node does not store private data", now);
       } else if (message.content() instanceof Content.RemotePrivateDataRequest) {
         respondWithNothing(message, now);
       }

@@ -62,7 +62,8 @@ final class TrustUpdates {
   private Input apply(long ticket, ChannelConfig config) {
     Trusted former = trusted.get(config.channel());
     if (former != null && former.isNewerThan(config)) {
-      return new Input.ConfigRefused(ticket, config, "a newer one was accepted meanwhile");
+      return new Input.ConfigRefused(
+          ticket, config, "a newer configuration was accepted in the meantime");
     }
     try {
       replace(new Trusted(ticket, config, false));

@@ -147,7 +147,7 @@ public final class PrivateDataHandler implements AutoCloseable {
     int bytes = message.received().signed().envelope().weight();
     int needed = Math.min(OVERHEAD_KIB + (bytes >> 10), maxWaitingKib);
     if (!free.tryAcquire(needed)) {
-      refuse(message, Rejection.OVERLOADED, "too much private data wait for the disk");
+      refuse(message, Rejection.OVERLOADED, "too much private data is waiting to be written");
       return;
     }
     var ignored =
@@ -194,7 +194,7 @@ public final class PrivateDataHandler implements AutoCloseable {
       return;
     }
     if (collection.isEmpty()) {
-      refuse(message, Rejection.BAD_COLLECTION, "no configuration of " + payload.collection());
+      refuse(message, Rejection.BAD_COLLECTION, "no configuration for " + payload.collection());
       return;
     }
     Lifetime lifetime =
@@ -335,7 +335,7 @@ public final class PrivateDataHandler implements AutoCloseable {
       storeHealthy = true;
     } catch (TimeoutException tooLong) {
       late = call;
-      blockMissed(channel, "it takes longer than " + STORE_TIMEOUT);
+      blockMissed(channel, "timed out after " + STORE_TIMEOUT);
     } catch (ExecutionException failed) {
       blockMissed(channel, String.valueOf(failed.getCause()));
     } catch (InterruptedException interrupted) {

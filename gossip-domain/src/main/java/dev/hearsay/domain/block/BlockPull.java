@@ -247,7 +247,7 @@ final class BlockPull implements PullMediator {
       rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "not a block");
     } else if (!message.message().channel().equals(channel)) {
       rejections.add(
-          Rejection.UNEXPECTED_ELEMENT, from, "a block of another channel than " + channel);
+          Rejection.UNEXPECTED_ELEMENT, from, "a block from a channel other than " + channel);
     } else if (!TagRules.isLegal(message.message())) {
       rejections.add(Rejection.ILLEGAL_TAG, from, "a block with tag " + message.message().tag());
     } else {
@@ -267,7 +267,7 @@ final class BlockPull implements PullMediator {
   public void onUnneeded(PullItem item, ConnectionInfo from) {
     requests.received(from.peer().pkiId(), numberOf(item.digest()));
     rejections.add(
-        Rejection.KNOWN_BLOCK, from, "block " + item.digest().toUtf8() + " has arrived already");
+        Rejection.KNOWN_BLOCK, from, "block " + item.digest().toUtf8() + " has already arrived");
   }
 
   /** Returns the digests to offer. The caller has already checked that the peer may pull. */

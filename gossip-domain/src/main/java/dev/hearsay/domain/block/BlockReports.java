@@ -45,7 +45,7 @@ record BlockReports(ChannelId channel, GossipMetrics metrics, Rejections rejecti
   void withdrawn(BlockRange fork) {
     forked(
         "earlier deliveries",
-        "%s to %s: the block before them has arrived, and they do not continue it"
+        "%s to %s: these blocks do not extend the preceding block, which arrived later"
             .formatted(Long.toUnsignedString(fork.from()), Long.toUnsignedString(fork.to() - 1)));
   }
 

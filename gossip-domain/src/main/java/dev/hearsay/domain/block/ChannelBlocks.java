@@ -377,7 +377,7 @@ public final class ChannelBlocks {
       reports.rejected(
           Rejection.CHANNEL_LEFT,
           copy.from(),
-          named(copy.number(), "left during the verification"));
+          named(copy.number(), "the node left the channel during verification"));
       return;
     }
     switch (result) {

@@ -59,10 +59,10 @@ final class HashChain {
       return Optional.of("another block with this number is known");
     }
     if (!isFirstOfChain(number, link) && differs(hashOf(number - 1), link.previousHash())) {
-      return Optional.of("it does not contain the hash of the block before it");
+      return Optional.of("its previous hash does not match the preceding block");
     }
     return differs(previousHashOf(number + 1), link.hash()) && !displacesNext(number, link)
-        ? Optional.of("the block after it does not contain its hash")
+        ? Optional.of("its hash does not match the previous hash in the next block")
         : Optional.empty();
   }
 

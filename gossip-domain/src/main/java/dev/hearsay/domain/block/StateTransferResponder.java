@@ -167,8 +167,7 @@ public final class StateTransferResponder {
       case Completed.Answered(var ignored, SignedMessage response) ->
           messenger.respond(from, response, now);
       case Completed.NotReader(PkiId peer, ChannelId channel) ->
-          rejections.add(
-              Rejection.READERS_RULE_NOT_MET, peer, channel + ": asks for a range of blocks");
+          rejections.add(Rejection.READERS_RULE_NOT_MET, peer, channel + ": a block range request");
     }
     startReads();
   }

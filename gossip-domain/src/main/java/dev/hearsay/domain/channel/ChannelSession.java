@@ -154,7 +154,8 @@ final class ChannelSession {
               if (phase.compareTo(end) < 0) {
                 callback.accept(result, later);
               } else {
-                rejections.add(Rejection.CHANNEL_LEFT, from, "left during the verification");
+                rejections.add(
+                    Rejection.CHANNEL_LEFT, from, "the node left the channel during verification");
               }
             });
   }

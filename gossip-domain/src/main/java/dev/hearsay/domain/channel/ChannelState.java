@@ -87,7 +87,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
       return Optional.of("the node has stopped");
     }
     if (!config.channel().isWellFormed()) {
-      return Optional.of("'" + config.channel() + "' is no name of a channel");
+      return Optional.of("'" + config.channel() + "' is not a valid channel name");
     }
     if (config.applicationOrgs().isEmpty()) {
       return Optional.of("it has no application organization");
@@ -109,14 +109,14 @@ public final class ChannelState implements ChannelAudience.Lookup {
         : Optional.of(
             "its sequence is lower than "
                 + Long.toUnsignedString(current.sequence())
-                + ", which is in force");
+                + ", the current sequence");
   }
 
   private Optional<String> noRoom() {
     int max = node.limits().maxChannels();
     return directory.unreleased() < max
         ? Optional.empty()
-        : Optional.of(max + " channels were joined already");
+        : Optional.of(max + " channels are already joined");
   }
 
   /**

@@ -226,7 +226,7 @@ final class GossipChannel implements ChannelAudience {
       case Content.PrivateDataMessage ignored -> {}
       case Content.RemotePrivateDataRequest ignored -> {}
       case Content.RemotePrivateDataResponse ignored -> {}
-      default -> rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "does not belong to channels");
+      default -> rejections.add(Rejection.UNEXPECTED_ELEMENT, from, "not a channel message");
     }
   }
 
@@ -269,12 +269,14 @@ final class GossipChannel implements ChannelAudience {
   private boolean admitPull(ReceivedMessage message) {
     ValidatedIdentity peer = message.from().peer();
     if (!node.isOwn(peer.org())) {
-      rejections.add(Rejection.NOT_OWN_ORGANIZATION, message.from(), "pulls blocks");
+      rejections.add(Rejection.NOT_OWN_ORGANIZATION, message.from(), "a pull request for blocks");
       return false;
     }
     if (!store.contains(peer.pkiId())) {
       rejections.add(
-          Rejection.NOT_ELIGIBLE, message.from(), "pulls blocks before its StateInfo is known");
+          Rejection.NOT_ELIGIBLE,
+          message.from(),
+          "a pull request for blocks from a peer whose StateInfo is unknown");
       return false;
     }
     return true;

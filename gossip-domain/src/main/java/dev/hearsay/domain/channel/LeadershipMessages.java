@@ -93,7 +93,7 @@ final class LeadershipMessages {
       case ADDED, REPLACED -> node.listener().delivered(session.channel(), message, from, now);
       case REFUSED ->
           rejections.add(
-              Rejection.STALE_LEADERSHIP, from, "a newer one came during the verification");
+              Rejection.STALE_LEADERSHIP, from, "a newer message arrived during verification");
       case FULL -> rejections.add(Rejection.CHANNEL_FULL, from, "too many authors");
     }
   }

@@ -163,7 +163,7 @@ final class StateInfoAdmission {
     } else if (!orgs.contains(author.get().org())) {
       rejections.add(Rejection.NOT_IN_CHANNEL, from, "state info of " + author.get().org());
     } else if (!store.hasRoomFor(info.pkiId(), author.get().org(), message.weight())) {
-      rejections.add(Rejection.CHANNEL_FULL, from, "too many of " + author.get().org());
+      rejections.add(Rejection.CHANNEL_FULL, from, "too many entries for " + author.get().org());
     } else {
       return false;
     }
@@ -180,7 +180,7 @@ final class StateInfoAdmission {
     if (own.isOutdatedBy(info.time()) && !node.members().isSelfOutdated()) {
       verify(message, node.self().identity(), from, pushed, now);
     } else {
-      rejections.add(Rejection.STALE_STATE_INFO, from, "own state info");
+      rejections.add(Rejection.STALE_STATE_INFO, from, "this node's own state info");
     }
   }
 
@@ -227,7 +227,8 @@ final class StateInfoAdmission {
     AddResult outcome = store.add(entry, now);
     switch (outcome) {
       case ADDED, REPLACED -> onStored(entry, message, from, pushed, now);
-      case REFUSED -> rejections.add(Rejection.STALE_STATE_INFO, from, "superseded meanwhile");
+      case REFUSED ->
+          rejections.add(Rejection.STALE_STATE_INFO, from, "superseded during verification");
       case FULL -> rejections.add(Rejection.CHANNEL_FULL, from, "no room for " + info.pkiId());
     }
   }

@@ -111,7 +111,7 @@ final class StateInfoResponder {
   void answer(ConnectionInfo requester, long knownStateInfos, Now now) {
     PkiId peer = requester.peer().pkiId();
     if (!rateLimiter.tryTake(peer, now)) {
-      rejections.add(Rejection.OVERLOADED, peer, "asks for StateInfos too often");
+      rejections.add(Rejection.OVERLOADED, peer, "too many StateInfo requests");
       return;
     }
     OrgId org = requester.peer().org();

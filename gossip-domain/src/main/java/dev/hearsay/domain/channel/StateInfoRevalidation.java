@@ -36,7 +36,7 @@ final class StateInfoRevalidation {
   StateInfoRevalidation(ChannelSession session, StateInfoStore store) {
     this.session = session;
     this.node = session.node();
-    this.rejections = session.rejections().about("by the new configuration, ");
+    this.rejections = session.rejections().about("under the new configuration, ");
     this.store = store;
   }
 

@@ -98,7 +98,7 @@ final class UnjoinedChannels {
     } else if (!node.isOwn(message.from().peer().org())) {
       rejections.add(Rejection.UNKNOWN_CHANNEL, from, "by " + message.from().peer().org());
     } else if (node.isSelf(info.pkiId())) {
-      rejections.add(Rejection.OWN_PKI_ID, from, "of a channel that this node has not joined");
+      rejections.add(Rejection.OWN_PKI_ID, from, "for a channel that this node has not joined");
     } else if (!newest.wouldAccept(message.signed())) {
       rejections.add(Rejection.STALE_STATE_INFO, from, "of " + info.pkiId());
     } else if (message.signed().envelope().weight() > node.limits().maxStateInfoBytes()) {
@@ -125,7 +125,7 @@ final class UnjoinedChannels {
   }
 
   private void rejectOverShare(SignedMessage message, PkiId from) {
-    rejections.add(Rejection.CHANNEL_FULL, from, "too many of " + keyOf(message).author());
+    rejections.add(Rejection.CHANNEL_FULL, from, "too many entries for " + keyOf(message).author());
   }
 
   /** Stores and relays a verified StateInfo, unless a newer one has arrived in the meantime. */
@@ -143,7 +143,7 @@ final class UnjoinedChannels {
       }
       case REFUSED ->
           rejections.add(
-              Rejection.STALE_STATE_INFO, from, "a newer one came during the verification");
+              Rejection.STALE_STATE_INFO, from, "a newer message arrived during verification");
       case FULL -> rejections.add(Rejection.CHANNEL_FULL, from, "no room for " + info.pkiId());
     }
   }

@@ -191,7 +191,7 @@ public final class Connections {
       return;
     }
     stopped = true;
-    String reason = "this node stops";
+    String reason = "this node is stopping";
     dialer.stop();
     probes.stop();
     context.links().peers().forEach(peer -> disconnect(peer, reason, now));
@@ -287,7 +287,7 @@ public final class Connections {
           .find(id)
           .ifPresentOrElse(
               link -> handshakes.start(link, info, now),
-              () -> context.comm().abort(id, "not wanted any more"));
+              () -> context.comm().abort(id, "no longer needed"));
     }
   }
 
@@ -381,7 +381,7 @@ public final class Connections {
           links
               .find(id)
               .filter(link -> link.state() instanceof Link.State.Dialling)
-              .ifPresent(link -> closing.abort(link, "the dial did not end in time", now));
+              .ifPresent(link -> closing.abort(link, "the dial timed out", now));
       case ConnectionTimer.HandshakeTimeout(var id) ->
           links.find(id).ifPresent(link -> handshakes.timeout(link, now));
       case ConnectionTimer.CloseTimeout(var id) ->

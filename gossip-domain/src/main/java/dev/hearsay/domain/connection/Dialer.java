@@ -66,7 +66,7 @@ final class Dialer {
       return dial(peer);
     }
     if (hasExhaustedAttempts(peer)) {
-      return Optional.of(peer.failures() + " dials failed, the next is not due yet");
+      return Optional.of(peer.failures() + " dials failed; the next attempt is not due yet");
     }
     backOff(peer, Duration.ofNanos(peer.notBeforeNanos() - now.elapsedNanos()));
     return Optional.empty();
@@ -75,7 +75,7 @@ final class Dialer {
   private Optional<String> dial(Peer peer) {
     Purpose.Connect dial = new Purpose.Connect(peer.id(), peer.endpoint());
     if (!submit(dial)) {
-      return Optional.of("no more dials are taken");
+      return Optional.of("too many pending dials");
     }
     peer.setDialState(new DialState.Dialling(dial));
     return Optional.empty();

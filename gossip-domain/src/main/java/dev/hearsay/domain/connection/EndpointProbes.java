@@ -61,7 +61,7 @@ final class EndpointProbes {
     } else if (!dialer.submit(new Purpose.Identify(endpoint))) {
       context
           .listener()
-          .identifyFailed(endpoint, Rejection.OVERLOADED, "no more dials are taken", now);
+          .identifyFailed(endpoint, Rejection.OVERLOADED, "too many pending dials", now);
     }
   }
 

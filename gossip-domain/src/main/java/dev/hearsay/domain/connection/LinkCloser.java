@@ -126,7 +126,7 @@ final class LinkCloser {
     if (link.state() instanceof Link.State.Closing
         || link.state() instanceof Link.State.Discarded) {
       context.comm().abort(link.id(), "ended");
-      linkDown(link, LinkEnd.CLOSED_HERE, "did not end in time", now);
+      linkDown(link, LinkEnd.CLOSED_HERE, "timed out while closing", now);
     }
   }
 
@@ -142,7 +142,7 @@ final class LinkCloser {
         closed(link, open.connection(), cause == LinkEnd.FAILED, textOf(cause, detail), now);
       }
       case Link.State.Closing(var connection, var ignored) ->
-          closed(link, connection, false, "closed here", now);
+          closed(link, connection, false, "closed by this node", now);
       case Link.State.Discarded ignored -> context.links().remove(link);
       case Link.State.HandshakeDecided(var ignored, Rejected rejected) -> {
         link.down();

@@ -59,7 +59,7 @@ final class LinkOpener {
       case Purpose ignored when self -> closing.reject(link, Rejection.SELF_CONNECTION, "", now);
       case Purpose.Inbound ignored -> open(link, info, accepted, now);
       case Purpose.Dial ignored when accepted.probe() ->
-          closing.reject(link, Rejection.HANDSHAKE_EXPECTED, "answered with a probe", now);
+          closing.reject(link, Rejection.HANDSHAKE_EXPECTED, "responded with a probe", now);
       case Purpose.Identify dial -> identified(link, dial, peer, now);
       case Purpose.Connect dial -> connected(link, dial, info, accepted, now);
     }
@@ -98,7 +98,7 @@ final class LinkOpener {
           .links()
           .findPeer(dial.peer())
           .ifPresent(expected ->
-              dialer.abandon(expected, "another peer answers at " + dial.endpoint(), now));
+              dialer.abandon(expected, "a different peer responded at " + dial.endpoint(), now));
       openOutbound(link, info, accepted, now);
       context.listener().identitySwitched(dial.peer(), actual, now);
     } else {
@@ -111,7 +111,7 @@ final class LinkOpener {
   private void openOutbound(Link link, LinkInfo info, Accepted accepted, Now now) {
     PkiId id = accepted.peer().pkiId();
     if (context.links().findPeer(id).flatMap(Peer::outboundLink).isPresent()) {
-      context.countRejection(Rejection.TOO_MANY_LINKS, id.toString(), "a second link from here");
+      context.countRejection(Rejection.TOO_MANY_LINKS, id.toString(), "a second outbound link");
       closing.discard(link);
     } else {
       open(link, info, accepted, now);
@@ -143,7 +143,7 @@ final class LinkOpener {
     List<Link> inbound = peer.openInboundLinks();
     if (inbound.size() > context.settings().links().inboundPerPeer()) {
       closing.rejectOpenLink(
-          inbound.getFirst(), Rejection.TOO_MANY_LINKS, "the oldest gives way", now);
+          inbound.getFirst(), Rejection.TOO_MANY_LINKS, "closing the oldest link", now);
     }
     if (!inbound.isEmpty() && peer.outboundLink().filter(Link::isOpen).isPresent()) {
       context.schedule(context.settings().grace(), new DuplicateLinkTimeout(peer.id()));

@@ -71,7 +71,7 @@ final class MessageSender {
     }
     if (context.isSelf(target.peer())) {
       context.countRejection(
-          Rejection.SELF_CONNECTION, target.peer().toString(), "a message to oneself");
+          Rejection.SELF_CONNECTION, target.peer().toString(), "a message addressed to this node");
       return Optional.of(Rejection.SELF_CONNECTION);
     }
     Peer peer = context.links().getOrCreatePeer(target.peer(), now);
@@ -106,7 +106,7 @@ final class MessageSender {
     Optional<Peer> peer = context.links().findPeer(id).filter(Peer::isConnected);
     Optional<Link> sameLink = context.links().find(to.link()).filter(MessageSender::canWrite);
     if (peer.isEmpty()) {
-      drop(id, message.lane(), "the link of the request is gone");
+      drop(id, message.lane(), "the link that carried the request has closed");
     } else if (sameLink.isPresent()) {
       write(sameLink.get(), id, message);
     } else {
@@ -170,8 +170,8 @@ final class MessageSender {
     PkiId peer = target.peer();
     if (acks.isFull()) {
       context.countRejection(
-          Rejection.OVERLOADED, peer.toString(), "too many awaited acknowledgements");
-      context.listener().acknowledged(token, peer, "too many acknowledgements are awaited", now);
+          Rejection.OVERLOADED, peer.toString(), "too many pending acknowledgments");
+      context.listener().acknowledged(token, peer, "too many pending acknowledgments", now);
       return;
     }
     long nonce = newNonce(peer);

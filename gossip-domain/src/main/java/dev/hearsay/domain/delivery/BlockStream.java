@@ -274,7 +274,7 @@ public final class BlockStream {
     } else if (now.hasPassed(lagTimeout(), current.upToDateNanos)) {
       fruitlessSwitches++;
       disconnect();
-      String detail = "others have block " + Long.toUnsignedString(others - 1);
+      String detail = "other orderers have block " + Long.toUnsignedString(others - 1);
       failed(current, DeliveryEnd.LAGGING, detail, now);
     }
   }
@@ -403,7 +403,8 @@ public final class BlockStream {
   /** Returns a snapshot of the stream's status for operators. */
   public DeliveryView view() {
     Endpoint sender = source == null ? Endpoint.NONE : source.orderer.endpoint();
-    String reason = orderers.orderers().isEmpty() ? "the channel names no orderer" : problem;
+    String reason =
+        orderers.orderers().isEmpty() ? "the channel configuration lists no orderers" : problem;
     return new DeliveryView(channel, sender, lastBlock, blocks, ends, reason);
   }
 }

@@ -115,7 +115,7 @@ final class AliveHandler {
    */
   void receive(MembershipRequest request, ConnectionInfo from, long nonce, Now now) {
     if (from.peer().isExpiredAt(now.wall())) {
-      rejections.add(Rejection.EXPIRED_IDENTITY, from.peer().pkiId(), "of the requester");
+      rejections.add(Rejection.EXPIRED_IDENTITY, from.peer().pkiId(), "the requester's identity");
       return;
     }
     Origin.Requested origin = new Origin.Requested(from, nonce, Fingerprint.in(request.known()));
@@ -217,7 +217,7 @@ final class AliveHandler {
     if (origin instanceof Origin.Requested) {
       Rejection reason =
           node.isSelf(origin.from()) ? Rejection.OWN_PKI_ID : Rejection.SENDER_MISMATCH;
-      reject(reason, origin, "introduces this node");
+      reject(reason, origin, "the message carries this node's identity");
     } else if (origin instanceof Origin.ListedDead && !heartbeats.isOutdatedBy(alive.time())) {
       return; // Peers may list an earlier run of this node as dead.
     } else if (!rejectIfKnownOwn(alive.time(), origin, now)
@@ -233,7 +233,7 @@ final class AliveHandler {
   private boolean rejectIfKnownOwn(PeerTime time, Origin origin, Now now) {
     boolean isKnown = heartbeats.hasSent(time) || !other.isNew(time);
     if (isKnown) {
-      reject(Rejection.STALE_ALIVE, origin, "own alive message");
+      reject(Rejection.STALE_ALIVE, origin, "this node's own alive message");
       other.onKnown(time, now);
     }
     return isKnown;
@@ -331,7 +331,7 @@ final class AliveHandler {
       case Origin.Requested requested -> applyIntroduction(update, requested, now);
       case Origin.ListedDead listed -> {
         if (!lifecycle.addReportedDead(update, now)) {
-          reject(Rejection.MEMBERSHIP_FULL, listed, "no room for the dead " + update.author());
+          reject(Rejection.MEMBERSHIP_FULL, listed, "no room for dead member " + update.author());
         }
       }
     }
@@ -405,7 +405,7 @@ final class AliveHandler {
     MemberLifecycle.Outcome outcome = update(update, origin, now);
     boolean relayed = relay(message, alive, origin, now);
     if (outcome == MemberLifecycle.Outcome.UNCHANGED && !relayed) {
-      reject(Rejection.STALE_ALIVE, origin, "a newer one came during the verification");
+      reject(Rejection.STALE_ALIVE, origin, "a newer message arrived during verification");
     }
   }
 

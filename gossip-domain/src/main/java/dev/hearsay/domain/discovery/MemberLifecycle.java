@@ -301,7 +301,7 @@ final class MemberLifecycle {
         new ResourceUsage("reported dead", table.reported(), limits.maxReportedDead()),
         new ResourceUsage("tombstones", table.forgottenSize(), limits.maxTombstones()),
         new ResourceUsage(
-            "silence of a dead member in ms",
+            "age of a dead member in ms",
             countable,
             settings.memoryOfSilent().multipliedBy(2).toMillis()));
   }

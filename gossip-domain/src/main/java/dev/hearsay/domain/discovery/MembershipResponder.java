@@ -90,7 +90,9 @@ final class MembershipResponder {
     OrgId org = requester.org();
     if (!node.mayConnect(org, !external.isNone())) {
       reject(requester, Rejection.NOT_DISCLOSABLE);
-      node.services().messenger().disconnect(requester.pkiId(), "no membership for " + org, now);
+      node.services()
+          .messenger()
+          .disconnect(requester.pkiId(), "membership is not disclosed to " + org, now);
       return;
     }
     if (!rateLimiter.tryTake(requester.pkiId(), now)) {

@@ -205,6 +205,7 @@ final class MembershipSync {
 
   /** Returns the number of requests that are waiting for a response, along with the limit. */
   ResourceUsage usage() {
-    return new ResourceUsage("membership questions", requests.size(), node.limits().maxQuestions());
+    return new ResourceUsage(
+        "pending membership requests", requests.size(), node.limits().maxQuestions());
   }
 }

@@ -115,11 +115,13 @@ final class OtherIncarnation {
 
   private String describe(PeerTime time, Optional<Endpoint> elsewhere) {
     String effect =
-        heartbeats.isOutdatedBy(time) ? "; peers accept only its messages until it has ended" : "";
+        heartbeats.isOutdatedBy(time)
+            ? "; until that node stops, peers accept only its messages"
+            : "";
     return elsewhere
         .map(endpoint ->
-            "a node at '%s' was started with the identity of this one at '%s'%s"
+            "a node at '%s' was started with the same identity as this node at '%s'%s"
                 .formatted(endpoint, node.self().internalEndpoint(), effect))
-        .orElse("an earlier start of this node, or another one at the same endpoint");
+        .orElse("an earlier run of this node, or another node at the same endpoint");
   }
 }

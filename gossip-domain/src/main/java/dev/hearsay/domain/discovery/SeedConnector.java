@@ -230,7 +230,7 @@ final class SeedConnector {
         if (table.find(peer).isPresent()) {
           reached(seed, attempt, peer);
         } else {
-          fail(seed, attempt, "answered, but without a valid alive message of its own");
+          fail(seed, attempt, "responded without a valid alive message of its own");
         }
       }
       case State.Identifying other -> {}

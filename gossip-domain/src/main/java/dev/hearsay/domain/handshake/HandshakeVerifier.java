@@ -81,15 +81,16 @@ public final class HandshakeVerifier {
     if (!peer.pkiId().equals(claim.pkiId())) {
       return new Rejected(
           Rejection.PKI_ID_MISMATCH,
-          "claims " + claim.pkiId() + ", its identity is " + peer.pkiId());
+          "claims " + claim.pkiId() + ", but its identity is " + peer.pkiId());
     }
     if (peer.isExpiredAt(wall)) {
-      return new Rejected(Rejection.EXPIRED_IDENTITY, "certificate ended at " + peer.expiresAt());
+      return new Rejected(
+          Rejection.EXPIRED_IDENTITY, "the certificate expired at " + peer.expiresAt());
     }
     if (info.secured() && !claim.tlsCertHash().equals(info.remoteTlsHash())) {
       return new Rejected(
           Rejection.TLS_BINDING_MISMATCH,
-          "names " + claim.tlsCertHash() + ", the link has " + info.remoteTlsHash());
+          "claims " + claim.tlsCertHash() + ", but the link has " + info.remoteTlsHash());
     }
     return verifySignature(peer, first.envelope().withoutSecret(), claim.probe());
   }

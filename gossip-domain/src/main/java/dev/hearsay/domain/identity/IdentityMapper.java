@@ -84,7 +84,9 @@ public final class IdentityMapper implements IdentityStore {
   public boolean put(ValidatedIdentity identity, Now now) {
     if (identity.isExpiredAt(now.wall())) {
       return reject(
-          identity, Rejection.EXPIRED_IDENTITY, "certificate ended at " + identity.expiresAt());
+          identity,
+          Rejection.EXPIRED_IDENTITY,
+          "the certificate expired at " + identity.expiresAt());
     }
     if (table.contains(identity.pkiId())) {
       return true;

@@ -40,7 +40,7 @@ public final class TagRules {
   private static String describeFix(Content content) {
     return requiredTag(content)
         .map(tag -> "the tag must be " + tag)
-        .orElse("it must specify what is pulled");
+        .orElse("the pull type is missing");
   }
 
   /** Returns whether a message identifies its channel by a MAC instead of by name. */

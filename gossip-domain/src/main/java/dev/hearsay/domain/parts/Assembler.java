@@ -116,7 +116,7 @@ final class Assembler {
       unneeded.add(manifest);
       services.sendStatus(source, manifest, new BitSet(), now);
     } else if (of(source.pkiId()).containsKey(manifest.number())) {
-      reject(Rejection.BAD_PART, manifest, "announced again with other contents");
+      reject(Rejection.BAD_PART, manifest, "announced again with different contents");
     } else if (!quotas.permits(source.pkiId(), 1, partial.weight())) {
       reject(Rejection.OVERLOADED, manifest, "too many announced blocks");
     } else {

@@ -112,7 +112,7 @@ final class Dealer {
     if (queue.size() < MAX_QUEUED && queuedBytes() < maxQueuedBytes) {
       queue.put(block.number(), new Queued(block));
     } else {
-      String detail = "too many blocks wait to be split";
+      String detail = "too many blocks are waiting to be split";
       services
           .rejections()
           .drop(GossipEvent.Queue.PUSH_BUFFER, Rejection.LANE_FULL, "push", detail);

@@ -75,7 +75,7 @@ final class PartAuthenticator {
   private void await(Announcement announcement, Waiting message, Now now) {
     Manifest manifest = announcement.manifest();
     if (!quotas.permits(message.from(), 1, message.weight())) {
-      String detail = manifest.block() + ": too many parts wait for a signature check";
+      String detail = manifest.block() + ": too many parts are waiting for a signature check";
       services.rejections().add(Rejection.OVERLOADED, message.from(), detail);
       return;
     }

@@ -134,7 +134,7 @@ public final class TransientData {
     return purgedSince(channel, payload.simulationHeight(), TransientTables.indexed(entry, names))
         .<Outcome>map(block ->
             new Outcome.Refused(
-                "block %s purges a key of these data, which were endorsed before"
+                "block %s purged a key after this private data was endorsed"
                     .formatted(Long.toUnsignedString(block))))
         .orElseGet(() -> put(channel, entry, names));
   }

@@ -132,11 +132,12 @@ public final class MessageVerifier {
       return Optional.of(
           new Failed<>(
               Rejection.PKI_ID_MISMATCH,
-              "claims " + request.claimed() + ", its identity is " + author.pkiId()));
+              "claims " + request.claimed() + ", but its identity is " + author.pkiId()));
     }
     return author.isExpiredAt(wall)
         ? Optional.of(
-            new Failed<>(Rejection.EXPIRED_IDENTITY, "certificate ended at " + author.expiresAt()))
+            new Failed<>(
+                Rejection.EXPIRED_IDENTITY, "the certificate expired at " + author.expiresAt()))
         : Optional.empty();
   }
 

@@ -46,7 +46,7 @@ final class ChannelStateTest {
     assertThat(fixture.state.validate(config(4, TestIdentities.ORG1))).isPresent();
     assertThat(fixture.events(GossipEvent.ChannelConfigRefused.class))
         .extracting(GossipEvent.ChannelConfigRefused::detail)
-        .containsExactly("its sequence is lower than 5, which is in force");
+        .containsExactly("its sequence is lower than 5, the current sequence");
 
     configure(config(5, TestIdentities.ORG1));
     assertThat(fixture.view().config().applicationOrgs()).hasSize(1);

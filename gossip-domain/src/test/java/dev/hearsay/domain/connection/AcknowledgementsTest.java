@@ -129,7 +129,7 @@ class AcknowledgementsTest {
 
     assertThat(node.listener.reports)
         .containsExactly(
-            "proved ann@Org1", "acknowledged 3 ann 'too many acknowledgements are awaited'");
+            "proved ann@Org1", "acknowledged 3 ann 'too many pending acknowledgments'");
     assertThat(node.rejections()).containsExactly(Rejection.OVERLOADED);
   }
 

@@ -447,7 +447,8 @@ class BlockStreamTest {
     DeliveryFixture delivery = DeliveryFixture.staticLeader();
 
     assertThat(delivery.stream.view().isConnected()).isFalse();
-    assertThat(delivery.stream.view().problem()).isEqualTo("the channel names no orderer");
+    assertThat(delivery.stream.view().problem())
+        .isEqualTo("the channel configuration lists no orderers");
   }
 
   // ---- giving up

@@ -130,7 +130,7 @@ class MemberExpirationTest {
 
     assertThat(node.dead()).containsExactly("peer", "seed");
     assertThat(node.discovery.fills(node.now()))
-        .contains(new ResourceUsage("silence of a dead member in ms", 30_000, 1_000_000));
+        .contains(new ResourceUsage("age of a dead member in ms", 30_000, 1_000_000));
   }
 
   /** Expired members cannot be removed while the process is paused. */

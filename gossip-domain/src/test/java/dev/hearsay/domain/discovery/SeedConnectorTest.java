@@ -122,9 +122,7 @@ class SeedConnectorTest {
     assertThat(node.events(SeedUnavailable.class))
         .containsExactly(
             new SeedUnavailable(
-                SEED,
-                SeedKind.BOOTSTRAP,
-                "answered, but without a valid alive message of its own"));
+                SEED, SeedKind.BOOTSTRAP, "responded without a valid alive message of its own"));
     assertThat(node.reachedSeeds).isEmpty();
   }
 

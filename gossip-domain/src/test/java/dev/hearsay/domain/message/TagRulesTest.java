@@ -50,8 +50,7 @@ class TagRulesTest {
       assertThat(TagRules.isLegal(message(TRADE, tag, pull))).isFalse();
       assertThatIllegalArgumentException()
           .isThrownBy(() -> TagRules.requireLegal(message(TRADE, tag, pull)))
-          .withMessage(
-              "GossipHello with tag " + tag + " is illegal: it must specify what is pulled");
+          .withMessage("GossipHello with tag " + tag + " is illegal: the pull type is missing");
     }
   }
 

@@ -304,8 +304,7 @@ public abstract class TransientStoreContract {
           store.put(CHANNEL, writes(6, "tx2", "secrets", "alice=2"), LONG, new TextWrites());
       assertThat(outcome)
           .isEqualTo(
-              new Outcome.Refused(
-                  "block 6 purges a key of these data, which were endorsed before"));
+              new Outcome.Refused("block 6 purged a key after this private data was endorsed"));
       putWrites(store, 6, "tx3", "bob=3");
       putWrites(store, 7, "tx4", "alice=4");
       assertThat(find(store, "tx2", "secrets")).isEmpty();

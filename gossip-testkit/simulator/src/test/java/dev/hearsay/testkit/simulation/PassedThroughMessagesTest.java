@@ -133,7 +133,8 @@ class PassedThroughMessagesTest extends SimulatedChannelFixture {
     assertThat(reply)
         .isEqualTo(
             new Reply.Acked(
-                new AckReport(0, new TreeMap<>(Map.of("this node keeps no private data", 1)))));
+                new AckReport(
+                    0, new TreeMap<>(Map.of("this node does not store private data", 1)))));
     assertThat(rejections(target, publisher.pkiId())).contains(Rejection.NO_SUBSCRIBER);
   }
 

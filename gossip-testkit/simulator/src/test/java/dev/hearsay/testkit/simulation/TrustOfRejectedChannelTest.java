@@ -41,7 +41,7 @@ class TrustOfRejectedChannelTest {
     simulation.run(LONG_ENOUGH);
 
     assertThat(node.replies().to(rejected))
-        .contains(new Reply.UnusableConfig(OTHER, "1 channels were joined already"));
+        .contains(new Reply.UnusableConfig(OTHER, "1 channels are already joined"));
     assertThat(organizationsKnownTo(node)).containsExactly(ORG1);
   }
 
