@@ -40,7 +40,7 @@ import java.util.zip.CRC32C;
 final class RecordingFile implements AutoCloseable {
 
   /** The version of the header and frame format. */
-  private static final byte VERSION = 3;
+  private static final byte VERSION = 4;
 
   private static final byte[] MAGIC = "HRSYREC".getBytes(StandardCharsets.US_ASCII);
   private static final int LENGTH_BYTES = 2 * Integer.BYTES;

@@ -86,7 +86,7 @@ class RecordingFileTest {
 
     assertThatThrownBy(() -> RecordingFile.open(file, messages))
         .isInstanceOf(NoRecordingException.class)
-        .hasMessage(file + " is a recording of version 2; only version 3 can be replayed");
+        .hasMessage(file + " is a recording of version 3; only version 4 can be replayed");
   }
 
   @Test
