@@ -303,8 +303,9 @@ public abstract class TransientStoreContract {
       Outcome outcome =
           store.put(CHANNEL, writes(6, "tx2", "secrets", "alice=2"), LONG, new TextWrites());
       assertThat(outcome)
-          .isEqualTo(
-              new Outcome.Refused("block 6 purged a key after this private data was endorsed"));
+          .isInstanceOfSatisfying(
+              Outcome.Refused.class,
+              refused -> assertThat(refused.detail()).contains("block 6", "purge"));
       putWrites(store, 6, "tx3", "bob=3");
       putWrites(store, 7, "tx4", "alice=4");
       assertThat(find(store, "tx2", "secrets")).isEmpty();

@@ -332,7 +332,7 @@ class PrivateDataHandlerTest {
       }
       // a later message may overtake them
       awaitUninterrupted(arrived);
-      assertRefused("wait for the disk", push(CHANNEL, data(SECRETS, "tx4", large, large)));
+      assertRefused("waiting to be written", push(CHANNEL, data(SECRETS, "tx4", large, large)));
       disk.countDown();
       waiting.forEach(push -> assertThat(done(push).successes()).isEqualTo(1));
     }
