@@ -132,7 +132,7 @@ final class BenchmarkData {
         1);
   }
 
-  /** Returns node services that send nothing and whose timers never fire. */
+  /** Returns node services that do not send any messages or fire any timers. */
   static <T> NodeServices<T> services(GossipMetrics metrics) {
     return new NodeServices<>(
         new NoMessenger(), CODEC, (delay, timer) -> {}, new FixedRandomness(), metrics);

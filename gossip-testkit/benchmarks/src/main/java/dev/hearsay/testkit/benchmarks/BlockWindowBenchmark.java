@@ -20,7 +20,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures adding either the next block or a duplicate to the store of a channel's latest blocks.
+ * Measures the cost of adding a block to the store that holds a channel's latest blocks. The added
+ * block is either the next block or a duplicate.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -36,8 +36,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures receiving a duplicate of a 1 KiB block that has already been delivered or is being
- * verified.
+ * Measures the cost of receiving a duplicate of a 1 KiB block that has already been delivered or is
+ * being verified.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -140,7 +140,7 @@ public class DuplicateBlockBenchmark {
   }
 
   /**
-   * Measures receiving a duplicate, including the cost of decoding it. A real node decodes messages
+   * Measures the cost of receiving a duplicate, including decoding it. A real node decodes messages
    * on a transport thread.
    */
   @Benchmark

@@ -51,7 +51,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Measures receiving a duplicate of a StateInfo message that the channel has already stored. */
+/**
+ * Measures the cost of receiving a duplicate of a StateInfo message that the channel has already
+ * stored.
+ */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 3, time = 1)
@@ -212,7 +215,7 @@ public class DuplicateStateInfoBenchmark {
   }
 
   /**
-   * Measures receiving a duplicate, including the cost of decoding it. A real node decodes messages
+   * Measures the cost of receiving a duplicate, including decoding it. A real node decodes messages
    * on a transport thread.
    */
   @Benchmark

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * A minimal JSON writer. A JSON library would add more JavaScript to the page than all of the
- * compiled node code.
+ * compiled node code does.
  */
 final class JsonText {
   private static final int HEXADECIMAL = 16;

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSExport;
 
 /**
- * The API that the page's scripts call through the global object {@code nodes}. It holds one
- * network at a time. Methods that change the network return an empty string on success, or a
- * one-line error message.
+ * The API that the page's scripts call through the global object {@code nodes}. This class holds
+ * one network at a time. Methods that change the network return an empty string on success, or a
+ * one-line error message on failure.
  */
 public final class Nodes {
   private static final AtomicReference<@Nullable PageNetwork> NETWORK = new AtomicReference<>();

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A web page's network, as seen by the page's JavaScript code. Objects are passed to that code as
- * JSON.
+ * The simulated network in a web page, as seen by the page's JavaScript code. Objects are passed to
+ * that code as JSON.
  */
 final class PageNetwork {
   private static final double NANOS_PER_MILLI = 1e6;

@@ -34,8 +34,8 @@ import java.util.Objects;
 /**
  * Creates the genesis block and all later blocks of a network's channel, signs them with the key
  * that was generated for the orderer, and stores each block in a file. Every node that starts with
- * the network is an anchor peer, so organizations can connect to each other even if some nodes are
- * down.
+ * the network is an anchor peer, which lets organizations connect to each other even if some nodes
+ * are down.
  */
 final class ChannelOrderer {
   private static final long GENESIS = 0;
@@ -54,8 +54,7 @@ final class ChannelOrderer {
   private long height;
 
   /**
-   * Creates a channel, or continues the existing channel if the directory already contains its
-   * blocks.
+   * Creates a channel, or reuses the existing channel if the directory already contains its blocks.
    *
    * @param anchors the nodes that start with the network
    */
@@ -132,7 +131,7 @@ final class ChannelOrderer {
     return height - 1;
   }
 
-  /** Creates a transaction to submit to a Fabric orderer, which puts it in a block. */
+  /** Creates a transaction to submit to a Fabric orderer for inclusion in a block. */
   Bytes transaction(Bytes payload) {
     return blocks.transaction(payload);
   }

@@ -83,8 +83,8 @@ final class ContainerEngine {
   }
 
   /**
-   * Returns empty if the image is available, pulling it first if necessary. Otherwise, returns the
-   * registry's error in parentheses, or an empty string if no registry was contacted.
+   * Pulls the image if necessary, and returns empty if the image is then available. Otherwise,
+   * returns the registry's error in parentheses, or an empty string if no registry was contacted.
    */
   private static Optional<String> missing(DockerClient client, DockerImageName requested) {
     DockerImageName image = ImageNameSubstitutor.instance().apply(requested);
@@ -117,8 +117,8 @@ final class ContainerEngine {
   }
 
   /**
-   * A callback for an image pull that stores any error instead of letting the superclass log it
-   * with a stack trace.
+   * An image pull callback that stores any error. The superclass would instead log the error with a
+   * stack trace.
    */
   private static final class PullResult extends ResultCallback.Adapter<PullResponseItem> {
     private final CountDownLatch ended = new CountDownLatch(1);

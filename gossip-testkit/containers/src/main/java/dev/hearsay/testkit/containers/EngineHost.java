@@ -32,8 +32,8 @@ final class EngineHost {
   private EngineHost() {}
 
   /**
-   * Passes the gateway address to Testcontainers if Testcontainers would otherwise have to look it
-   * up. Must be called before that lookup.
+   * Passes the gateway address to Testcontainers in cases where Testcontainers would otherwise have
+   * to look up the address. Must be called before that lookup.
    */
   static void prepare(DockerClient client, URI engine) {
     if (DockerClientConfigUtils.IN_A_CONTAINER

@@ -13,8 +13,8 @@ import org.testcontainers.utility.DockerImageName;
 /**
  * A Hyperledger Fabric peer for use with {@link HearsayNetwork#withPeer}. It joins the network's
  * channel during startup. Configure it with environment variables such as {@code
- * FABRIC_LOGGING_SPEC}. The peer runs no chaincode, so it marks the test's transactions as invalid,
- * but it still stores their blocks.
+ * FABRIC_LOGGING_SPEC}. The peer does not run any chaincode, so it marks the test's transactions as
+ * invalid, but it still stores the blocks that contain them.
  */
 public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer> {
   private static final String SERVING = "Started peer with ID";
@@ -72,8 +72,8 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
   }
 
   /**
-   * Compares only the number of members, because a Fabric peer does not report their names. Its
-   * count includes any members outside the network, which should be ignored.
+   * Compares only the number of members, because a Fabric peer does not report their names. Members
+   * outside the test network should be ignored, but the peer's count includes them.
    */
   @Override
   Optional<String> compareMembers(Set<String> reachable, Set<String> network) throws IOException {

@@ -130,8 +130,8 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   // ---- state -----------------------------------------------------------------------------------
 
   /**
-   * Runs a {@code hearsay} command that queries the node, such as {@code members}, {@code channels}
-   * or {@code rejections}, inside the container.
+   * Runs a {@code hearsay} command inside the container to query the node. Examples are {@code
+   * members}, {@code channels} and {@code rejections}.
    *
    * @return the command's output
    * @throws IllegalStateException if the command fails
@@ -234,7 +234,8 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
   }
 
   /**
-   * Publishes a block through the node, which sends it to the other nodes of its organization.
+   * Publishes a block through the node, which sends the block to the other nodes in the same
+   * organization.
    *
    * @throws IOException if the node does not respond or rejects the block
    */

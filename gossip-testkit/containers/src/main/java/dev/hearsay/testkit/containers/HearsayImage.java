@@ -96,8 +96,8 @@ public final class HearsayImage {
   }
 
   /**
-   * Returns a string that identifies the project that builds the image. Other projects may need
-   * their own images, with different libraries or a different JDK.
+   * Returns a string that identifies the project for which the image is built. Other projects may
+   * need their own images, with different libraries or a different JDK.
    */
   private String project() {
     return String.join(
@@ -174,7 +174,9 @@ public final class HearsayImage {
     }
   }
 
-  /** Returns the JDK image specified in the Dockerfile, after Testcontainers' name substitution. */
+  /**
+   * Returns the JDK image name from the Dockerfile, with Testcontainers' name substitution applied.
+   */
   private static String jdkImage() throws IOException {
     String argument = "ARG JDK=";
     String named =
@@ -190,8 +192,8 @@ public final class HearsayImage {
   }
 
   /**
-   * Returns whether the host uses glibc, so that its JDK can run in a container along with the
-   * host's C library.
+   * Returns whether the host uses glibc. If it does, the host's JDK can run in a container that
+   * also has the host's C library.
    */
   private static boolean hasGlibc() {
     return Stream.of("/lib64/ld-linux-x86-64.so.2", "/lib/ld-linux-aarch64.so.1")

@@ -102,8 +102,8 @@ record HearsayJars(Path main, Map<String, Path> libraries) {
   }
 
   /**
-   * Returns a JAR's name without its version, because the test's project may use a different
-   * version.
+   * Returns a JAR's name without its version, because the project under test may use a different
+   * version of the library.
    */
   private static String artifact(String file) {
     return file.replaceFirst("-\\d.*", "");

@@ -107,8 +107,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Adds a Fabric orderer that creates the blocks. Each organization elects a leader to fetch them.
-   * Without an orderer, the test creates the blocks itself.
+   * Adds a Fabric orderer that creates the blocks. Each organization elects a leader to fetch the
+   * blocks from it. Without an orderer, the test creates the blocks itself.
    */
   public HearsayNetwork withOrderer(FabricOrdererContainer orderer) {
     planned().orderer = orderer;
@@ -122,8 +122,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Customizes the container of every Hearsay node, including nodes that join later. Applied before
-   * {@link #withNode}.
+   * Customizes the container of every Hearsay node, including nodes that join later. This
+   * customization is applied before any from {@link #withNode}.
    */
   public HearsayNetwork withEachNode(Consumer<HearsayContainer> change) {
     planned().commonCustomizer = settings.commonCustomizer.andThen(change);
@@ -309,8 +309,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Adds a Hearsay node in a container. The node joins the network when you start the container and
-   * leaves when you stop the container.
+   * Adds a Hearsay node that runs in a container. The node joins the network when you start the
+   * container and leaves when you stop the container.
    */
   public HearsayContainer newNode(String mspId) {
     return running().newNode(running().nextName(mspId));
@@ -352,8 +352,8 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   /**
    * Waits until every running node has discovered all the running nodes that it can reach. Only
    * Hearsay nodes and Fabric peers in containers are considered; other members are ignored. Fails
-   * after two minutes, or as soon as a node's process has exited. The failure includes the last log
-   * lines of the affected nodes.
+   * after two minutes, or as soon as a node's process has exited. The failure message includes the
+   * last log lines of the affected nodes.
    */
   public void awaitMembership() {
     Set<String> all = Set.copyOf(names(running().nodes()));

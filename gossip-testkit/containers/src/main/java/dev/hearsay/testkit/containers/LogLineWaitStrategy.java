@@ -9,8 +9,8 @@ import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 
 /**
- * Waits until a container has logged a given text. Unlike the Testcontainers strategy, it fails as
- * soon as the process exits.
+ * Waits until a container has logged a given string. Unlike the equivalent Testcontainers strategy,
+ * this one fails as soon as the container's process exits.
  */
 final class LogLineWaitStrategy extends AbstractWaitStrategy {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);

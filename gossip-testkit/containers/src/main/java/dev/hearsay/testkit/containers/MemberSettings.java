@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The settings that a node on the test host needs to join a {@link HearsayNetwork}, for an
- * application that configures its own node. Each getter corresponds to the {@link NodeBuilder}
- * method of the same name.
+ * The settings that a node on the test host needs in order to join a {@link HearsayNetwork}. They
+ * are intended for an application that configures its own node. Each getter corresponds to the
+ * {@link NodeBuilder} method of the same name.
  *
  * <p>The host and the containers cannot resolve each other's names, so all connections go through
  * the network's relay. The relay acts as an HTTP proxy for connections to the containers, and uses
@@ -82,7 +82,10 @@ public final class MemberSettings {
     return "http://" + place.node().name() + "@" + address.text();
   }
 
-  /** Returns the endpoints of the organization's nodes that start with the network. */
+  /**
+   * Returns the endpoints of the organization's initial nodes, which start together with the
+   * network.
+   */
   public List<String> getBootstrap() {
     return place.bootstrap().stream().map(Endpoint::text).toList();
   }

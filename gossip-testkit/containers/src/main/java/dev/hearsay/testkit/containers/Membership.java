@@ -116,8 +116,8 @@ record Membership(
   }
 
   /**
-   * Arranges for a file or directory to be copied into the container when it starts. This replaces
-   * any copy to the same target that an earlier network arranged.
+   * Arranges for a file or directory to be copied into the container when the container starts. If
+   * an earlier network scheduled a copy to the same target, this copy replaces it.
    */
   @SuppressWarnings("deprecation") // There is no other way to cancel a pending copy.
   static void copy(GenericContainer<?> container, Path file, String target) {

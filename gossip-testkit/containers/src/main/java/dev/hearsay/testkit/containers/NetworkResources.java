@@ -19,7 +19,10 @@ interface NetworkResources extends AutoCloseable {
   /** Returns the Docker network. */
   Network network();
 
-  /** Gives a container that starts with the network the same lifetime as these resources. */
+  /**
+   * Ties the lifetime of a container to these resources. This method is for containers that start
+   * together with the network.
+   */
   void keep(GenericContainer<?> container);
 
   /** Removes the directory and the Docker network. The containers are stopped first. */

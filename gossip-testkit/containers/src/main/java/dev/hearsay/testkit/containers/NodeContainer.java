@@ -231,8 +231,8 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   }
 
   /**
-   * Wraps a log consumer so that it skips the lines it has already received. A log stream ends when
-   * the process exits, and a new stream always starts from the beginning of the log.
+   * Wraps a log consumer so that the consumer does not receive the same lines twice. A log stream
+   * ends when the process exits, and a new stream always starts from the beginning of the log.
    */
   private static Consumer<OutputFrame> skipping(long lines, Consumer<OutputFrame> consumer) {
     AtomicLong seen = new AtomicLong();
@@ -270,7 +270,7 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
 
   /**
    * Returns the container ID, or throws if the container is not in one of the permitted states.
-   * Docker's own error message would mention neither the node nor how to fix the problem.
+   * Docker's own error message would not name the node or explain how to fix the problem.
    */
   private String requireState(State... permitted) {
     State state = state();
@@ -311,7 +311,8 @@ public abstract class NodeContainer<S extends NodeContainer<S>> extends GenericC
   // ---- state -----------------------------------------------------------------------------------
 
   /**
-   * Returns how many blocks of a channel the node has, including the genesis block.
+   * Returns the number of blocks that the node has in the given channel, including the genesis
+   * block.
    *
    * @throws IOException if the node does not respond
    */

@@ -96,8 +96,8 @@ final class NodeNames {
   }
 
   /**
-   * Assigns one of the organization's spare names. Of the names that are not in use, it picks the
-   * one that was assigned least recently.
+   * Assigns one of the organization's spare names. Of the names that are not in use, this method
+   * picks the one that was assigned least recently.
    *
    * @param isInUse tests whether the node that previously had a name is still running
    * @throws IllegalArgumentException if there is no such organization

@@ -14,7 +14,8 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Waits up to two minutes for nodes to reach an expected state. If the wait times out or a node's
- * process exits, the exception explains what each node is missing and includes its last log lines.
+ * process exits, the exception explains what each node is missing and includes that node's last log
+ * lines.
  */
 final class NodeWait {
   static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes new blocks to a running network, either through its orderer or by acting as the
- * orderer.
+ * Publishes new blocks to a running network, either through the network's orderer or by acting as
+ * the orderer.
  */
 final class Publisher {
   private final ChannelOrderer channel;
@@ -77,10 +77,7 @@ final class Publisher {
     }
   }
 
-  /**
-   * Delivers any blocks that were published while no node was running, and that no node therefore
-   * has.
-   */
+  /** Delivers any blocks that no node has because they were published while no node was running. */
   void deliverMissingBlocks() {
     if (orderer != null || channel.height() == 1) {
       return;
@@ -120,8 +117,8 @@ final class Publisher {
   }
 
   /**
-   * Returns the number of blocks so far, including the genesis block and blocks with other clients'
-   * transactions.
+   * Returns the number of blocks so far, including the genesis block and any blocks that contain
+   * transactions from other clients.
    */
   long height() {
     if (orderer == null) {

@@ -32,7 +32,10 @@ final class RelayedConnections {
     return interrupted.contains(new RelayRoute(one, other));
   }
 
-  /** Delays the connections between two groups of nodes, replacing any partition between them. */
+  /**
+   * Delays the connections between two groups of nodes. The delay replaces any partition between
+   * the groups.
+   */
   void delay(Collection<String> one, Collection<String> other, Duration latency, double loss) {
     List<RelayRoute> directions = between(one, other);
     relay.impair(directions, new Impairment.Delay(latency, loss));

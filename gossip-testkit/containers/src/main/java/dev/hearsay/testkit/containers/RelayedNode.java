@@ -16,7 +16,10 @@ import dev.hearsay.domain.id.Endpoint;
  * @param ownPort the port on which the node itself listens
  */
 record RelayedNode(String name, String mspId, int port, int ownPort) {
-  /** The orderer listed in the genesis block, whether or not the network has a container for it. */
+  /**
+   * The orderer that the genesis block lists. It is listed even if the network has no orderer
+   * container.
+   */
   static final RelayedNode ORDERER = new RelayedNode("orderer0.orderer", "OrdererMSP", 7050, 7050);
 
   private static final String INTERNAL = ".inside";

@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A process that removes its parent's containers and networks after the parent exits, for whatever
- * reason. It detects the exit when its standard input closes. It depends only on the JDK and talks
- * to Docker over a Unix socket.
+ * A process that removes its parent's containers and networks after the parent exits for any
+ * reason. The process detects the exit when its own standard input closes. It depends only on the
+ * JDK and talks to Docker over a Unix socket.
  */
 final class RemovalProcess {
   private static final Pattern CONTAINER = Pattern.compile("\"Id\":\"([0-9a-f]{64})\"");

@@ -22,8 +22,8 @@ import org.testcontainers.containers.Network;
 import org.testcontainers.utility.PathUtils;
 
 /**
- * Resources that outlive the JVM. A later run of the same project reuses them if its network has
- * the same organizations, nodes, channel and algorithm. Testcontainers decides whether the
+ * Resources that outlive the JVM. A later run of the same project reuses them if that run's network
+ * has the same organizations, nodes, channel and algorithm. Testcontainers decides whether the
  * containers themselves can be reused.
  */
 final class ReusedResources implements NetworkResources, Network {
@@ -51,8 +51,9 @@ final class ReusedResources implements NetworkResources, Network {
   }
 
   /**
-   * Resumes the containers of an earlier run, because Testcontainers reuses only running
-   * containers. If no containers are left from that run, deletes its keys and blocks.
+   * Resumes the containers from an earlier run, because Testcontainers reuses only running
+   * containers. If no containers are left from that run, this method deletes the run's keys and
+   * blocks.
    */
   void resume() {
     List<Container> containers = containers();

@@ -87,7 +87,8 @@ final class RunningNetwork implements AutoCloseable {
     if (earlier.isEmpty() || earlier.equals(resources.containerIds())) {
       return network;
     }
-    // Some containers are new and may be missing blocks that no other container has, so start over.
+    // Some containers are new, and the blocks that they are missing may not exist in any other
+    // container, so start over.
     network.close();
     return start(settings, image, resources);
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Contract tests for {@link BlockFormat}. To test an adapter, extend this class and provide three
- * blocks in the adapter's format. Their signatures need not be valid.
+ * blocks in the adapter's format. The blocks' signatures need not be valid.
  */
 public abstract class BlockFormatContract {
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
  * Contract tests for {@link Comm}: links open, close and fail as the port specifies. The tests
  * inherited from {@link CommFlowContract} cover the envelopes sent over an open link.
  *
- * <p>Behavior that {@link Comm} does not promise, such as timing or ordering across links, is not
- * tested.
+ * <p>The tests do not cover behavior that {@link Comm} does not promise, such as timing or ordering
+ * across links.
  */
 public abstract class CommContract extends CommFlowContract {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class CommFlowContract extends CommTestBed {
 
-  /** More messages than any test sends. */
+  /** A message count that is higher than any test reaches. */
   static final int PLENTY = 1000;
 
   private static final Envelope ENVELOPE_OF_32_KIB =

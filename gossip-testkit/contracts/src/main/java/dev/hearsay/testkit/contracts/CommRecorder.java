@@ -176,7 +176,7 @@ public final class CommRecorder implements CommListener {
     }
   }
 
-  /** Waits until {@code link} has delivered {@code count} envelopes. */
+  /** Waits until {@code count} envelopes have arrived on {@code link}. */
   public List<Envelope> awaitEnvelopes(LinkId link, int count) {
     awaitThat(count + " envelopes on " + link, () -> envelopes(link).size() >= count);
     return envelopes(link);

@@ -144,8 +144,8 @@ public abstract class DisseminationStrategyContract {
   }
 
   /**
-   * A strategy must be deterministic, because simulations are reproduced from their seed, and
-   * recordings are replayed with the recorded random numbers.
+   * A strategy must be deterministic, because a simulation is reproduced from its seed and a
+   * recording is replayed with the recorded random numbers.
    */
   @Test
   void sameRandomNumbersLeadToTheSameCopies() {

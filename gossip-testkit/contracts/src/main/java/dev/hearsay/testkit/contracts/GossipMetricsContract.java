@@ -22,8 +22,8 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 /**
- * Contract tests for {@link GossipMetrics}: a listener accepts every event from any thread, and
- * never throws or blocks its caller.
+ * Contract tests for {@link GossipMetrics}: a listener accepts every event from any thread, never
+ * throws an exception, and never blocks its caller.
  */
 public abstract class GossipMetricsContract {
   private static final int THREADS = 4;
@@ -35,7 +35,7 @@ public abstract class GossipMetricsContract {
 
   /**
    * Returns the number of {@link GossipEvent.MessageSent} events that the listener has counted or
-   * written out, according to the output that its users see.
+   * written out, as shown in its user-visible output.
    */
   protected abstract long messagesSent(GossipMetrics listener);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Contract tests for {@link MessageCodec}: decoding returns what was encoded, the received bytes
- * are preserved, and no input makes the codec throw.
+ * are preserved, and the codec does not throw on any input.
  */
 public abstract class MessageCodecContract {
 

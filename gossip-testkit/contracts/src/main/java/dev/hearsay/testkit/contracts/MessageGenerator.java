@@ -39,7 +39,7 @@ public final class MessageGenerator {
   private final SplittableRandom random;
   private final List<Supplier<Content>> contents;
 
-  /** Creates a generator; {@code seed} determines its messages. */
+  /** Creates a generator whose messages are determined by {@code seed}. */
   public MessageGenerator(long seed) {
     this.random = new SplittableRandom(seed);
     this.contents =
@@ -83,7 +83,9 @@ public final class MessageGenerator {
         number(), new ChannelId(bytes()), pick(List.of(Tag.values())), content);
   }
 
-  /** Returns an envelope with a random payload, with or without signature and secret. */
+  /**
+   * Returns an envelope with a random payload. The envelope may also have a signature and a secret.
+   */
   public Envelope envelope() {
     Envelope envelope = Envelope.signed(bytes(), bytes());
     return random.nextBoolean()
@@ -96,7 +98,7 @@ public final class MessageGenerator {
     return new Secret(new Endpoint(text()));
   }
 
-  /** Returns up to {@value #LARGEST_BYTES} random bytes, often none. */
+  /** Returns up to {@value #LARGEST_BYTES} random bytes. The result is often empty. */
   public Bytes bytes() {
     return random.nextInt(4) == 0 ? Bytes.EMPTY : bytes(1 + random.nextInt(LARGEST_BYTES));
   }

@@ -76,7 +76,7 @@ public final class OrdererRecorder implements OrdererListener {
     };
   }
 
-  /** Returns whether the test has consumed every report about a delivery. */
+  /** Returns whether the test has consumed every report about the given delivery. */
   public boolean hasNoMore(long delivery) {
     return reports(delivery).remaining().isEmpty();
   }

@@ -24,7 +24,9 @@ public abstract class RandomnessContract {
 
   private static final int DRAWS = 6_000;
 
-  /** Creates a fresh stream. A seeded source must use the same seed on every call. */
+  /**
+   * Creates a fresh stream of random numbers. A seeded source must use the same seed on every call.
+   */
   protected abstract Randomness randomness();
 
   /**

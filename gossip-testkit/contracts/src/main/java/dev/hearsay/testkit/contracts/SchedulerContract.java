@@ -34,7 +34,10 @@ public abstract class SchedulerContract {
   private ResultQueue<FiredTimer> fired;
   private Scheduler<String> scheduler;
 
-  /** Creates the scheduler under test, which must pass each timer to {@code sink} when it fires. */
+  /**
+   * Creates the scheduler under test, which must pass each timer to {@code sink} when the timer
+   * fires.
+   */
   protected abstract Scheduler<String> scheduler(Consumer<? super String> sink);
 
   /** Returns the scheduler's current time, measured from an arbitrary fixed origin. */

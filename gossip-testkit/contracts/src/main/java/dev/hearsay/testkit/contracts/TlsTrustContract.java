@@ -29,8 +29,8 @@ public abstract class TlsTrustContract {
   }
 
   /**
-   * A transport and one server for each {@link Authority}. Each server has a certificate issued by
-   * the corresponding CA.
+   * A transport, plus one server for each {@link Authority}. Each server has a certificate issued
+   * by the corresponding CA.
    */
   public interface Site {
 

@@ -314,8 +314,8 @@ public abstract class TransientStoreContract {
   }
 
   /**
-   * Covers an endorser that is slower than the others, so that its private data arrives after the
-   * transaction is already in a block.
+   * Covers the case in which one endorser is slower than the others and its private data arrives
+   * after the transaction is already in a block.
    */
   @Test
   public void dataThatComeAfterTheirBlockArePurgedAndRemovedWithTheOthers() {

@@ -30,7 +30,10 @@ public final class MessageObserver implements SimulationListener {
   private final SimulationObserver observer;
   private final MessageText text;
 
-  /** For each sender and receiver, by name, the arrival time of the last message sent. */
+  /**
+   * The arrival time of the last message sent between each sender and receiver, keyed by their
+   * names.
+   */
   private final Map<Route, Double> arrivals = new HashMap<>();
 
   /** The messages in flight to each node, in the order in which they were sent. */
@@ -53,7 +56,8 @@ public final class MessageObserver implements SimulationListener {
   private record InFlight(long id, String from, Envelope envelope) {}
 
   /**
-   * Creates a listener that reports a simulation's messages to an observer of the same simulation.
+   * Creates a listener that reports a simulation's messages to the given observer, which must
+   * observe the same simulation.
    */
   public MessageObserver(Simulation simulation, SimulationObserver observer) {
     this.simulation = simulation;
@@ -130,8 +134,8 @@ public final class MessageObserver implements SimulationListener {
   }
 
   /**
-   * Attributes a rejection to the last message received from the peer that the rejection names.
-   * This works because rejections occur right after a message is received.
+   * Attributes a rejection to the last message received from the peer that is named in the
+   * rejection. This works because rejections occur right after a message is received.
    */
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {

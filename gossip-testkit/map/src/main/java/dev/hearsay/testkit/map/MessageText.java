@@ -23,7 +23,9 @@ final class MessageText {
     this.simulation = simulation;
   }
 
-  /** Returns a message's category, which the map uses to show or hide it. */
+  /**
+   * Returns a message's category, which the live map uses to decide whether to show the message.
+   */
   String kind(Content content) {
     return switch (content) {
       case Content.AliveMessage ignored -> "heartbeat";
@@ -43,7 +45,9 @@ final class MessageText {
     };
   }
 
-  /** Returns a message's content by field name, starting with the name of the message. */
+  /**
+   * Returns a message's content, keyed by field name. The first entry is the name of the message.
+   */
   Map<String, String> fields(GossipMessage message) {
     return BlockParts.isPartMessage(message)
         ? fieldsOfParts(message.content())

@@ -22,8 +22,8 @@ import java.util.Optional;
 /**
  * A member that has a valid identity but violates the protocol. It knows the endpoints of all
  * nodes, keeps a link to each node, and sends heartbeats and StateInfo messages like an honest
- * member. Its {@link AdversaryBehavior} adds the attacks. An adversary joins the network once and
- * cannot rejoin after it leaves.
+ * member. The attacks themselves come from its {@link AdversaryBehavior}. An adversary joins the
+ * network once and cannot rejoin after it leaves.
  */
 public final class Adversary implements AdversaryContext {
 

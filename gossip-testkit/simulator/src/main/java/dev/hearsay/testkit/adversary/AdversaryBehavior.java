@@ -5,8 +5,8 @@ import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.message.SignedMessage;
 
 /**
- * One way of violating the protocol. Whichever behavior it has, an {@link Adversary} also sends
- * heartbeats and StateInfo messages like an honest member that has no blocks.
+ * One way of violating the protocol. Regardless of its behavior, an {@link Adversary} also sends
+ * the same heartbeats and StateInfo messages as an honest member without any blocks.
  *
  * <p>Implementations call {@link AdversaryContext#countAttack()} for each violation.
  */

@@ -11,9 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sends digests that advertise real and nonexistent blocks and identities, but never sends the
- * advertised items. The adversary sends these digests both unsolicited and in response to the
- * {@code hello} message that starts a pull. It also starts pulls of its own that it never finishes.
+ * Sends digests that advertise both real and nonexistent blocks and identities, but never sends the
+ * advertised items. The adversary sends these digests unsolicited, and also in response to the
+ * {@code hello} message that starts a pull. In addition, it starts pulls of its own and never
+ * finishes them.
  */
 @InternalApi
 public final class DigestLies implements AdversaryBehavior {

@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tries to obtain internal endpoints from nodes in other organizations, using every request in the
- * protocol: identity pulls, channel requests, and membership requests that carry the heartbeat of
- * the adversary, the receiver or a third node.
+ * Tries to obtain internal endpoints from nodes in other organizations by sending every kind of
+ * request in the protocol: identity pulls, channel requests, and membership requests. Each
+ * membership request carries a heartbeat of the adversary, the receiver or a third node.
  */
 @InternalApi
 public final class EndpointProbing implements AdversaryBehavior {

@@ -30,8 +30,8 @@ public final class ForgedSignatures implements AdversaryBehavior {
   public ForgedSignatures() {}
 
   /**
-   * Returns a heartbeat that impersonates another node and would replace its genuine heartbeats if
-   * accepted.
+   * Returns a heartbeat that impersonates another node. If accepted, it would replace that node's
+   * genuine heartbeats.
    */
   public static GossipMessage heartbeat(PkiId author, PeerTime now) {
     return MessageTemplates.alive(author, FORGED_ENDPOINT, later(now));

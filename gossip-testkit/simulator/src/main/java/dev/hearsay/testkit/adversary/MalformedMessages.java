@@ -14,9 +14,10 @@ import java.util.List;
 
 /**
  * Sends messages that no correct node would send. These include empty messages, PKI-IDs of the
- * wrong length, and metadata, lists and messages that are too large. The adversary also sends
- * StateInfo messages for unknown channels or in the receiver's name, block 0, private data
- * requests, outdated leadership claims, and heartbeats that claim other nodes' endpoints.
+ * wrong length, oversized metadata, oversized lists, and oversized messages. The adversary also
+ * sends block 0, private data requests, outdated leadership claims, heartbeats that claim other
+ * nodes' endpoints, and StateInfo messages that are for unknown channels or impersonate the
+ * receiver.
  */
 @InternalApi
 public final class MalformedMessages implements AdversaryBehavior {

@@ -6,7 +6,7 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 
 /**
- * An adversary's open link to a node whose handshake it has received.
+ * An open link from an adversary to a node whose handshake the adversary has received.
  *
  * @param link the link
  * @param peer the node's PKI-ID

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Stores the first heartbeats that the adversary receives from other members and replays them
- * repeatedly. When replaying to another organization, it strips the secret (the internal endpoint)
- * and skips the heartbeats of members that have no external endpoint.
+ * repeatedly. When replaying heartbeats to another organization, the adversary strips the secret
+ * (the internal endpoint) and skips the heartbeats of members that have no external endpoint.
  */
 @InternalApi
 public final class ReplayedAlive implements AdversaryBehavior {

@@ -20,7 +20,7 @@ public enum CommitEvent {
   SKIPPED,
   /** A block that had not been forced to disk was lost in a crash. */
   LOST_IN_CRASH,
-  /** A process started with a join block that its ledger had not reached. */
+  /** A process started with a join block that was ahead of its ledger. */
   JOINED_AHEAD,
   /** A channel resumed after it had stalled because the disk was full. */
   RECOVERED

@@ -45,13 +45,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the production {@link Committer} of one node and channel in virtual time. Wherever {@code
- * LedgerFollower}, {@code CommitterSink} and {@code ChannelManager} would block a thread, this
- * class schedules the next step instead. The node can therefore run, or crash, between any two
+ * Drives the production {@link Committer} for one channel of one node in virtual time. Wherever
+ * {@code LedgerFollower}, {@code CommitterSink} and {@code ChannelManager} would block a thread,
+ * this class schedules the next step instead. The node can therefore run, or crash, between any two
  * steps.
  *
- * <p>An instance represents the machine rather than the process, so its disk and join block survive
- * restarts. This class is not thread-safe.
+ * <p>An instance represents the machine rather than the process, so the instance's disk and join
+ * block survive restarts. This class is not thread-safe.
  */
 public final class SimulatedCommitter {
 
@@ -99,7 +99,7 @@ public final class SimulatedCommitter {
   private @Nullable Follower follower;
 
   /**
-   * Creates the committer of a node that has not started.
+   * Creates a committer for a node that has not started yet.
    *
    * @param isPublisher whether the node fetches blocks from the orderers and gossips them
    */
@@ -143,7 +143,7 @@ public final class SimulatedCommitter {
     }
   }
 
-  /** Leaves the channel until the disk has space again. */
+  /** Makes the node leave the channel until the disk has free space again. */
   private void stall(Committer stalled) {
     node.command(new Command.LeaveChannel(channel));
     resumeLater(stalled);
@@ -204,8 +204,8 @@ public final class SimulatedCommitter {
   }
 
   /**
-   * Makes the node use the latest configuration block as its join block whenever it next starts,
-   * just as an operator might reconfigure it. The join block is unchanged if the node's
+   * Makes the node use the latest configuration block as its join block the next time it starts, as
+   * if an operator had reconfigured the node. The join block is unchanged if the node's
    * organization was removed.
    *
    * @return true if the ledger has not reached the join block yet
@@ -462,8 +462,8 @@ public final class SimulatedCommitter {
     }
 
     /**
-     * Buffers a block that this node published. The buffer drops the block if a peer has already
-     * delivered it or if it was skipped.
+     * Buffers a block that this node published. The buffer drops the block if it was skipped or has
+     * already arrived from a peer.
      */
     private void enterPublished(long number, Bytes block) {
       isFetching = false;

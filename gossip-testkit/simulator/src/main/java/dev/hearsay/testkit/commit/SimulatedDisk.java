@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A ledger that behaves as badly as the {@link Ledger} port allows. A crash loses all blocks that
- * were not forced to disk, and a failed write may lose them too. Only reads are thread-safe.
+ * A ledger that behaves as badly as the {@link Ledger} port allows. In a crash, all blocks that
+ * were not forced to disk are lost. They may also be lost when a write fails. Only reads are
+ * thread-safe.
  */
 public final class SimulatedDisk implements Ledger {
 

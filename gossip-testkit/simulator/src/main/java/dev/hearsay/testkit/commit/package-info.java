@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Runs the production commit use case in virtual time, on a chain with configuration updates and on
- * disks that fill up and lose data in a crash.
+ * Runs the production code for committing blocks in virtual time. The simulated chain contains
+ * configuration updates, and the simulated disks can fill up and can lose data in a crash.
  *
  * <p>Start with {@link dev.hearsay.testkit.commit.SimulatedCommitter}. The simulation that runs in
- * the browser must not depend on this package, because the logging code in the commit use case
+ * the browser must not depend on this package, because the production commit code uses logging that
  * cannot be compiled for the browser.
  */
 @InternalApi

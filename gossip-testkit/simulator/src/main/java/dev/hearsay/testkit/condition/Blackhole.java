@@ -8,9 +8,9 @@ import dev.hearsay.testkit.memory.Passage;
 import java.util.List;
 
 /**
- * Silently drops everything in one direction. Open links stay up and dials time out. If one side
- * closes its link during the outage, the other side finds out only after the outage, when it sends
- * a message and gets a reset in response.
+ * Silently drops everything in one direction. Open links stay up, and new connection attempts time
+ * out. If one side closes its link during the outage, the other side finds out only after the
+ * outage, when it sends a message and gets a reset in response.
  */
 @InternalApi
 public record Blackhole() implements LinkCondition {

@@ -6,7 +6,8 @@ import dev.hearsay.testkit.memory.LinkBreak;
 import dev.hearsay.testkit.memory.LinkCondition;
 
 /**
- * Tells the writer that its link broke, but still delivers the envelopes that were written.
+ * Tells the sender that its link has broken, but still delivers the envelopes that the sender
+ * wrote.
  *
  * @param probability the probability that an envelope triggers the failure
  */

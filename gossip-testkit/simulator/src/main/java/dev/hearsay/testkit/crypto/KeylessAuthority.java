@@ -44,7 +44,7 @@ public final class KeylessAuthority {
 
   /**
    * The signer of each block header. The signer is recorded here because a signature also covers
-   * the block's data, so a header alone is not enough to verify it.
+   * the block's data and therefore cannot be verified from the header alone.
    */
   private final Map<Bytes, PeerIdentity> headers = new ConcurrentHashMap<>();
 
@@ -72,7 +72,9 @@ public final class KeylessAuthority {
     return identity.validated();
   }
 
-  /** Issues the identity of an organization's administrator. All other identities are peers. */
+  /**
+   * Issues an identity for an organization's administrator. All other identities belong to peers.
+   */
   public ValidatedIdentity newAdministrator(OrgId org) {
     ValidatedIdentity administrator = newIdentity(org, "administrator", Instant.MAX);
     administrators.add(administrator.identity());
@@ -178,7 +180,9 @@ public final class KeylessAuthority {
     return new PeerIdentity(Bytes.utf8("orderers of " + org.mspId()));
   }
 
-  /** Returns a block's hashes, which are unknown if it was created without a previous block. */
+  /**
+   * Returns a block's hashes. They are unknown if the block was created without a previous block.
+   */
   public static BlockLink linkOf(Bytes block) {
     int position = endOfNumber(block);
     int hash = position + PREVIOUS.length();
@@ -223,7 +227,10 @@ public final class KeylessAuthority {
     return block.slice(0, SIGNATURE_LENGTH).equals(signature(signer, body));
   }
 
-  /** Performs the check of {@link #isBlock} on the header of a block that this instance signed. */
+  /**
+   * Performs the same check as {@link #isBlock}, given only the header of a block that this
+   * instance signed.
+   */
   boolean isHeader(PeerIdentity signer, ChannelId channel, long number, Bytes header) {
     return startsAs(channel, number, header) && signer.equals(headers.get(header));
   }

@@ -43,8 +43,8 @@ public final class KeylessConfig {
   private static final String MSP = "MSP";
 
   /**
-   * The value that holds an application organization's anchor peers or an orderer organization's
-   * addresses.
+   * The configuration value that holds an application organization's anchor peers or an orderer
+   * organization's addresses.
    */
   private static final String ENDPOINTS = "Endpoints";
 

@@ -33,11 +33,11 @@ import java.util.stream.Stream;
 /**
  * The crypto ports of one simulated node. This class is thread-safe.
  *
- * <p>For the local organization, the node trusts the CA that issued its own identity, regardless of
- * channel configurations. For other organizations, it trusts the CAs in its channel configurations.
- * For an organization that is in none of its channels, it trusts the initial CA if the organization
- * is listed in {@code trusted}. An identity that the {@link KeylessAuthority} never issued is
- * always rejected.
+ * <p>For the local organization, the node trusts the CA that issued the node's own identity,
+ * regardless of channel configurations. For other organizations, the node trusts the CAs in its
+ * channel configurations. If an organization is not in any of the node's channels but is listed in
+ * {@code trusted}, the node trusts that organization's initial CA. An identity that the {@link
+ * KeylessAuthority} never issued is always rejected.
  */
 @InternalApi
 public final class KeylessCrypto

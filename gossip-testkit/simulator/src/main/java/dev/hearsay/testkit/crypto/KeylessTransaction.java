@@ -19,9 +19,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The transaction in a keyless configuration block. It is plain text, in which each line consists
- * of a tag and tab-separated fields. The first line holds the creator's signature over all the
- * other lines. Administrators sign the lines that make up the update.
+ * The single transaction that a keyless configuration block contains. The transaction is plain
+ * text, and each line consists of a tag and tab-separated fields. The first line holds the
+ * creator's signature over all the other lines. Administrators sign the lines that make up the
+ * configuration update.
  */
 @InternalApi
 public final class KeylessTransaction implements ConfigTransaction {
@@ -116,7 +117,7 @@ public final class KeylessTransaction implements ConfigTransaction {
 
   // ---- reading
 
-  /** Returns a block's transaction, or empty if the block contains no configuration. */
+  /** Returns a block's transaction, or empty if the block does not contain a configuration. */
   static Optional<KeylessTransaction> in(KeylessBlock block) {
     Bytes data = block.data();
     return data.length() >= START.length() && data.slice(0, START.length()).equals(START)

@@ -96,7 +96,7 @@ final class AdversaryFaults {
 
   /**
    * Makes the target node discard messages that it should forward or send as responses. Unlike the
-   * other faults here, this one adds no separate adversary.
+   * other faults here, this one does not add a separate adversary.
    */
   private static FaultAction.Undo selectiveDrop(FaultContext context, Fault fault) {
     SimulatedNode target = context.target(fault);

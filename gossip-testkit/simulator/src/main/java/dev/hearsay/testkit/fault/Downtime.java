@@ -15,8 +15,8 @@ import java.util.Map;
 final class Downtime {
 
   /**
-   * The delay between stopping a node and the exit of its process. The delay is longer than the
-   * timers that the node sets for in-flight messages.
+   * The delay between the request to stop a node and the exit of its process. The delay is longer
+   * than the timeouts that the node sets for in-flight messages.
    */
   private static final Duration EXIT_DELAY = Duration.ofSeconds(4);
 
@@ -36,8 +36,9 @@ final class Downtime {
   }
 
   /**
-   * Stops a node gracefully and keeps it down until the fault ends. The process exits a few seconds
-   * later, so that any output after the stop can be detected.
+   * Stops a node gracefully and keeps it down until the fault ends. The process keeps running for a
+   * few more seconds so that the simulation can detect any output that the node produces after
+   * stopping.
    */
   FaultAction.Undo stop(SimulatedNode node) {
     if (node.isRunning()) {

@@ -42,10 +42,10 @@ final class EmbedderFaults {
   }
 
   /**
-   * A misbehaving application. It subscribes to everything but reads nothing. It gossips an
-   * unsigned leadership message, a request that must not be gossiped, and conflicting genesis
-   * blocks. It also uses a node from another organization as a bootstrap peer. Halfway through the
-   * fault it leaves all of its channels, and it rejoins them when the fault ends.
+   * A misbehaving application. It subscribes to everything but never reads any messages. It gossips
+   * an unsigned leadership message, a request that must not be gossiped, and conflicting genesis
+   * blocks. It also uses a node from another organization as a bootstrap peer. The application
+   * leaves all of its channels halfway through the fault and rejoins them when the fault ends.
    */
   private static final class CarelessEmbedder {
     private final FaultContext context;

@@ -2,8 +2,7 @@
 package dev.hearsay.testkit.fault;
 
 /**
- * The implementation of one {@link FaultKind}. It holds no state other than the faults that it has
- * started.
+ * The implementation of one {@link FaultKind}. Its only state is the faults that it has started.
  */
 @FunctionalInterface
 interface FaultAction {

@@ -36,7 +36,7 @@ public final class FaultInjector {
   }
 
   /**
-   * Enables faults in the commit path.
+   * Enables faults in the commit path, which is the code that writes blocks to a node's ledger.
    *
    * @param committers looks up a node's committer
    */
@@ -55,15 +55,15 @@ public final class FaultInjector {
     return Collections.unmodifiableMap(all);
   }
 
-  /** Returns the kinds of faults that can be injected without the commit path. */
+  /** Returns the kinds of faults that can be injected into nodes that do not commit blocks. */
   public static Set<FaultKind> kinds() {
     return Collections.unmodifiableSet(EnumSet.copyOf(ACTIONS.keySet()));
   }
 
   /**
-   * Returns the kinds of faults for nodes that run the commit path. This excludes {@code CA_CHANGE}
-   * and {@code CARELESS_EMBEDDER}, because they configure a channel directly instead of through a
-   * configuration block.
+   * Returns the kinds of faults that can be injected into nodes that commit blocks. The result
+   * excludes {@code CA_CHANGE} and {@code CARELESS_EMBEDDER}, because these faults configure a
+   * channel directly instead of through a configuration block.
    */
   public static Set<FaultKind> kindsWithCommits() {
     Set<FaultKind> kinds = EnumSet.copyOf(ACTIONS.keySet());

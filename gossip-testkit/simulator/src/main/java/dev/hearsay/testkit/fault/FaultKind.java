@@ -28,7 +28,7 @@ public enum FaultKind {
   /** Links have limited bandwidth. At full strength, the limit is 200 bytes per second. */
   THROTTLE(Reach.ONE),
   /**
-   * The writer reports a broken link even though its message arrives. At full strength, this
+   * The sender reports a broken link even though its message arrives. At full strength, this
    * affects one message in ten.
    */
   FAIL_BUT_DELIVER(Reach.ONE),
@@ -37,8 +37,8 @@ public enum FaultKind {
   /** Links are half-open: the node believes they are up, but the other side has lost them. */
   HALF_OPEN(Reach.ONE),
   /**
-   * All links break once and can be redialed immediately. At full strength, they break again on one
-   * message in ten.
+   * All links break once and can be redialed immediately. At full strength, one message in ten then
+   * breaks its link again.
    */
   RESET(Reach.ONE),
 
@@ -86,13 +86,15 @@ public enum FaultKind {
   LATE_RENEWAL(Reach.ONE),
   /** The certificate is revoked. The node gets a new one when the fault ends. */
   REVOCATION(Reach.ONE),
-  /** The node's organization changes its CA, and all of its nodes get new identities. */
+  /**
+   * The node's organization changes its CA, and all nodes in that organization get new identities.
+   */
   CA_CHANGE(Reach.ONE),
   /** The node presents a different TLS certificate. */
   TLS_SWAP(Reach.ONE),
   /**
-   * The node loses its links and presents no TLS certificate when it dials. At half strength or
-   * more, the node does not use TLS at all.
+   * The node loses its links and does not present a TLS certificate when it dials. At half strength
+   * or more, the node does not use TLS at all.
    */
   TLS_LAPSE(Reach.ONE),
 
@@ -101,7 +103,9 @@ public enum FaultKind {
   FORGED_SIGNATURES(Reach.ONE),
   /** An adversary replays other members' old heartbeats. */
   REPLAYED_ALIVE(Reach.ONE),
-  /** An adversary sends messages about itself with timestamps older than its previous ones. */
+  /**
+   * An adversary sends messages about itself that have older timestamps than its previous messages.
+   */
   STALE_TIMESTAMPS(Reach.ONE),
   /** An adversary sends messages about itself that are dated far in the future. */
   FUTURE_TIMESTAMPS(Reach.ONE),
@@ -131,8 +135,8 @@ public enum FaultKind {
 
   // ---- applications ----
   /**
-   * The application ignores its subscriptions, issues invalid commands, and leaves its channels
-   * until the fault ends.
+   * Until the fault ends, the application ignores its subscriptions, issues invalid commands, and
+   * leaves its channels.
    */
   CARELESS_EMBEDDER(Reach.ONE),
 

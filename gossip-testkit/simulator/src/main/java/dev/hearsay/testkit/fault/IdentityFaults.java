@@ -122,8 +122,8 @@ final class IdentityFaults {
   }
 
   /**
-   * Swaps the node's TLS certificate and breaks about half of its links, so that redialed links use
-   * the new certificate while the remaining links still use the old one.
+   * Swaps the node's TLS certificate and breaks about half of the node's links. As a result,
+   * redialed links use the new certificate while the remaining links still use the old one.
    */
   private static FaultAction.Undo tlsSwap(FaultContext context, Fault fault) {
     Randomness randomness = context.randomness(fault);

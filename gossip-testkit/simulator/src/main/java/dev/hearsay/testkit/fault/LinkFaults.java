@@ -29,7 +29,9 @@ final class LinkFaults {
   private static final Duration LONGEST_DELAY = Duration.ofSeconds(2);
   private static final Duration LONGEST_REORDERING = Duration.ofMillis(500);
 
-  /** At this rate, a heartbeat takes a few seconds and a block takes much longer. */
+  /**
+   * At this rate, sending a heartbeat takes a few seconds, and sending a block takes much longer.
+   */
   private static final int MIN_BYTES_PER_SECOND = 200;
 
   /** If links broke more often than this, no handshake would succeed. */

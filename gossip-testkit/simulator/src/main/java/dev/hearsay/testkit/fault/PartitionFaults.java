@@ -23,7 +23,10 @@ final class PartitionFaults {
             separate(context, fault, fault.nodes().subList(1, fault.nodes().size())));
   }
 
-  /** Separates {@code nodes} from all nodes outside the fault, and counts the broken links. */
+  /**
+   * Separates {@code nodes} from all nodes that the fault does not affect, and counts the broken
+   * links.
+   */
   private static FaultAction.Undo separate(FaultContext context, Fault fault, List<String> nodes) {
     MemoryNetwork network = context.simulation().network();
     List<String> others = context.others(fault);

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks that each heartbeat that a node signs is newer than the previous one it signed since it
- * last started. Heartbeats may still be sent out of order, because some have to wait for a link.
+ * Checks that the heartbeats that a node signs have strictly increasing timestamps between
+ * restarts. Heartbeats may still be sent out of order, because some have to wait for a link.
  */
 final class AliveTimestampsIncrease implements Invariant {
 

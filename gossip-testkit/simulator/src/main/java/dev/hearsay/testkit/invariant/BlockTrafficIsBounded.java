@@ -16,11 +16,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that the bytes an organization sends in the {@linkplain Lane#BLOCKS block lane} stay
- * within a budget. The budget grows each time a new block is first delivered in that organization.
+ * Checks that the number of bytes that an organization sends in the {@linkplain Lane#BLOCKS block
+ * lane} stays within a budget. The budget grows each time a new block is first delivered in that
+ * organization.
  *
- * <p>Traffic from or to a node affected by a fault is not counted, because a faulty link may
- * swallow any number of copies. Responses to adversaries are not counted either, because an
+ * <p>Traffic is not counted if a fault affects its sender or receiver, because a faulty link may
+ * lose any number of copies of a block. Responses to adversaries are not counted either, because an
  * adversary may request any number of copies.
  */
 @InternalApi

@@ -38,11 +38,11 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   public static final Invariant RIGHT_CONFIGURATION = () -> "the configuration matches the height";
 
   /**
-   * No node applies an invalid or unauthorized update, and no ledger stores an unauthorized one.
+   * No node applies an invalid or unauthorized update, and no ledger stores an unauthorized update.
    */
   public static final Invariant NO_REFUSED_UPDATE = () -> "a refused update never takes effect";
 
-  /** A node never advertises a block that a crash would lose. */
+  /** A node never advertises a block that would be lost in a crash. */
   public static final Invariant DURABLE_HEIGHT = () -> "reported heights are durable";
 
   /** The goal that every member must reach after the last fault. See {@link #gapOf}. */
@@ -60,7 +60,10 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
     /** The height up to which the ledger has been checked. */
     private long checked = 1;
 
-    /** The latest configuration block that the running process has joined with or committed. */
+    /**
+     * The latest configuration block that the running process has committed or used as its join
+     * block.
+     */
     private long configuration;
 
     /**

@@ -14,8 +14,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks that a node delivers each block at most once to each subscriber, until it restarts or
- * leaves the channel. A block number that was withdrawn may be delivered again.
+ * Checks that a node delivers each block at most once to each subscriber, unless the node restarts
+ * or leaves the channel in between. If a block was withdrawn, a block with the same number may be
+ * delivered again.
  */
 final class DeliveredOnce implements Invariant {
 

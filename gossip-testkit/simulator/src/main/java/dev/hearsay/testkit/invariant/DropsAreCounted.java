@@ -27,14 +27,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks that everything a node drops is counted with a reason.
+ * Checks that whenever a node drops something, it counts the drop and records a reason.
  *
  * <p>Anything dropped from a queue must be reported as a rejection in the same step. Each copy of a
  * block that a node receives must be delivered, be rejected with a reason, or still be awaiting
- * verification. Once the network is at rest, no copy may be awaiting verification. The first
- * message on a link is never counted as a block, because the node treats it as a handshake whatever
- * its content and rejects it as an invalid handshake if necessary. The parts of a large block do
- * not count as blocks either, but the parts listed in one manifest may be assembled into one block.
+ * verification. Once the network is idle, no copy may be awaiting verification. The first message
+ * on a link is never counted as a block, because the node treats that message as a handshake
+ * regardless of its content and rejects it if it is not a valid handshake. The parts of a large
+ * block do not count as blocks either, but the parts listed in one manifest may be assembled into
+ * one block.
  */
 final class DropsAreCounted implements Invariant {
 
@@ -80,8 +81,8 @@ final class DropsAreCounted implements Invariant {
     private long mayAssemble;
 
     /**
-     * Returns the number of blocks delivered or rejected. Drops are excluded, because they are
-     * reported as rejections but do not concern a received block.
+     * Returns the number of blocks that were delivered or rejected. Drops are excluded: although
+     * they are reported as rejections, they do not refer to a received block.
      */
     int decided() {
       return delivered + rejected.size() - dropped.size();

@@ -31,7 +31,7 @@ public final class Invariants {
   private final List<Violation> violations = new ArrayList<>();
 
   /**
-   * Creates the invariants. They start checking once their {@link #listeners()} are added to the
+   * Creates the invariants. Checking begins once the {@link #listeners()} are added to the
    * simulation.
    *
    * @param expected the state that nodes are compared against

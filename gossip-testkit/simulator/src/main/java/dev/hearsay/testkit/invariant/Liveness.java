@@ -40,10 +40,10 @@ public final class Liveness {
   }
 
   /**
-   * Returns how long recovery may take after the last fault. This allows one expiration timeout for
-   * nodes to detect missing members and two reconnect intervals for them to rediscover each other.
-   * It also allows four rounds each of membership pull, StateInfo pull and block pull for the nodes
-   * to catch up.
+   * Returns how long recovery may take after the last fault. This period includes one expiration
+   * timeout for nodes to detect missing members and two reconnect intervals for the nodes to
+   * rediscover each other. To let the nodes catch up, it also includes four rounds of each kind of
+   * pull: membership, StateInfo and block.
    */
   public static Duration bound(NodeSettings settings) {
     DiscoverySettings discovery = settings.discovery();
@@ -106,8 +106,8 @@ public final class Liveness {
   }
 
   /**
-   * Checks a node's membership view. The sets of node names are built only if the view is wrong,
-   * because every node sees every other node, which makes building them expensive.
+   * Checks a node's membership view. The sets of node names are built only if the view is wrong.
+   * Building them is expensive, because every node sees every other node.
    */
   private Optional<Gap> missingMembers(SimulatedNode node, Map<PkiId, SimulatedNode> running) {
     List<NetworkMember> alive = node.view().alive();

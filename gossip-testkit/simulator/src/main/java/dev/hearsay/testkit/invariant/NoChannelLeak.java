@@ -19,10 +19,10 @@ import java.util.Optional;
 /**
  * Checks that no channel message reaches a node that is not allowed to have it. Pushed blocks,
  * pulled blocks and leadership messages may go only to channel members in the sender's
- * organization. State transfer may go to channel members in any organization. StateInfo messages
- * and requests may go to channel members in any organization, and to all peers in the sender's
- * organization. A private data response that contains no data reveals nothing beyond the request,
- * so it may go to any peer.
+ * organization. State transfer messages may go to channel members in any organization. StateInfo
+ * messages and requests may go to channel members in any organization, and to all peers in the
+ * sender's organization. An empty private data response does not reveal anything that was not in
+ * the request, so it may go to any peer.
  */
 final class NoChannelLeak implements Invariant {
 

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that nothing a node sends to another organization contains an internal endpoint, a secret,
- * or a member that has no external endpoint. Heartbeats nested in membership requests and responses
- * are checked too.
+ * Checks that a node never sends another organization an internal endpoint, a secret, or
+ * information about a member that has no external endpoint. Heartbeats nested in membership
+ * requests and responses are checked too.
  */
 final class NoEndpointLeak implements Invariant {
 

@@ -9,8 +9,8 @@ import dev.hearsay.testkit.simulation.Simulation;
 /**
  * Checks that no running node is declared dead, unless a current or recent fault affects either
  * that node or the node that declares it dead. A node's previous identities may be declared dead. A
- * node that starts late may also consider a member dead because another node, which was affected by
- * a fault, lists that member as dead.
+ * node that starts late is also allowed to consider a member dead if another node that was affected
+ * by a fault lists the member as dead.
  */
 final class NoFalseDeaths implements Invariant {
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Checks that a stopped or killed node produces no messages, events or outputs until it is
+ * Checks that a stopped or killed node does not produce any messages, events or outputs until it is
  * restarted, even if timers and job results still arrive.
  */
 final class NoOutputAfterStop implements Invariant {

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that each heartbeat that a node forwards to a peer is newer than the last heartbeat by the
- * same author that the node forwarded to that peer. After a link closes, heartbeats may be repeated
- * on the next link.
+ * Checks that a node forwards a heartbeat to a peer only if the heartbeat is newer than the last
+ * one from the same author that the node forwarded to that peer. After a link closes, heartbeats
+ * may be repeated on the next link.
  *
  * <p>Up to {@value #MAX_PAIRS} (receiver, author) pairs are checked per node. Receivers that have
  * changed identity are skipped, because other nodes forward to each identity separately.

@@ -8,8 +8,8 @@ import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.util.Optional;
 
 /**
- * Checks that each delivered block is byte-for-byte identical to the block that the orderers
- * created with that number.
+ * Checks that each delivered block is byte-for-byte identical to the orderers' block with the same
+ * number.
  */
 final class OnlyVerifiedIsDelivered implements Invariant {
 

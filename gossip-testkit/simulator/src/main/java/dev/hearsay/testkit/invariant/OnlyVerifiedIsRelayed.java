@@ -17,12 +17,13 @@ import java.util.SequencedMap;
 
 /**
  * Checks that each heartbeat or StateInfo that a node forwards, either as a separate message or
- * inside a response, is byte-for-byte identical to a message that its author sent.
+ * inside a response, is byte-for-byte identical to a message that the original author sent.
  *
  * <p>The invariant remembers each node's last {@value #REMEMBERED} heartbeats and StateInfo
  * messages. Older messages are neither checked nor treated as violations, because a node that was
- * paused may legitimately forward very old ones. A message is also not checked if the invariant has
- * never seen its author send one, as is the case for adversaries.
+ * paused may legitimately forward very old ones. A message is also skipped if the invariant has not
+ * recorded any message of that kind from the same author, as is the case when the author is an
+ * adversary.
  */
 final class OnlyVerifiedIsRelayed implements Invariant {
 

@@ -23,16 +23,16 @@ import java.util.stream.LongStream;
  * Determines which missing blocks a member must be able to get from other members.
  *
  * <p>Nodes keep blocks in memory only up to a size limit and for a limited time. A block is
- * therefore recoverable if another running member of the organization has received or published it
- * since that member last started, and will keep it until the recovery period is over. A block that
- * exists only in ledgers is not recoverable by gossip.
+ * therefore recoverable if another running member of the organization has received or published the
+ * block since that member last started, and will keep the block until the recovery period is over.
+ * A block that exists only in ledgers is not recoverable by gossip.
  *
- * <p>A block that the member has skipped is recoverable only if another member had it for the whole
- * recovery period before the skip. This is because a node that was paused for minutes may have a
- * block that all other nodes skipped long ago.
+ * <p>If a member has skipped a block, the block is recoverable only if another member had it for
+ * the whole recovery period before it was skipped. This condition is needed because a node that was
+ * paused for minutes may have a block that all other nodes skipped long ago.
  *
- * <p>A block that no member of the organization has yet is also recoverable, because the node that
- * publishes blocks for the organization can fetch it from the orderers.
+ * <p>A block that has not yet reached any member of the organization is also recoverable, because
+ * the node that publishes blocks for the organization can fetch it from the orderers.
  */
 @InternalApi
 public final class RecoverableBlocks implements SimulationListener {
@@ -89,8 +89,8 @@ public final class RecoverableBlocks implements SimulationListener {
   }
 
   /**
-   * Returns an instance that requires every block, for runs in which no block may expire or be
-   * skipped.
+   * Returns an instance that treats every block as recoverable. It is meant for runs in which no
+   * block may expire or be skipped.
    */
   public static RecoverableBlocks all(Simulation simulation, ExpectedState expected) {
     return new RecoverableBlocks(simulation, expected, FOREVER, Long.MAX_VALUE, Duration.ZERO);

@@ -15,9 +15,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that a node accepts a membership or state response only once, and only for its own
- * request. The response must carry the nonce of an unanswered request that the node has sent since
- * it started. Any other response must be rejected in the same step.
+ * Checks that a node accepts a membership or state response only once, and only in reply to one of
+ * the node's own requests. The response must carry the nonce of an unanswered request that the node
+ * has sent since it started. Any other response must be rejected in the same step in which it
+ * arrives.
  *
  * <p>The invariant remembers each node's last {@value #MAX_OPEN} outstanding requests.
  */
@@ -28,7 +29,10 @@ final class ResponsesAreSolicited implements Invariant {
   private final ViolationReporter reporter;
   private final Map<String, Set<Long>> open = new HashMap<>();
 
-  /** Whether the current step received a message and did not reject it as a whole. */
+  /**
+   * Whether the node received a message in the current step and did not reject the message as a
+   * whole.
+   */
   private boolean accepted;
 
   ResponsesAreSolicited(ViolationReporter reporter) {

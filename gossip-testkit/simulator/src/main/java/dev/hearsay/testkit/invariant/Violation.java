@@ -32,8 +32,8 @@ public record Violation(String rule, String detail, Duration at, Run run, List<S
   }
 
   /**
-   * Returns a full report with the seed, the faults, the events and how to reproduce the run. If
-   * there are no events, the report is a single line.
+   * Returns a full report with the seed, the faults, the events and instructions for reproducing
+   * the run. If there are no events, the report is a single line.
    */
   @Override
   public String toString() {

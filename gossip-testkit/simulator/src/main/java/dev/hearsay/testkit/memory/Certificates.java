@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The TLS certificate of each node, represented only by its hash, and the nodes' TLS faults.
+ * The nodes' TLS certificates and TLS faults. Each certificate is represented only by its hash.
  * Guarded by the network's lock.
  */
 final class Certificates {
@@ -77,8 +77,8 @@ final class Certificates {
   }
 
   /**
-   * Returns the hash of the certificate that a node presents when it dials, or empty if it presents
-   * none.
+   * Returns the hash of the certificate that a node presents when it dials, or empty if the node
+   * does not present one.
    */
   Bytes clientCertificateHash(String name) {
     if (has(name, TlsLapse.NO_CERTIFICATE)) {

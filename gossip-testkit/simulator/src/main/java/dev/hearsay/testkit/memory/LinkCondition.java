@@ -15,9 +15,10 @@ import java.util.List;
 public interface LinkCondition {
 
   /**
-   * Returns the copies of an envelope to forward, or an empty list to drop it. Handshakes are
-   * treated like any other envelope. The sender never notices what happened to the envelope: its
-   * flow control window reopens as if the original had been read.
+   * Returns the copies of an envelope that should be forwarded, or an empty list to drop the
+   * envelope. Handshakes are treated like any other envelope. The sender never notices what
+   * happened to the envelope, because the sender's flow control window reopens as if the original
+   * had been read.
    */
   default List<Passage> pass(Passage passage) {
     return List.of(passage);

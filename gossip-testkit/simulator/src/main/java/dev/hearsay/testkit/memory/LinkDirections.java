@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Tracks every direction between nodes that has had a link or a condition, and which nodes are
- * partitioned from each other. Guarded by the network's lock.
+ * Tracks each direction between two nodes that has ever had a link or a condition. This class also
+ * tracks which nodes are partitioned from each other. Guarded by the network's lock.
  */
 final class LinkDirections {
 

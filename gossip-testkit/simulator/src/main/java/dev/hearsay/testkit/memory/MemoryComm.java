@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * One node's transport in a {@link MemoryNetwork}. Envelopes are passed by reference, without
  * encoding or copying.
  *
- * <p>When a link's unread bytes reach the network's window size, {@link #write} tells the caller to
- * wait, but does not stop a caller that keeps writing. The listener is called under the network's
- * lock, and never from within another callback.
+ * <p>When the number of unread bytes on a link reaches the network's flow control window size,
+ * {@link #write} tells the caller to wait, but does not prevent further writes. The listener is
+ * called under the network's lock, and never from within another callback.
  */
 public final class MemoryComm implements Comm {
 

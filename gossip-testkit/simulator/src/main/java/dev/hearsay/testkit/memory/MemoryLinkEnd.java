@@ -52,7 +52,7 @@ final class MemoryLinkEnd {
 
     /**
      * A placeholder for a lost envelope. It frees the envelope's space in the writer's flow control
-     * window, which would otherwise shrink permanently.
+     * window. Without it, the window would shrink permanently.
      */
     record Lost(long cost) implements Signal {}
 
@@ -83,7 +83,7 @@ final class MemoryLinkEnd {
    */
   private final Queue<InTransit> inTransit = new ArrayDeque<>();
 
-  /** When the last signal in flight was sent. See {@link Delivery#moment()}. */
+  /** The time at which the most recent in-flight signal was sent. See {@link Delivery#moment()}. */
   private long lastSent = Delivery.ON_ITS_OWN;
 
   private final Deque<Signal.Message> unread = new ArrayDeque<>();
@@ -122,7 +122,7 @@ final class MemoryLinkEnd {
    */
   private boolean halfOpen;
 
-  /** Whether this side sends no response at all, not even a reset. */
+  /** Whether this side has stopped responding altogether, so that it does not even send a reset. */
   private boolean mute;
 
   MemoryLinkEnd(MemoryComm owner, LinkId id, int windowBytes) {
@@ -155,8 +155,8 @@ final class MemoryLinkEnd {
   // ---- opening
 
   /**
-   * Connects a dialing side to the accepting side. The accepting side is up immediately, and the
-   * dialing side is up when it receives the response.
+   * Connects a dialing side to the accepting side. The accepting side comes up immediately, and the
+   * dialing side comes up when it receives the response.
    */
   static void connect(
       MemoryLinkEnd dialler, LinkInfo diallerInfo, MemoryLinkEnd acceptor, LinkInfo acceptorInfo) {
@@ -248,8 +248,8 @@ final class MemoryLinkEnd {
   }
 
   /**
-   * Closes the link from this side. The other side reads what was already sent and then learns the
-   * cause.
+   * Closes the link from this side. The other side reads what was already sent and then learns why
+   * the link was closed.
    */
   void end(LinkEnd cause, String detail) {
     if (state != State.DOWN) {

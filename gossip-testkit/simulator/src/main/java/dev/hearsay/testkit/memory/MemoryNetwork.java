@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  *
  * <p>The network is deterministic: on a single thread and with the same {@link Delivery}, the same
  * calls have the same effects. It is also safe for nodes that run on their own threads. One lock
- * guards all state, and listeners are called while it is held.
+ * guards all state, and listeners are called while that lock is held.
  *
  * <p>TLS certificates are only simulated. See {@link #tlsHash}, {@link #swapCertificate} and {@link
  * #lapse}.
@@ -74,8 +74,8 @@ public final class MemoryNetwork {
   }
 
   /**
-   * Creates the transport for a node called {@code name}, which listens on {@code endpoints} once
-   * it is started. A node whose transport was closed must join again, and may reuse its name.
+   * Creates the transport for a node called {@code name}. Once started, the transport listens on
+   * {@code endpoints}. A node whose transport was closed must join again, and may reuse its name.
    */
   public MemoryComm join(String name, Endpoint... endpoints) {
     return new MemoryComm(this, name, List.of(endpoints));
@@ -150,8 +150,8 @@ public final class MemoryNetwork {
   }
 
   /**
-   * Imposes a condition on all traffic from one node to another until it is lifted. The nodes need
-   * not exist yet, and the condition stays in effect when they restart.
+   * Imposes a condition on all traffic from one node to another until the condition is lifted. The
+   * nodes need not exist yet, and the condition stays in effect when they restart.
    *
    * @param acted called each time the condition has an effect: an envelope is lost, modified,
    *     duplicated or delayed, a link breaks, or a dial fails
@@ -161,8 +161,9 @@ public final class MemoryNetwork {
   }
 
   /**
-   * Permanently imposes a condition on every direction between nodes, including future ones. It is
-   * applied before any condition that is later imposed on a single direction.
+   * Permanently imposes a condition on every direction between nodes, including directions that do
+   * not exist yet. This condition is applied before any condition that is later imposed on a single
+   * direction.
    *
    * @param conditions creates a condition for each direction
    * @param acted called each time the condition has an effect, as for {@link #impose}
@@ -227,8 +228,8 @@ public final class MemoryNetwork {
   // ---- observation
 
   /**
-   * Returns the names of the nodes that a node has open links to, or an empty set if it is not
-   * running.
+   * Returns the names of the nodes to which the given node has open links, or an empty set if the
+   * given node is not running.
    */
   public Set<String> neighbours(String name) {
     return exclusively(() -> {
@@ -383,8 +384,8 @@ public final class MemoryNetwork {
   }
 
   /**
-   * Sends a ping and calls {@code answer} with the reason it failed, or with an empty string if it
-   * succeeded.
+   * Sends a ping and calls {@code answer} with the reason for the failure, or with an empty string
+   * if the ping succeeded.
    */
   void ping(MemoryComm from, Endpoint endpoint, Consumer<String> answer) {
     String to = nameAt(endpoint);

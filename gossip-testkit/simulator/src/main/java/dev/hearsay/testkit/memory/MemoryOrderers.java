@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /**
  * An in-memory ordering service whose orderers share the same blocks and support fault injection.
  *
- * <p>Like {@link MemoryNetwork}, it is deterministic and also safe for nodes that run on their own
- * threads.
+ * <p>Like {@link MemoryNetwork}, the service is deterministic and is also safe for nodes that run
+ * on their own threads.
  */
 public final class MemoryOrderers {
 

@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public record Passage(Envelope envelope, Duration delay, boolean inOrder) {
 
-  /** Creates the passage for an envelope before any condition is applied. */
+  /** Creates a passage for an envelope to which no condition has been applied yet. */
   public static Passage of(Envelope envelope) {
     return new Passage(envelope, Duration.ZERO, true);
   }

@@ -7,13 +7,13 @@ import dev.hearsay.domain.InternalApi;
 @InternalApi
 public enum TlsLapse {
   /**
-   * The node presents no certificate when it dials. Links come up, but the other side has no
-   * certificate hash.
+   * The node does not present a certificate when it dials. Links come up, but the other side does
+   * not get a certificate hash.
    */
   NO_CERTIFICATE,
   /**
-   * The node does not use TLS. Dials from and to it fail unless the other node does not use TLS
-   * either. When it dials a node that uses TLS, that node reports {@code TLS_HANDSHAKE_FAILED}.
+   * The node does not use TLS. Its incoming and outgoing dials fail if the other node uses TLS.
+   * When it dials a node that uses TLS, that node reports {@code TLS_HANDSHAKE_FAILED}.
    */
   NO_TLS
 }

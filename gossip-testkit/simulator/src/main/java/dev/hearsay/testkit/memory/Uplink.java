@@ -29,7 +29,10 @@ final class Uplink {
   private final MemoryNetwork network;
   private final String node;
 
-  /** The flows with something to send, ordered by when their first message is complete. */
+  /**
+   * The flows that have data to send, ordered by when each flow will finish sending its first
+   * message.
+   */
   private final TreeSet<Flow> busy = new TreeSet<>();
 
   private long bytesPerSecond;
@@ -73,8 +76,9 @@ final class Uplink {
   }
 
   /**
-   * Sets a timer for the next message completion. Timers cannot be canceled, so if a timer is
-   * already due earlier, that timer is kept and sets the next one when it fires.
+   * Sets a timer for the moment when the next message will have been sent completely. Timers cannot
+   * be canceled, so if an existing timer is due earlier, it is kept and sets the next timer when it
+   * fires.
    */
   private void setTimer() {
     if (busy.isEmpty()) {
@@ -107,14 +111,17 @@ final class Uplink {
     private final long id;
     private final Queue<Queued> queue = new ArrayDeque<>();
 
-    /** The value of {@link #served} at which the first message in the queue is complete. */
+    /**
+     * The value of {@link #served} at which the first message in the queue has been sent
+     * completely.
+     */
     private double finishTag;
 
     private Flow(long id) {
       this.id = id;
     }
 
-    /** Queues a message, and runs {@code onSent} when its last byte has left. */
+    /** Queues a message, and runs {@code onSent} when the message's last byte has been sent. */
     void send(int bytes, Runnable onSent) {
       queue.add(new Queued(bytes, onSent));
       if (queue.size() == 1) {
@@ -134,7 +141,9 @@ final class Uplink {
       }
     }
 
-    /** Discards the queued messages, which frees this flow's share for the other flows. */
+    /**
+     * Discards the queued messages, freeing this flow's share of the bandwidth for the other flows.
+     */
     void discard() {
       advance();
       busy.remove(this);

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 final class ActiveFaults {
 
   /**
-   * The faults in which an adversary or an application misbehaves. They are no reason to declare a
-   * node dead.
+   * The faults in which an adversary or an application misbehaves. These faults do not justify
+   * declaring a node dead.
    */
   private static final Set<FaultKind> WITHOUT_EFFECT_ON_MEMBERSHIP =
       Collections.unmodifiableSet(

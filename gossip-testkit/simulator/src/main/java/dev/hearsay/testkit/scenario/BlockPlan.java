@@ -48,7 +48,7 @@ final class BlockPlan {
   /**
    * Returns the length of the phase in which blocks are created and faults occur. If blocks are
    * published as a continuous stream, the configured load determines the length. Otherwise, the
-   * blocks are spread over the available time, and the phase is extended if their transfers would
+   * blocks are spread over the available time, and the phase is extended if block transfers would
    * overlap on limited uplinks.
    */
   Duration length(Duration available) {
@@ -83,8 +83,8 @@ final class BlockPlan {
   }
 
   /**
-   * Returns the highest load that the strategy is certain to sustain, as a percentage of the uplink
-   * bandwidth.
+   * Returns the highest load that the dissemination strategy is guaranteed to sustain, as a
+   * percentage of the uplink bandwidth.
    */
   int capacityPercent() {
     long oneCopy = settings.links().timeToSend(blocks.bytes()).toNanos();
@@ -93,8 +93,8 @@ final class BlockPlan {
   }
 
   /**
-   * Returns whether every block must arrive, because there are no faults and the links can carry
-   * the load.
+   * Returns whether every block must arrive, which is the case when there are no faults and the
+   * links can carry the load.
    */
   boolean mustBeLossless() {
     return settings.links().areLimited()

@@ -21,8 +21,8 @@ import java.util.function.ToIntBiFunction;
 
 /**
  * Measures the time from each block's publication in an organization to its first delivery at each
- * of the organization's other nodes. If another node later publishes the same block, that counts as
- * the block reaching that node.
+ * of the organization's other nodes. If another node later publishes the same block, the block is
+ * considered to have reached that node.
  */
 final class BlockPropagation implements SimulationListener {
 

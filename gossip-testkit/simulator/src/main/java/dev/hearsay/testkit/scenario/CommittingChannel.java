@@ -26,9 +26,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A channel that contains all nodes, each running the commit use case. The seed determines which
- * blocks are configuration updates. Blocks are created in bursts, so that several are forced to
- * disk together.
+ * A channel in which all nodes are members and run the production code for committing blocks. The
+ * seed determines which blocks are configuration updates. Blocks are created in bursts, so that
+ * several are forced to disk together.
  */
 final class CommittingChannel implements ChannelUnderTest {
 
@@ -152,7 +152,7 @@ final class CommittingChannel implements ChannelUnderTest {
     return Objects.requireNonNull(committers.get(node.name()), node.name());
   }
 
-  /** Returns a gap for each ledger that is not complete yet. */
+  /** Returns a description of what is missing from each incomplete ledger. */
   List<Liveness.Gap> gaps() {
     return committers.values().stream().flatMap(each -> invariants.gapOf(each).stream()).toList();
   }
@@ -211,8 +211,8 @@ final class CommittingChannel implements ChannelUnderTest {
   }
 
   /**
-   * {@inheritDoc} Always true, because {@link #gaps} makes the stricter check that the ledger is
-   * complete.
+   * {@inheritDoc} This implementation always returns true, because {@link #gaps} performs a
+   * stricter check, namely that the ledger is complete.
    */
   @Override
   public boolean has(SimulatedNode member, long number) {

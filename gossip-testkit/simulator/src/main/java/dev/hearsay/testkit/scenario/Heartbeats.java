@@ -7,8 +7,8 @@ import dev.hearsay.domain.discovery.DiscoverySettings;
 import java.time.Duration;
 
 /**
- * How often nodes send heartbeats, and when a silent node is declared dead. The components are
- * named after Fabric's settings.
+ * The settings that determine how often nodes send heartbeats and when a silent node is declared
+ * dead. The record components are named after Fabric's settings.
  *
  * @param aliveTimeInterval the interval between a node's heartbeats
  * @param aliveExpirationTimeout how long a node may go without a new heartbeat before it is

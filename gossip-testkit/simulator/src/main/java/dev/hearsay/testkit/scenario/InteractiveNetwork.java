@@ -66,7 +66,7 @@ public final class InteractiveNetwork {
   private final Set<String> cutOff = new TreeSet<>();
 
   /**
-   * The action that resumes each paused node. The action does nothing if the node has been
+   * For each paused node, the action that resumes it. The action does nothing if the node has been
    * restarted since it was paused.
    */
   private final Map<String, Runnable> pauses = new HashMap<>();
@@ -256,8 +256,8 @@ public final class InteractiveNetwork {
   }
 
   /**
-   * Makes another node, the first one that is running, send a heartbeat that impersonates the given
-   * node and has a false timestamp and endpoint.
+   * Makes another node send a heartbeat that impersonates the given node and has a false timestamp
+   * and endpoint. The sender is the first running node other than the given one.
    */
   private void forge(SimulatedNode author) {
     SimulatedNode liar =
@@ -311,7 +311,7 @@ public final class InteractiveNetwork {
     }
   }
 
-  /** Starts the nodes that the new size includes, and stops those that it no longer includes. */
+  /** Starts or stops nodes to match the new network size. */
   private void resize(NetworkRules before) {
     List<SimulatedNode> present = nodes.first(before.nodes(), before.orgs());
     List<SimulatedNode> wanted = addNodes();

@@ -38,7 +38,7 @@ public record MembershipSnapshot(List<Node> nodes, List<List<Standing>> rows) {
     ALIVE,
     /** The observer has declared the node dead. */
     DEAD,
-    /** The observer does not know about the node, although it is entitled to. */
+    /** The observer is entitled to know about the node but does not. */
     UNKNOWN,
     /** The observer does not know about the node and is not supposed to. */
     HIDDEN

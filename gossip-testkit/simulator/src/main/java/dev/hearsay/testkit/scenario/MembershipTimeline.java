@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 
 /**
  * Counts the ordered pairs of running nodes in which the first node has the second in its
- * membership view. It also computes how many such pairs there should be. Both counts are updated
- * from events and recorded as a timeline.
+ * membership view. This class also computes how many such pairs there should be. Both counts are
+ * updated from events and recorded as a timeline.
  */
 final class MembershipTimeline implements SimulationListener {
 
@@ -82,8 +82,8 @@ final class MembershipTimeline implements SimulationListener {
   }
 
   /**
-   * Counts the ordered pairs, consisting of this node and another running node, in which the first
-   * node is entitled to see the second.
+   * Counts the ordered pairs in which the first node is entitled to see the second. Only pairs that
+   * consist of the given node and another running node are considered.
    */
   private int entitledPairs(SimulatedNode node) {
     return 2

@@ -37,7 +37,10 @@ final class NetworkCounters implements SimulationListener {
     return messagesLost;
   }
 
-  /** Returns the number of block copies that were pushed, or pulled and delivered. */
+  /**
+   * Returns the number of block copies that were pushed, plus the number that were pulled and then
+   * delivered.
+   */
   long blockCopies() {
     return blockCopies;
   }

@@ -23,8 +23,8 @@ public final class RandomScenarios {
   private static final int FAULTS = 3;
 
   /**
-   * Special scenarios recur once in this many seeds. The seed modulo this value selects the
-   * scenario.
+   * The length of the cycle in which special scenarios recur, measured in seeds. The seed modulo
+   * this value selects the scenario.
    */
   private static final int CYCLE = 10;
 
@@ -69,9 +69,9 @@ public final class RandomScenarios {
    * blocks along the prefix tree.
    *
    * <p>For one seed in ten, the scenario has twelve nodes in five organizations, so heartbeats have
-   * few paths to other organizations. For another seed in ten, it has many pauses and certificate
-   * renewals, so nodes resume with queued messages from identities that no longer exist. That
-   * situation rarely arises in other scenarios.
+   * few paths to other organizations. For another seed in ten, the scenario has many pauses and
+   * certificate renewals. When the paused nodes resume, their queues then contain messages from
+   * identities that no longer exist. That situation rarely arises in other scenarios.
    */
   public static ScenarioSettings withSmallBlocks(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("scenario");

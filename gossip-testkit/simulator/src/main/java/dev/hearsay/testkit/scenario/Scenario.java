@@ -70,7 +70,7 @@ public final class Scenario {
   private Duration scheduleBegin = Duration.ZERO;
   private ActiveFaults activeFaults;
 
-  /** Creates a scenario in which all nodes use {@code codec}, without starting it. */
+  /** Creates a scenario without starting it. All nodes use {@code codec}. */
   public Scenario(ScenarioSettings settings, MessageCodec codec) {
     this(settings, codec, ignored -> {});
   }
@@ -189,8 +189,8 @@ public final class Scenario {
   }
 
   /**
-   * Returns how many times each commit path event has occurred, or an empty map for a scenario
-   * without commits.
+   * Returns how many times each commit event has occurred, or an empty map if the nodes in this
+   * scenario do not commit blocks.
    */
   public Map<CommitEvent, Long> commitCounts() {
     return committing == null ? Map.of() : committing.counts();
@@ -321,7 +321,10 @@ public final class Scenario {
         within);
   }
 
-  /** Returns how long after its end a fault may still cause nodes to be declared dead. */
+  /**
+   * Returns how long a fault may continue to cause nodes to be declared dead after the fault has
+   * ended.
+   */
   private Duration aftermath() {
     DiscoverySettings discovery = settings.node().discovery();
     return discovery.aliveExpirationTimeout().plus(discovery.reconnectInterval());

@@ -30,9 +30,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * A channel with its orderers and each member's application. The application commits delivered
- * blocks to a ledger in order and reports the ledger height to its node. The first members of each
- * organization act as publishers: they receive new blocks from the orderers and gossip them.
+ * A simulated channel, including its orderers and the application that runs on each member. The
+ * application commits delivered blocks to a ledger in order and reports the ledger height to its
+ * node. The first members of each organization act as publishers: they receive new blocks from the
+ * orderers and gossip them.
  */
 final class ScenarioChannel implements ChannelUnderTest {
 
@@ -44,7 +45,10 @@ final class ScenarioChannel implements ChannelUnderTest {
   private final int publishersPerOrg;
   private final boolean awaitsReplies;
 
-  /** For each publisher, the ticket of the gossip command that its node has not replied to yet. */
+  /**
+   * For each publisher, the ticket that identifies the gossip command for which the publisher is
+   * still awaiting a reply.
+   */
   private final Map<String, Long> unconfirmed = new HashMap<>();
 
   /** The orderers' blocks, starting with block 1. */
@@ -128,7 +132,7 @@ final class ScenarioChannel implements ChannelUnderTest {
 
   // ---- members
 
-  /** Makes a node a member, so that it can join from now on. */
+  /** Makes a node a member, which allows the node to join the channel from now on. */
   void admit(SimulatedNode node) {
     ledgers.put(node.name(), new Ledger());
     members.computeIfAbsent(node.org(), ignored -> new ArrayList<>()).add(node);
@@ -277,7 +281,8 @@ final class ScenarioChannel implements ChannelUnderTest {
   public void told(SimulatedNode node, Output output) {
     ChannelUnderTest.super.told(node, output);
     if (awaitsReplies && output instanceof Output.Replied replied && isPublisher(node)) {
-      // Deferred, because a node may reply before command() has returned the ticket.
+      // Defer the handling of the reply, because a node may reply before command() has returned the
+      // ticket.
       simulation.plan(Duration.ZERO, () -> replied(node, replied.ticket()));
     }
   }

@@ -102,7 +102,8 @@ final class ScenarioNodes {
   }
 
   /**
-   * Starts a node, using the first nodes in its organization other than itself as bootstrap peers.
+   * Starts a node. Its bootstrap peers are the first nodes in its organization, excluding the node
+   * itself.
    */
   void start(SimulatedNode node) {
     node.start();
@@ -114,8 +115,8 @@ final class ScenarioNodes {
 
   /**
    * Returns whether {@code one} is allowed to see {@code other} in its membership view. A node
-   * without an external endpoint sees only its own organization, and only its own organization sees
-   * it.
+   * without an external endpoint sees only its own organization and is visible only to that
+   * organization.
    */
   static boolean isEntitled(SimulatedNode one, SimulatedNode other) {
     return one.org().equals(other.org()) || (isVisible(one) && isVisible(other));

@@ -58,7 +58,7 @@ public record ScenarioSettings(
       require(late >= 0 && late < nodes / orgs, late + " late nodes in each organization");
     }
 
-    /** Creates a size with no late nodes. */
+    /** Creates a size in which none of the nodes start late. */
     public Size(int nodes, int orgs, int invisible, int insiders) {
       this(nodes, orgs, invisible, insiders, 0);
     }
@@ -101,7 +101,9 @@ public record ScenarioSettings(
       this(kinds, count, false);
     }
 
-    /** Returns settings for faults of any kind, for a scenario without commits. */
+    /**
+     * Returns settings for faults of any kind, for a scenario in which nodes do not commit blocks.
+     */
     public static Faults any(int count) {
       return new Faults(List.copyOf(FaultInjector.kinds()), count);
     }
@@ -217,7 +219,8 @@ public record ScenarioSettings(
     }
 
     /**
-     * Returns a copy that publishes the blocks as a stream at the given percentage of the uplink.
+     * Returns a copy that publishes the blocks as a stream at the given percentage of the uplink
+     * bandwidth.
      */
     public Blocks withLoad(int percent) {
       return new Blocks(count, bytes, publishers, warmup, smallPercent, percent);
@@ -283,7 +286,7 @@ public record ScenarioSettings(
     }
   }
 
-  /** Creates settings for a scenario without commits. */
+  /** Creates settings for a scenario in which nodes do not commit blocks. */
   public ScenarioSettings(
       long seed,
       Size size,
@@ -295,7 +298,10 @@ public record ScenarioSettings(
     this(seed, size, duration, faults, links, blocks, nodes, false);
   }
 
-  /** Returns all kinds of faults that are available in scenarios with or without commits. */
+  /**
+   * Returns all kinds of faults that are available in a scenario, depending on whether its nodes
+   * commit blocks.
+   */
   public static Set<FaultKind> faultKinds(boolean commits) {
     return commits ? FaultInjector.kindsWithCommits() : FaultInjector.kinds();
   }
@@ -365,7 +371,7 @@ public record ScenarioSettings(
     return ScenarioCommand.of(this);
   }
 
-  /** Returns whether all nodes run from start to end, without faults or loss. */
+  /** Returns whether all nodes run for the entire scenario, without faults or message loss. */
   boolean isUndisturbed() {
     return faults.count() == 0 && !links.areLossy() && size.late() == 0;
   }

@@ -91,8 +91,8 @@ public record Script(long seed, List<Step> steps) {
   /**
    * Parses a time such as {@code 2.5s}.
    *
-   * @throws IllegalArgumentException if the text is not such a time, or if the number of whole
-   *     seconds has more than five digits, which limits times to just over a day
+   * @throws IllegalArgumentException if the text is not in this format, or if the number of whole
+   *     seconds has more than five digits; the largest time is therefore just over a day
    */
   static Duration time(String text) {
     int end = text.length() - 1;

@@ -6,9 +6,10 @@ import dev.hearsay.domain.routing.PrefixTreePush;
 import dev.hearsay.domain.time.SlowLink;
 
 /**
- * Upper bounds on what it costs a strategy to spread one block in one organization without faults.
- * The bounds follow from the strategy's design and include a margin for copies that members pull
- * after push has failed to reach them. A custom strategy is allowed to cost as much as flooding.
+ * Upper bounds on a strategy's cost of spreading one block in one organization when there are no
+ * faults. The bounds follow from the strategy's design and include a margin for the copies that
+ * members pull when a pushed block does not reach them. A custom strategy is allowed to cost as
+ * much as flooding.
  *
  * @param copies the total number of copies that all members send
  * @param busiestCopies the number of copies that the busiest member sends
@@ -45,8 +46,8 @@ record StrategyCost(double copies, double busiestCopies, double spreadTime) {
   }
 
   /**
-   * Returns the cost of sending blocks whole. Each member must receive the whole block before
-   * forwarding it, so the transfer times of the hops add up.
+   * Returns the cost of sending blocks without splitting them. Each member must receive the whole
+   * block before forwarding it, so the transfer times of the hops add up.
    */
   private static StrategyCost whole(int members, int meanFanOut, int largestFanOut) {
     int others = members - 1;

@@ -7,7 +7,7 @@ import dev.hearsay.testkit.memory.Passage;
 import java.time.Duration;
 import java.util.List;
 
-/** A loss rate and delay that apply to all links and can be changed at any time. */
+/** A loss rate and a delay that apply to all links and can be changed at any time. */
 final class VariableLinks implements LinkCondition {
 
   private static final int ALL = 100;

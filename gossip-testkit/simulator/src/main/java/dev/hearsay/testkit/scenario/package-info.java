@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Scenarios. Each one describes a network with organizations, channels, blocks and faults in a few
- * settings, and produces a report of the run.
+ * Simulation scenarios. Each scenario uses a few settings to describe a network's organizations,
+ * channels, blocks and faults. Running the scenario produces a report.
  *
  * <p>Start with {@link dev.hearsay.testkit.scenario.Scenario}.
  */

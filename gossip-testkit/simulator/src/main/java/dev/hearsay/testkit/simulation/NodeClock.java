@@ -73,8 +73,8 @@ public final class NodeClock {
   }
 
   /**
-   * Schedules an action for a time on this clock, rescheduling it if the clock slows down in the
-   * meantime.
+   * Schedules an action for a time on this clock, and reschedules the action if the clock slows
+   * down in the meantime.
    */
   private void planFor(long dueNanos, Runnable action) {
     events.planNanos(
@@ -93,7 +93,10 @@ public final class NodeClock {
     return shownAnchor + since + since / WHOLE * drift + since % WHOLE * drift / WHOLE;
   }
 
-  /** Returns the virtual time, rounded up, that this clock takes to advance by {@code nanos}. */
+  /**
+   * Returns how much virtual time must pass for this clock to advance by {@code nanos}. The result
+   * is rounded up.
+   */
   private long trueNanos(long nanos) {
     if (drift == 0 || nanos <= 0) {
       return nanos;

@@ -20,8 +20,8 @@ import java.util.function.Function;
  *
  * <p>The codec caches the last {@value #REMEMBERED} signed messages and the same number of secrets.
  * Unsigned messages travel between just two nodes, so they are decoded every time. Large blocks are
- * the exception: the last {@value #REMEMBERED_BLOCKS} large blocks are cached too, so that nodes
- * that pull or reassemble a block do not each keep their own copy.
+ * the exception: the last {@value #REMEMBERED_BLOCKS} large blocks are cached too. Otherwise, each
+ * node that pulls or reassembles a block would keep its own copy.
  */
 final class SharedDecoding implements MessageCodec {
 

@@ -126,8 +126,8 @@ public final class SimulatedNode {
   }
 
   /**
-   * Replaces the node's identity with another one from the same organization, effective at the next
-   * start.
+   * Replaces the node's identity with another one from the same organization. The change takes
+   * effect the next time the node starts.
    *
    * @throws IllegalStateException if the node is running
    * @throws IllegalArgumentException if the identity belongs to a different organization
@@ -223,8 +223,8 @@ public final class SimulatedNode {
   }
 
   /**
-   * Stops the node gracefully. It no longer counts as running, but its process and timers remain
-   * until it is killed.
+   * Stops the node gracefully. The node no longer counts as running, but its process and timers
+   * remain until the process is killed.
    *
    * @throws IllegalStateException if the node is not running
    */
@@ -331,15 +331,16 @@ public final class SimulatedNode {
   }
 
   /**
-   * Returns all of the node's events since its first start, unless the simulation keeps no history.
+   * Returns all events that the node has emitted since its first start, provided that the
+   * simulation keeps a history.
    */
   public List<GossipEvent> events() {
     return List.copyOf(events);
   }
 
   /**
-   * Returns all replies to the application since the first start, unless the simulation keeps no
-   * history.
+   * Returns all replies that the node has given its application since its first start, provided
+   * that the simulation keeps a history.
    */
   public RecordedReplies replies() {
     return replies;
@@ -434,8 +435,8 @@ public final class SimulatedNode {
   // ---- callbacks from the process and the node
 
   /**
-   * Handles an input, unless the process that it was meant for has exited. That process is
-   * identified by {@code run}, the node's start count at the time it was started.
+   * Handles an input, unless the process that the input was meant for has exited. {@code run}
+   * identifies that process: it is the node's start count at the time when the process was started.
    */
   private void step(int run, Input input) {
     GossipNode current = node;

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
  * time, urgent ones first.
  *
  * <p>An input is normally handled immediately. If the process is paused or still busy with the
- * previous input, the new input waits, as it would in the input queue of a node with its own
- * thread. The node itself bounds the queues: it receives only as many messages as it requests on
- * each link, and all other inputs result from its own actions.
+ * previous input, the new input waits, just as it would in the input queue of a node that has its
+ * own thread. The node itself keeps the queues bounded: it receives only as many messages as it
+ * requests on each link, and all other inputs result from its own actions.
  */
 final class SimulatedProcess {
 

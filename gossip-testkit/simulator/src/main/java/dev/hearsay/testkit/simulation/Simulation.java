@@ -83,7 +83,10 @@ public final class Simulation {
     return add(name, org, externalEndpoint(name));
   }
 
-  /** Returns the external endpoint that a visible node with the given name has. */
+  /**
+   * Returns the external endpoint of the node with the given name, assuming that the node is
+   * visible to other organizations.
+   */
   public static Endpoint externalEndpoint(String name) {
     return Endpoint.of(name + ".example", 7051);
   }
@@ -151,8 +154,8 @@ public final class Simulation {
   // ---- adversaries
 
   /**
-   * Registers a participant that is not a {@link SimulatedNode} and may violate the protocol, so
-   * that invariants know its organization.
+   * Registers a participant that is not a {@link SimulatedNode} and may violate the protocol.
+   * Registration lets the invariants look up the participant's organization.
    */
   public void addAdversary(String name, ValidatedIdentity identity) {
     adversaries.put(name, identity);
@@ -207,7 +210,7 @@ public final class Simulation {
     return events;
   }
 
-  /** Delivers everything between nodes after a random latency. */
+  /** Delivers all traffic between nodes after a random latency. */
   private final class RandomLatency implements Delivery {
     @Override
     public void deliver(Transit transit, Runnable action) {

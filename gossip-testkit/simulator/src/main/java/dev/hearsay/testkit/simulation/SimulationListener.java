@@ -25,16 +25,20 @@ public interface SimulationListener {
   default void sent(SentMessage sent) {}
 
   /**
-   * Called when something departs for another node: either the most recently sent message or a
-   * control signal, which has no bytes. On a limited uplink, a message departs only when its last
-   * byte has been sent, so the departing message may not be the one that was written most recently.
+   * Called when a message or a control signal departs for another node. A control signal has a size
+   * of zero. A departing message is normally the one that was written most recently. On a limited
+   * uplink, however, it may be an earlier one, because a message departs only when its last byte
+   * has been sent.
    *
    * @param latency the time until the message or signal arrives, unless earlier messages on the
    *     link hold it up
    */
   default void departed(Transit transit, Duration latency) {}
 
-  /** Called when an envelope arrives at a node, including any changes that the link made to it. */
+  /**
+   * Called when an envelope arrives at a node. The envelope includes any changes that the link made
+   * to it.
+   */
   default void received(SimulatedNode node, Envelope envelope) {}
 
   /** Called when a node emits an event. */

@@ -21,7 +21,7 @@ import org.teavm.vm.spi.TeaVMPlugin;
  * Keeps protobuf's descriptors, and therefore its reflection support, out of the compiled code. In
  * the compiled code, methods that take or return a descriptor throw an exception, and messages
  * cannot be compared or printed. Encoding and decoding need descriptors only to estimate how much
- * memory a large message will take. That check can safely be skipped, because the nodes in a web
+ * memory a large message will take. That estimate can safely be skipped, because the nodes in a web
  * page receive messages only from each other.
  */
 public final class SmallProtobuf implements TeaVMPlugin, ClassHolderTransformer {

@@ -8,8 +8,8 @@ import java.util.HexFormat;
 final class DataUrl {
 
   /**
-   * The printable characters that need no escaping, because they have no special meaning in data
-   * URLs, in JSON or in HTML.
+   * The printable characters that do not need to be escaped, because they have no special meaning
+   * in data URLs, in JSON or in HTML.
    */
   private static final String PLAIN = " !$'()*+,-./:;=?@[]^_`{|}~";
 

@@ -33,7 +33,10 @@ public final class PageAssembler {
     this.files = files;
   }
 
-  /** Returns a pattern that matches a file reference in a tag, ignoring its directory. */
+  /**
+   * Returns a pattern that matches a file reference in a tag, ignoring the directory part of the
+   * path.
+   */
   private static Pattern reference(String before, String after) {
     return Pattern.compile(before + "\"(?!data:)(?:[^\"]*/)?([^\"/]+)\"" + after);
   }

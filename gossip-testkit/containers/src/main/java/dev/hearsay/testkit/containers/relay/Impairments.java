@@ -33,7 +33,7 @@ final class Impairments {
     }
   }
 
-  /** Waits until the route is not interrupted, and returns its delay. */
+  /** Waits until the route is no longer interrupted, and then returns the route's delay. */
   Impairment.Delay awaitNoInterruption(RelayRoute route) throws InterruptedException {
     lock.lock();
     try {

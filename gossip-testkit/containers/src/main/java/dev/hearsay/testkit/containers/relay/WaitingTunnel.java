@@ -22,8 +22,8 @@ final class WaitingTunnel implements Relay.Target {
   private final BlockingQueue<Socket> waiting = new ArrayBlockingQueue<>(1);
 
   /**
-   * Stores a new idle connection. If another connection is still waiting, this method closes it,
-   * because it belongs to an earlier node with the same name.
+   * Stores a new idle connection. If an older connection is still waiting, this method closes the
+   * older one, which belongs to an earlier node with the same name.
    */
   void offer(Socket tunnel) {
     while (!waiting.offer(tunnel)) {

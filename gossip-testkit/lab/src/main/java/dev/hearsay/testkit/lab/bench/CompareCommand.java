@@ -30,9 +30,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * The {@code hearsay bench compare} command, which runs {@code bench dissemination} with several
- * strategies, or compares it with another program. The benchmarks take turns. Each run gets its own
- * process, so that it does not benefit from JIT compilation during an earlier run.
+ * The {@code hearsay bench compare} command, which runs the {@code bench dissemination} benchmark
+ * with several strategies, or compares that benchmark with another program. The benchmarks take
+ * turns. Each run gets its own process, so that it does not benefit from JIT compilation during an
+ * earlier run.
  */
 @Command(
     name = "compare",
@@ -134,7 +135,7 @@ public final class CompareCommand implements Callable<Integer> {
   // ---- the options
 
   /**
-   * Returns the benchmarks to run, with Hearsay's first.
+   * Returns the benchmarks to run, starting with Hearsay's.
    *
    * @throws ParameterException if an option is invalid or there is nothing to compare
    */

@@ -32,8 +32,8 @@ record Comparison(List<Benchmark> benchmarks) {
   record Benchmark(String name, List<Map<String, Object>> results) {
 
     /**
-     * Returns the numeric values from all runs by field name, in the order in which they appear in
-     * the results.
+     * Returns the numeric values from all runs, grouped by field name. The fields are in the order
+     * in which they appear in the results.
      */
     private Map<String, List<Double>> numbers() {
       Map<String, List<Double>> numbers = new LinkedHashMap<>();

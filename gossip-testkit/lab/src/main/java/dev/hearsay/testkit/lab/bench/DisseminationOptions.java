@@ -121,7 +121,7 @@ final class DisseminationOptions {
     return workload.of(blocks);
   }
 
-  /** Returns the plan of the network to start. */
+  /** Returns the plan for the network that will be started. */
   NetworkPlan plan() {
     NetworkPlan plan = network.plan(nodes / network.orgs(), nodeSettings());
     return stoppedMember ? plan.withMemberProcess() : plan;

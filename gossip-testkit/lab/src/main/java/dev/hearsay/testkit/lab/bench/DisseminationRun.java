@@ -26,9 +26,9 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 
 /**
- * One measurement. It starts the network, optionally measures it while idle, publishes the workload
- * once as a warm-up, and then publishes it again while measuring. Everything happens on the thread
- * that calls {@link #run}, which must be a platform thread.
+ * A single dissemination measurement. It starts the network, optionally measures the idle network,
+ * publishes the workload once as a warm-up, and then publishes the workload again while measuring.
+ * Everything happens on the thread that calls {@link #run}, which must be a platform thread.
  */
 final class DisseminationRun {
   private static final Duration FORMATION_TIMEOUT = Duration.ofMinutes(3);
@@ -47,8 +47,8 @@ final class DisseminationRun {
   private final TimedBlockMaker maker;
 
   /**
-   * Creates blocks and tracks the CPU time spent doing so, which must not be attributed to the
-   * nodes.
+   * Creates blocks and tracks the CPU time spent doing so, because that time must not be attributed
+   * to the nodes.
    */
   private static final class TimedBlockMaker {
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
@@ -156,7 +156,8 @@ final class DisseminationRun {
   }
 
   /**
-   * Returns the idle CPU time in seconds per minute, or a negative value if it was not requested.
+   * Returns the idle CPU time in seconds per minute, or a negative value if this measurement was
+   * not requested.
    */
   private double idle() throws InterruptedException {
     if (options.idle.isZero()) {

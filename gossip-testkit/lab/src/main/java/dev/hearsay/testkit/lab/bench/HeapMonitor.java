@@ -23,9 +23,9 @@ import javax.management.openmbean.CompositeData;
  * Measures heap usage after garbage collection in each part of a measurement, to show whether heap
  * usage grows.
  *
- * <p>The first and last values are exact, because they follow a full collection that this class
- * requests. In between, the monitor listens for the JVM's own collections. It takes the lowest
- * value in each part, because a minor collection leaves garbage in the old generation.
+ * <p>The first and last values are exact, because each is taken after a full collection that this
+ * class requests. In between, the monitor listens for the JVM's own collections. It takes the
+ * lowest value in each part, because a minor collection leaves garbage in the old generation.
  *
  * <p>The monitor is used by a single thread, but notifications arrive on another thread.
  */

@@ -2,7 +2,7 @@
 
 package dev.hearsay.testkit.lab.bench;
 
-/** Thrown when the members do not discover each other in time, so nothing can be measured. */
+/** Thrown when nothing can be measured because the members do not discover each other in time. */
 final class NotFormedException extends Exception {
   private static final long serialVersionUID = 1L;
 

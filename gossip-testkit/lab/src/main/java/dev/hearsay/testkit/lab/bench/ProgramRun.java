@@ -45,7 +45,7 @@ final class ProgramRun implements AutoCloseable {
     this.deadline = System.nanoTime() + timeout.toNanos();
   }
 
-  /** Thrown when a run produces no result. The message gives the reason. */
+  /** Thrown when a run does not produce a result. The exception message gives the reason. */
   static final class NoResultException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,8 @@
 
 /**
  * The {@code hearsay bench} commands. {@link dev.hearsay.testkit.lab.bench.DisseminationRun}
- * measures how fast blocks reach all nodes in a network and what resources that takes.
+ * measures how fast blocks reach all nodes in a network and how many resources the nodes use to
+ * spread them.
  */
 @InternalApi
 @NullMarked

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/** Executes prompt commands on a network and returns the lines to show. */
+/** Executes the commands that the user types at the prompt, and returns the lines to show. */
 final class CommandExecutor {
   private final LocalNetwork network;
   private final Display display;

@@ -28,7 +28,10 @@ final class DemoOptions {
   private static final int MAX_ORGS = 26;
   private static final Duration SHOWN_DURATION = Duration.ofMinutes(10);
 
-  /** The default number of blocks when the live map is shown: one block per second. */
+  /**
+   * The default number of blocks when the live map is shown. It corresponds to one block per
+   * second.
+   */
   private static final int SHOWN_BLOCKS = (int) SHOWN_DURATION.toSeconds();
 
   private final LabHost host;

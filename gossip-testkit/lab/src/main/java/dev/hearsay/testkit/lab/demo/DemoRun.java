@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of the demo. It starts the nodes, waits until they have discovered each other, and
- * publishes blocks, while executing the user's commands. Everything happens on the thread that
- * calls {@link #run}.
+ * publishes blocks. It executes the user's commands throughout. Everything happens on the thread
+ * that calls {@link #run}.
  */
 final class DemoRun {
   private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(10);
@@ -114,8 +114,8 @@ final class DemoRun {
   }
 
   /**
-   * Returns whether the demo is over. Without a prompt or a live map, it ends as soon as its goal
-   * is met.
+   * Returns whether the demo is over. If there is neither a prompt nor a live map, the demo ends as
+   * soon as its goal is met.
    */
   private boolean isOver(long begin) {
     Duration longest = options.duration().plus(options.measureIdle);
@@ -155,8 +155,8 @@ final class DemoRun {
   }
 
   /**
-   * Returns whether the network has formed. This requires that nodes also know each other as
-   * channel peers, because blocks are pushed only to known channel peers.
+   * Returns whether the network has formed. The nodes must also know each other as channel peers,
+   * because blocks are pushed only to known channel peers.
    */
   private boolean hasFormed() {
     return formation instanceof Formation.Complete && network.channelProgress().isComplete();

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The state that the demo shows at one point in time. For each node, it holds the same {@link
- * NodeSummary} as the live map, plus details that only the demo itself knows.
+ * The state that the demo shows at one point in time. For each node, the snapshot holds the same
+ * {@link NodeSummary} as the live map, plus details that only the demo itself knows.
  *
  * @param uptime the time since the first node was started
  * @param nodes the nodes, in start order

@@ -18,10 +18,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Renders a snapshot as a table with one row per node. Each row shows which other nodes that node
- * knows, along with its traffic and its ledger height. The status and the response to the last
- * command appear below the table. The output always fits the window and leaves the last line free
- * for the prompt. If space is short, the least important content is omitted.
+ * Renders a snapshot as a table with one row per node. Each row shows the members that the node
+ * knows, the node's traffic, and its ledger height. The status and the response to the last command
+ * appear below the table. The output always fits the window and leaves the last line free for the
+ * prompt. If there is not enough space, the least important content is omitted.
  */
 final class DemoTable {
   private static final int MIN_NAME = 8;
@@ -101,7 +101,10 @@ final class DemoTable {
     return lines.subList(above, lines.size()).stream().map(this::truncate).toList();
   }
 
-  /** Truncates a list to {@code most} lines. If lines are omitted, the last line says how many. */
+  /**
+   * Truncates a list to {@code most} lines. If lines are omitted, the last line says how many were
+   * left out.
+   */
   private static List<String> cut(List<String> lines, int most) {
     if (lines.size() <= most) {
       return lines;
@@ -224,7 +227,10 @@ final class DemoTable {
     }
   }
 
-  /** A column to the right of the matrix that shows which nodes know each other. */
+  /**
+   * A column that appears to the right of the membership matrix. The matrix shows which nodes know
+   * each other.
+   */
   private record Column(String title, int width, String meaning, Function<Running, String> value) {
     private static final Column ALIVE =
         new Column(

@@ -6,7 +6,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints a line whenever the status changes, for logs and scripts. */
+/** Prints a line whenever the status changes. This output is intended for logs and scripts. */
 final class ProgressLines implements Display {
   private final PrintWriter out;
   private String last = "";

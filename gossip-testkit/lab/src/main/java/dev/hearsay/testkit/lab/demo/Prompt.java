@@ -69,7 +69,8 @@ public final class Prompt {
       return "say what to do with %s, for example 'kill %s'".formatted(node.get(), word);
     }
     String nearest = Nearest.to(word, WORDS);
-    // Suggest a command only if the first letter matches. Anything else is probably not a typo.
+    // Suggest a command only if its first letter matches the input. Otherwise, the input is
+    // probably not a typo.
     return nearest.regionMatches(true, 0, word, 0, 1)
         ? "unknown command '%s', did you mean '%s'? 'help' lists all commands"
             .formatted(word, nearest)

@@ -30,7 +30,7 @@ public enum Symbols {
     return supported ? UNICODE : ASCII;
   }
 
-  /** Returns the symbol for a node's opinion of another node or of itself. */
+  /** Returns the symbol that shows how a node sees another node or itself. */
   char of(Opinion opinion) {
     return switch (opinion) {
       case SELF -> '-';

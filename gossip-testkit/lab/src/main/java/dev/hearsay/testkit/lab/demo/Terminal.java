@@ -53,8 +53,8 @@ final class Terminal {
   }
 
   /**
-   * Starts a daemon thread that passes typed commands to {@code commands}, followed by {@link
-   * PromptCommand.Quit} at the end of the input.
+   * Starts a daemon thread that passes each command that the user types to {@code commands}. At the
+   * end of the input, the thread passes {@link PromptCommand.Quit}.
    */
   static void readLines(Prompt prompt, Consumer<PromptCommand> commands) {
     Thread.ofPlatform().daemon().name("hearsay-prompt").start(() -> read(prompt, commands));

@@ -30,7 +30,10 @@ public final class DeliveryTracker {
    */
   private static final int MIN_UNSETTLED = 100;
 
-  /** Above this many unsettled blocks, blocks are settled even if a node is still missing them. */
+  /**
+   * If the number of unsettled blocks exceeds this limit, blocks are settled even if a node is
+   * still missing them.
+   */
   private static final int MAX_UNSETTLED = 1_000;
 
   private final Map<String, NodeBlocks> nodes = new LinkedHashMap<>();
@@ -125,8 +128,8 @@ public final class DeliveryTracker {
   }
 
   /**
-   * Returns a listener for a node's events, which records how often each block was delivered and
-   * whether it was pushed or pulled.
+   * Returns a listener for a node's events. The listener records how many times each block was
+   * delivered and whether the block was pushed or pulled.
    */
   public GossipMetrics listenerOf(String node) {
     NodeBlocks receiver = find(node);

@@ -47,8 +47,8 @@ public final class LatencyPercentiles {
   }
 
   /**
-   * Returns the smallest measured latency that {@code percent} percent of all measurements do not
-   * exceed, in milliseconds rounded to three decimal places.
+   * Returns the smallest measured latency that is greater than or equal to {@code percent} percent
+   * of all measurements. The result is in milliseconds, rounded to three decimal places.
    *
    * @param percent the percentile, greater than 0 and at most 100
    * @throws IllegalStateException if nothing was measured

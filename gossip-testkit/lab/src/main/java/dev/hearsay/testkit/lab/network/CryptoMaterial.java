@@ -129,7 +129,8 @@ final class CryptoMaterial implements AutoCloseable {
   }
 
   /**
-   * Returns a factory for the blocks that follow a channel's genesis block, signed by the orderer.
+   * Returns a factory for the blocks that follow a channel's genesis block. The blocks are signed
+   * by the orderer.
    */
   IntFunction<Content.Payload> blockMaker(ChannelFile channel) {
     Member orderer = network.ordererOrganizations().getFirst().nodes().getFirst();

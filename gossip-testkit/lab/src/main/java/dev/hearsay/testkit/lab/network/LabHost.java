@@ -40,8 +40,8 @@ public interface LabHost {
   /**
    * Validates a name that the user typed, and returns its canonical spelling.
    *
-   * @throws SetupException if there is no such adapter; the other lookup methods throw it for the
-   *     same reason
+   * @throws SetupException if there is no such adapter; the other lookup methods throw this
+   *     exception for the same reason
    */
   String resolve(Kind kind, String name);
 
@@ -54,7 +54,10 @@ public interface LabHost {
   /** Finds the plugin that provides the dissemination strategy used in a recording. */
   StrategyProvider recordedStrategy(Path recording, String name);
 
-  /** Creates a plugin's metrics listener for one node, and registers it with {@code closer}. */
+  /**
+   * Creates a plugin's metrics listener for one node, and registers the listener with {@code
+   * closer}.
+   */
   GossipMetrics openMetrics(String name, NodeSlot node, Closer closer);
 
   /** Returns the command line that runs Hearsay with the given arguments in another process. */

@@ -100,8 +100,8 @@ final class LocalChannel {
   }
 
   /**
-   * Counts the ordered pairs of nodes within an organization in which the first sees the second in
-   * the channel.
+   * Counts the ordered pairs of nodes from the same organization in which the first node sees the
+   * second as a channel member.
    */
   static FormationProgress progress(List<LocalNode> running) {
     int known = 0;
@@ -122,7 +122,7 @@ final class LocalChannel {
     return membersSeenBy(observer).map(NetworkMember::pkiId).collect(Collectors.toSet());
   }
 
-  /** Returns whether a node sees another node from its organization in the channel. */
+  /** Returns whether a node sees another node from the same organization as a channel member. */
   static boolean sees(LocalNode observer, NodeSlot other) {
     return membersSeenBy(observer)
         .anyMatch(member -> member.internalEndpoint().equals(other.internalEndpoint()));

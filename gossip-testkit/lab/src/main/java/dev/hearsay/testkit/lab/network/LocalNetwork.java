@@ -119,8 +119,8 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Removes and returns the slot for the separate process, which is the last slot of the first
-   * organization.
+   * Removes and returns the slot of the member that runs in a separate process. This slot is the
+   * last one in the first organization.
    */
   private NodeSlot removeSeparate(List<NodeSlot> slots) {
     return slots.remove(plan.members(0) - 1);
@@ -214,7 +214,7 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Starts all nodes one after another, then joins them all to the channel.
+   * Starts all nodes one after another, then makes them all join the channel.
    *
    * @return the time at which the last node began starting, from {@link System#nanoTime}
    * @throws dev.hearsay.domain.port.CommException if a node cannot listen on its endpoint
@@ -295,9 +295,10 @@ public final class LocalNetwork implements AutoCloseable {
   }
 
   /**
-   * Pauses the node called {@code name}, as if its process had hung. Its links stay open, but it
-   * neither sends nor responds. If a block is being published, this method waits for that to finish
-   * before pausing the node. Has no effect if the node is not running.
+   * Pauses the node called {@code name}, as if its process had hung. The node's links stay open,
+   * but it does not send or respond to any messages. If a block is being published, this method
+   * waits for the publication to finish before pausing the node. Has no effect if the node is not
+   * running.
    */
   public void pause(String name) {
     published

@@ -25,8 +25,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in a {@link LocalNetwork}. It can be stopped and restarted, keeping its keys and endpoints
- * but getting a new incarnation number. This class is not thread-safe.
+ * A node in a {@link LocalNetwork}. It can be stopped and restarted. After a restart, it has the
+ * same keys and endpoints but a new incarnation number. This class is not thread-safe.
  */
 public final class LocalNode {
   private final NodeSlot slot;
@@ -168,7 +168,7 @@ public final class LocalNode {
 
   /**
    * Returns the component that passes blocks to the ledger, or empty if the node is not running or
-   * has not joined yet.
+   * has not joined the channel yet.
    */
   Optional<LedgerFollower> ledger() {
     return isRunning()

@@ -16,19 +16,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A member of a {@link LocalNetwork} that runs as {@code hearsay node} in a separate process. It
- * can be {@linkplain #suspend suspended} to simulate a hang, in which its connections stay open but
+ * A member of a {@link LocalNetwork} that runs as {@code hearsay node} in a separate process. The
+ * member can be {@linkplain #suspend suspended} to simulate a hang: its connections stay open, but
  * it never responds.
  *
  * <p>The member always exits when this process exits, whatever the cause and even if the member is
- * suspended. To ensure this, a wrapper shell script waits for its input pipe from this process to
- * close, and then kills the member.
+ * suspended. To ensure this, a wrapper shell script reads from a pipe that is connected to this
+ * process, and kills the member when the pipe closes.
  */
 public final class MemberProcess implements AutoCloseable {
   /**
-   * The wrapper script. The first line of input suspends the member, and the end of input kills it.
-   * The member replaces the shell process through {@code exec}, while the commands in braces wait
-   * for input in the background.
+   * The wrapper script. It suspends the member when it reads the first line of input, and kills the
+   * member when the input ends. The member replaces the shell process through {@code exec}, while
+   * the commands in braces wait for input in the background.
    */
   private static final String SCRIPT =
       """
@@ -152,7 +152,7 @@ public final class MemberProcess implements AutoCloseable {
   }
 
   /**
-   * Sends SIGSTOP to the process, which suspends it shortly afterward.
+   * Sends SIGSTOP to the process. The process is suspended shortly afterward.
    *
    * @return false if the process has already exited
    */

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Wires the nodes of one network, all with the same transport and crypto. */
+/** Wires the nodes of one network, all with the same transport and crypto adapter. */
 public interface NodeWiring extends AutoCloseable {
 
   /** Returns the name of the transport. */

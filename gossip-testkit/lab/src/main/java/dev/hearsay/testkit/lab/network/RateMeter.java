@@ -14,7 +14,7 @@ final class RateMeter {
 
   private record Sample(long count, long atNanos) {}
 
-  /** Adds a sample of the count and returns its growth per second. */
+  /** Adds a sample of the counter and returns the counter's growth per second. */
   double perSecond(long count, long nowNanos) {
     samples.add(new Sample(count, nowNanos));
     while (samples.size() > 2 && nowNanos - samples.getFirst().atNanos() > WINDOW_NANOS) {

@@ -6,7 +6,10 @@ import dev.hearsay.application.base.LastBlocks;
 import dev.hearsay.domain.message.Content.Payload;
 import java.util.List;
 
-/** A channel's latest blocks, kept as an orderer would keep them for peers that are behind. */
+/**
+ * A channel's latest blocks. They are kept for peers that are behind, just as an orderer would keep
+ * them.
+ */
 final class RecentBlocks {
   private static final long MAX_BYTES = 4 << 20;
 

@@ -4,10 +4,10 @@
  * Networks of production nodes in one process, for demos and benchmarks. Each node has its own
  * keys, endpoints and links; only threads are shared.
  *
- * <p>{@link dev.hearsay.testkit.lab.network.LocalNetwork} creates, starts and stops the nodes of a
- * {@link dev.hearsay.testkit.lab.network.NetworkPlan}. The composition root in the {@code
- * bootstrap} module wires the nodes, and this package reaches it through the {@link
- * dev.hearsay.testkit.lab.network.LabHost} interface.
+ * <p>{@link dev.hearsay.testkit.lab.network.LocalNetwork} creates, starts and stops the nodes that
+ * a {@link dev.hearsay.testkit.lab.network.NetworkPlan} describes. The composition root in the
+ * {@code bootstrap} module wires the nodes. This package accesses the composition root through the
+ * {@link dev.hearsay.testkit.lab.network.LabHost} interface.
  */
 @InternalApi
 @NullMarked

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The options for how often simulated nodes send heartbeats and when a silent node is declared
- * dead.
+ * The options that control how often simulated nodes send heartbeats and when a silent node is
+ * declared dead.
  */
 final class HeartbeatOptions {
   private static final Duration SHORTEST = Duration.ofMillis(100);

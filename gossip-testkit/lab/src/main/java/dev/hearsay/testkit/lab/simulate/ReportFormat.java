@@ -30,7 +30,7 @@ final class ReportFormat {
     return minutes + " min" + rest;
   }
 
-  /** Formats a number with one decimal place, or with none if the decimal digit is 0. */
+  /** Formats a number with one decimal place, which is omitted if it is 0. */
   static String number(double value) {
     String text = String.format(Locale.ROOT, "%,.1f", value);
     return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;

@@ -163,7 +163,7 @@ final class ReportText {
     lines.add("repeat with: " + report.settings().command());
   }
 
-  /** Returns the line that reports how long a run took and identifies it by its trace hash. */
+  /** Returns the line that reports a run's duration and the trace hash that identifies the run. */
   static String end(ScenarioReport.Run run, double wallSeconds) {
     double simulated = run.simulated().toMillis() / THOUSAND;
     return "%s in %s s, %s times as fast as real time; %s, trace %s"

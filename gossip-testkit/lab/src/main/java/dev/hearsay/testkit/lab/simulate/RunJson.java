@@ -107,8 +107,8 @@ final class RunJson {
   }
 
   /**
-   * Returns how many times each requested kind of fault had an effect, including kinds that never
-   * had one.
+   * Returns how many times each requested kind of fault had an effect. Kinds that never had an
+   * effect are included.
    */
   static Map<String, Long> faults(Collection<FaultKind> asked, Map<FaultKind, Long> injected) {
     Map<String, Long> json = new LinkedHashMap<>();

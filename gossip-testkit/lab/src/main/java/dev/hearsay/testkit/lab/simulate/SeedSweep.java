@@ -19,8 +19,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Simulates many seeds in parallel and prints a summary. Each seed runs on a single thread, with
- * one thread per processor.
+ * Simulates many seeds in parallel and prints a summary. There is one thread per processor, and
+ * each seed runs on a single thread.
  */
 final class SeedSweep {
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);

@@ -217,8 +217,8 @@ final class SimulateOptions {
 
   /**
    * Returns whether each seed in a range generates its own network, as in {@link
-   * dev.hearsay.testkit.scenario.RandomScenarios}. This is the case if no other option describes
-   * the network.
+   * dev.hearsay.testkit.scenario.RandomScenarios}. This is the case if none of the options on the
+   * command line describe the network.
    */
   boolean areVaried() {
     return seeds != null && has(List.of("--seeds", "--large-blocks", "--commit", "--json"));

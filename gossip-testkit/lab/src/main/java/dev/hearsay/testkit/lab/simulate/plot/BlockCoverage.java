@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The fraction of nodes that each block has reached over time. If there are very many blocks, only
- * a sample is used.
+ * The fraction of nodes that each block has reached, as a function of time. If there are very many
+ * blocks, only a sample is used.
  */
 final class BlockCoverage {
   private static final int MAX_BLOCKS = 2_000;
@@ -52,8 +52,8 @@ final class BlockCoverage {
   }
 
   /**
-   * Returns the fraction of nodes that each block has reached by the given time, in ascending
-   * order.
+   * For each block, returns the fraction of nodes that the block has reached by the given time. The
+   * fractions are sorted in ascending order.
    */
   double[] at(double millis) {
     double[] shares = new double[count()];

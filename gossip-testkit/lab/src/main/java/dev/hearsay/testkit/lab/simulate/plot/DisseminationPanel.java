@@ -8,7 +8,10 @@ import dev.hearsay.testkit.scenario.ScenarioReport.Propagation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plots the fraction of nodes that have a block against the time since its publication. */
+/**
+ * Plots the fraction of nodes that have a block as a function of the time since the block was
+ * published.
+ */
 final class DisseminationPanel {
   /** The height, including the heading and labels. */
   static final double HEIGHT = 50 + Panel.HEIGHT + 60;

@@ -10,7 +10,10 @@ import dev.hearsay.testkit.scenario.ScenarioReport.MembershipSample;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plots the fraction of node pairs that know each other over time, along with the faults. */
+/**
+ * Plots the fraction of node pairs that know each other as a function of time. The plot also shows
+ * the faults.
+ */
 final class MembershipPanel {
   private static final double HEAD = 50;
   private static final double FOOT = 60;

@@ -6,7 +6,7 @@ import dev.hearsay.testkit.lab.simulate.plot.Svg.Anchor;
 import dev.hearsay.testkit.lab.simulate.plot.Svg.Point;
 
 /**
- * A plot area for values from 0 to 100% over time.
+ * A plot area with time on the horizontal axis and values from 0 to 100% on the vertical axis.
  *
  * @param svg the document to draw in
  * @param top the position of the top edge

@@ -41,7 +41,8 @@ public final class PushedDeliveries implements SimulationListener {
   }
 
   /**
-   * Returns a copy of a propagation that includes only the nodes that received the block by push.
+   * Returns a copy of a block's propagation record, restricted to the nodes that received the block
+   * by push.
    */
   Propagation only(Propagation all) {
     return new Propagation(

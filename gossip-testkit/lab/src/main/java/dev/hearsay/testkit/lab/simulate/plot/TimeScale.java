@@ -8,7 +8,10 @@ import java.util.Locale;
 
 /** Maps times to positions on an axis. */
 sealed interface TimeScale {
-  /** The maximum ratio of the longest to the shortest time for which a linear scale is used. */
+  /**
+   * A linear scale is used if the ratio of the longest time to the shortest time is at most this
+   * value.
+   */
   double MAX_LINEAR_RATIO = 100;
 
   /**
