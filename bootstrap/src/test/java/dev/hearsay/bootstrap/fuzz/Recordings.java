@@ -39,7 +39,7 @@ import java.util.List;
 
 /** Records two nodes in simulated time, and builds recording files from arbitrary entries. */
 final class Recordings {
-  private static final byte[] HEADER = "HRSYREC\3".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] HEADER = "HRSYREC\4".getBytes(StandardCharsets.US_ASCII);
   private static final int FRAME_BYTES = 3 * Integer.BYTES;
   private static final OrgId ORG = new OrgId("Org1MSP");
   private static final ChannelId CHANNEL = ChannelId.of("trade");
