@@ -161,10 +161,7 @@ final class Peer {
     return next;
   }
 
-  /**
-   * Returns whether the peer should be dialed as soon as the link that is being closed has gone
-   * down.
-   */
+  /** Returns whether to redial the peer as soon as its link finishes closing. */
   boolean redialWhenClosed() {
     return redialWhenClosed;
   }

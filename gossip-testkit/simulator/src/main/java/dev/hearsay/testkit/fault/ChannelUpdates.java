@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The latest configuration of each channel that a fault has changed. */
+/** The latest configuration of each channel that has been reconfigured by an injected fault. */
 final class ChannelUpdates {
 
   private final Simulation simulation;
