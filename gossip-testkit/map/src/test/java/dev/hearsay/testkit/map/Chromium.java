@@ -308,7 +308,9 @@ public final class Chromium implements AutoCloseable {
   public void close() throws IOException {
     call("Browser.close", Map.of());
     process.onExit().join();
-    client.close();
+    // HttpClient.close() can wait forever for a WebSocket that the browser did not close.
+    socket.abort();
+    client.shutdownNow();
     try (Stream<Path> files = Files.walk(profile)) {
       files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
     }
