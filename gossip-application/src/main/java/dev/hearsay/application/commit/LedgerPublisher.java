@@ -42,7 +42,7 @@ public final class LedgerPublisher {
   public Optional<String> publish(ChannelId channel, Bytes block) {
     Optional<BlockSummary> summary = format.summarize(block);
     if (summary.isEmpty()) {
-      return Optional.of("the block is malformed; send it again");
+      return Optional.of("the data is not a block or is damaged; send it again");
     }
     Optional<String> refusal = channels.find(channel).flatMap(LedgerPublisher::refusal);
     if (refusal.isPresent()) {

@@ -229,7 +229,7 @@ class PrivateDataHandlerTest {
       assertRefused("missing part", push(CHANNEL, data(SECRETS, "", rwset, configs)));
       assertRefused(
           "malformed collections", push(CHANNEL, data(SECRETS, "tx1", rwset, Bytes.EMPTY)));
-      assertRefused("no configuration of", push(CHANNEL, data("other", "tx1", rwset, configs)));
+      assertRefused("no configuration for", push(CHANNEL, data("other", "tx1", rwset, configs)));
       assertRefused("unknown channel", push(UNKNOWN, data(SECRETS, "tx1", rwset, configs)));
       assertRefused(
           "the transient store is full",
@@ -434,7 +434,7 @@ class PrivateDataHandlerTest {
           .containsExactly(
               new PrivateDataElement(mixed, List.of(Bytes.utf8("bob"))),
               new PrivateDataElement(all, List.of(Bytes.EMPTY)));
-      assertRefused("block 10 purges a key", push(CHANNEL, data("tx4", "alice carol")));
+      assertRefused("block 10 purged a key", push(CHANNEL, data("tx4", "alice carol")));
     }
   }
 
