@@ -157,7 +157,9 @@ class AcknowledgementsTest {
     node.connections.stop(node.now());
 
     assertThat(node.listener.reports)
-        .contains("acknowledged 1 ann 'this node stops'", "acknowledged 2 zoe 'this node stops'");
+        .contains(
+            "acknowledged 1 ann 'this node is stopping'",
+            "acknowledged 2 zoe 'this node is stopping'");
   }
 
   @Test
