@@ -133,6 +133,7 @@ public final class Main extends CommandGroup {
     System.getProperties().putIfAbsent(MAX_HTTP_CONNECTIONS, "1000");
     System.getProperties().putIfAbsent(IGNORED_TLS_EXTENSIONS, "server_name");
     System.getProperties().putIfAbsent(GENERATED_CLASSES, "DISABLED");
+    DnsCache.shorten();
     LogLibrary.select();
     return commandLine(args).setOut(out).setErr(err).execute(args);
   }
