@@ -69,7 +69,7 @@ public final class Discovery implements MembershipView {
     other = new OtherIncarnation(node, heartbeats);
     aliveHandler = new AliveHandler(node, lifecycle, heartbeats, other, sync, responder);
     seeds = new SeedConnector(node, table, heartbeats, sync);
-    reconnector = new Reconnector(node, table, heartbeats, sync);
+    reconnector = new Reconnector(node, table, heartbeats, sync, seeds::isSeed);
   }
 
   // ---- Start and stop ----
@@ -180,11 +180,12 @@ public final class Discovery implements MembershipView {
       case DiscoveryTimer.SyncDue due -> sync.roundDue(now);
       case DiscoveryTimer.EarlySyncDue due -> sync.earlyRoundDue(now);
       case DiscoveryTimer.ReconnectDue due -> reconnector.roundDue(now);
+      case DiscoveryTimer.SeedProbeDue due -> reconnector.seedProbeDue(due, now);
       case DiscoveryTimer.SeedRetryDue due -> seeds.retryDue(due, now);
       case DiscoveryTimer.SeedAnswerDue due -> seeds.answerDue(due);
       case DiscoveryTimer.ExpirationCheckDue due -> {
         scheduleExpirationCheck();
-        lifecycle.expireSilentMembers(now);
+        lifecycle.expireSilentMembers(now).forEach(reconnector::onDeclaredDead);
       }
       case DiscoveryTimer.SweepDue due -> {
         scheduleSweep();
@@ -211,7 +212,7 @@ public final class Discovery implements MembershipView {
   /** Declares an unreachable peer dead. The peer stays dead until a newer heartbeat arrives. */
   public void presumedDead(PkiId peer, Now now) {
     if (isRunning()) {
-      lifecycle.markUnreachable(peer, now);
+      lifecycle.markUnreachable(peer, now).ifPresent(reconnector::onDeclaredDead);
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  *     start to include the attempt count. The node keeps trying even after this many attempts
  * @param msgExpirationFactor the number of expiration timeouts after which a dead member is removed
  * @param publishCertPeriod how long this node includes its identity in its heartbeats after it
- *     starts
+ *     starts, or after it was last alone
  * @param pullInterval the interval between rounds of membership requests
  * @param pullPeerNum the number of random members queried in each round. Additional members are
  *     queried when some member's heartbeats are overdue

@@ -3,6 +3,7 @@ package dev.hearsay.domain.discovery;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.PkiId;
 
 /** The timers that discovery uses. Each is delivered to {@link Discovery#timer} when it fires. */
 @InternalApi
@@ -28,6 +29,14 @@ public sealed interface DiscoveryTimer {
 
   /** The next round of probing dead members. */
   record ReconnectDue() implements DiscoveryTimer {}
+
+  /**
+   * The next probe of a seed that was recently declared dead.
+   *
+   * @param heardNanos when the seed's last heartbeat arrived, which identifies the outage
+   * @param attempt the number of this probe, starting at 1
+   */
+  record SeedProbeDue(PkiId seed, long heardNanos, int attempt) implements DiscoveryTimer {}
 
   /**
    * The next attempt to connect to a seed.

@@ -54,7 +54,9 @@ final class HeartbeatPublisher {
   private final SelfDescription self;
   private final DiscoverySettings settings;
   private final MembershipTable table;
-  private final long startNanos;
+
+  /** The start of the period in which heartbeats include this node's identity. */
+  private long publishingSinceNanos;
 
   private Bytes metadata;
   private long incarnation;
@@ -78,7 +80,7 @@ final class HeartbeatPublisher {
     this.settings = node.settings();
     this.table = table;
     this.incarnation = start.wallNanos();
-    this.startNanos = start.elapsedNanos();
+    this.publishingSinceNanos = start.elapsedNanos();
     this.metadata = self.metadata();
     this.pushToPeers = (alive, now) -> node.services().messenger().gossip(alive, PkiId.NONE, now);
   }
@@ -115,6 +117,9 @@ final class HeartbeatPublisher {
     scheduleHeartbeat();
     if (signing && now.hasPassed(SIGNING_DEADLINE, draftedNanos)) {
       reportFailure("no signature within " + SIGNING_DEADLINE.toSeconds() + " seconds");
+    }
+    if (table.isAlone()) {
+      publishingSinceNanos = now.elapsedNanos();
     }
     sendHeartbeat(now);
   }
@@ -215,10 +220,11 @@ final class HeartbeatPublisher {
 
   /**
    * Returns the identity to include in a heartbeat. Peers need the identity to verify this node's
-   * first heartbeats. Later heartbeats omit the identity, because peers have stored it by then.
+   * first heartbeats. Later heartbeats omit the identity, because peers have stored it by then. The
+   * period starts again for as long as this node is alone, because no peer has seen the identity.
    */
   private PeerIdentity identityAt(Now now) {
-    boolean isPublished = now.hasPassed(settings.publishCertPeriod(), startNanos);
+    boolean isPublished = now.hasPassed(settings.publishCertPeriod(), publishingSinceNanos);
     return isPublished ? PeerIdentity.NONE : self.identity().identity();
   }
 

@@ -198,22 +198,27 @@ final class MemberLifecycle {
    * Declares members dead if they have not sent a heartbeat within {@code aliveExpirationTimeout}.
    * The check is skipped if this process has just resumed from a pause, because heartbeats that
    * arrived during the pause may still be waiting to be read.
+   *
+   * @return the members that were declared dead
    */
-  void expireSilentMembers(Now now) {
+  List<MemberEntry> expireSilentMembers(Now now) {
     boolean wasPaused = checkPauses.isOverdue(now);
     checkPauses.recordCheck(now);
-    if (!wasPaused) {
-      table
-          .silentFor(settings.aliveExpirationTimeout(), now)
-          .forEach(entry -> markDead(entry, DeathCause.SILENT, now));
-    }
+    List<MemberEntry> silent =
+        wasPaused ? List.of() : table.silentFor(settings.aliveExpirationTimeout(), now);
+    silent.forEach(entry -> markDead(entry, DeathCause.SILENT, now));
+    return silent;
   }
 
-  /** Declares an unreachable member dead. Has no effect unless the member is alive. */
-  void markUnreachable(PkiId member, Now now) {
-    if (table.isAlive(member)) {
-      table.find(member).ifPresent(entry -> markDead(entry, DeathCause.UNREACHABLE, now));
-    }
+  /**
+   * Declares an unreachable member dead.
+   *
+   * @return the member, or empty if it was not alive
+   */
+  Optional<MemberEntry> markUnreachable(PkiId member, Now now) {
+    Optional<MemberEntry> alive = table.find(member).filter(entry -> table.isAlive(member));
+    alive.ifPresent(entry -> markDead(entry, DeathCause.UNREACHABLE, now));
+    return alive;
   }
 
   private void markDead(MemberEntry entry, DeathCause cause, Now now) {

@@ -21,13 +21,25 @@ import java.util.function.Predicate;
  * <p>Only a few probes run at a time. If a round is too short to probe every dead member, members
  * at seed endpoints go first, and the rest are probed starting from where the previous round
  * stopped.
+ *
+ * <p>A seed that has just been declared dead is also probed between rounds, according to {@link
+ * SeedBackOff}. A restarted member normally finds the network through its own seeds, but a seed
+ * often has none.
  */
 final class Reconnector {
+
+  /**
+   * The approximate number of nodes that probe a dead seed between rounds at any one time. One node
+   * is enough to bring the seed back, so in a larger network each node skips some of its probes.
+   */
+  private static final int SEED_PROBERS = 16;
 
   private final DiscoveryNode node;
   private final MembershipTable table;
   private final HeartbeatPublisher heartbeats;
   private final MembershipSync sync;
+  private final Predicate<MemberEntry> isSeed;
+  private final SeedBackOff backOff;
 
   /** The members that are waiting to be probed in this round, by endpoint. */
   private final Map<Endpoint, MemberEntry> queue = new LinkedHashMap<>();
@@ -41,11 +53,14 @@ final class Reconnector {
       DiscoveryNode node,
       MembershipTable table,
       HeartbeatPublisher heartbeats,
-      MembershipSync sync) {
+      MembershipSync sync,
+      Predicate<MemberEntry> isSeed) {
     this.node = node;
     this.table = table;
     this.heartbeats = heartbeats;
     this.sync = sync;
+    this.isSeed = isSeed;
+    this.backOff = new SeedBackOff(node);
   }
 
   /** Starts a round and schedules the next one. */
@@ -82,10 +97,51 @@ final class Reconnector {
       if (!table.isAtSeedEndpoint(next.getValue())) {
         lastProbed = next.getValue().pkiId();
       }
-      probing.put(next.getKey(), now.elapsedNanos());
-      node.services().messenger().probe(next.getKey(), now);
+      probe(next.getKey(), now);
     }
   }
+
+  private void probe(Endpoint endpoint, Now now) {
+    probing.put(endpoint, now.elapsedNanos());
+    node.services().messenger().probe(endpoint, now);
+  }
+
+  // ---- Seeds ----
+
+  /** Starts probing a member between rounds if the member is a seed. */
+  void onDeclaredDead(MemberEntry member) {
+    if (isSeed.test(member) && mayProbe(member)) {
+      scheduleSeedProbe(member, 1);
+    }
+  }
+
+  private void scheduleSeedProbe(MemberEntry seed, int attempt) {
+    DiscoveryTimer due = new DiscoveryTimer.SeedProbeDue(seed.pkiId(), seed.heardNanos(), attempt);
+    node.services().timers().schedule(backOff.after(attempt), due);
+  }
+
+  /** Probes a dead seed, unless it has been heard from or is no longer a seed. */
+  void seedProbeDue(DiscoveryTimer.SeedProbeDue due, Now now) {
+    table
+        .find(due.seed())
+        .filter(seed -> !table.isAlive(seed.pkiId()) && seed.heardNanos() == due.heardNanos())
+        .filter(isSeed)
+        .ifPresent(seed -> probeSeed(seed, due.attempt(), now));
+  }
+
+  private void probeSeed(MemberEntry seed, int attempt, Now now) {
+    if (attempt < SeedBackOff.LAST_EARLY_ATTEMPT) {
+      scheduleSeedProbe(seed, attempt + 1);
+    }
+    Endpoint endpoint = seed.member().preferredEndpoint();
+    boolean isChosen =
+        node.services().randomness().nextInt(table.roster().size() + 1) < SEED_PROBERS;
+    if (isChosen && !probing.containsKey(endpoint) && probing.size() < node.limits().maxProbes()) {
+      probe(endpoint, now);
+    }
+  }
+
+  // ---- Results ----
 
   /** Handles the result of a probe. Has no effect if this class did not start the probe. */
   void probed(Endpoint endpoint, boolean answered, Now now) {

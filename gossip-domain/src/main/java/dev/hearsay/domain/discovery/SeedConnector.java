@@ -22,22 +22,10 @@ import java.util.Optional;
  *
  * <p>Each attempt identifies the peer at the endpoint, sends it a membership request, and waits for
  * the response. Failed attempts are retried indefinitely, because a node that has been disconnected
- * for a long time can rejoin the network only through its seeds. The first retry delay is short, so
- * that a network whose nodes start together forms quickly. The delay then doubles with each
- * attempt, up to {@code reconnectInterval}.
+ * for a long time can rejoin the network only through its seeds. {@link SeedBackOff} determines the
+ * delays.
  */
 final class SeedConnector {
-
-  /** The reconnect interval is divided by this number to get the first retry delay. */
-  private static final int FIRST_RETRY_DELAY_DIVISOR = 32;
-
-  private static final int DOUBLINGS = 5;
-
-  /**
-   * A retry delay is divided by this number to get the maximum jitter. Without jitter, nodes whose
-   * attempts failed at the same time would also retry at the same time.
-   */
-  private static final int JITTER_FRACTION = 10;
 
   /** The state of the connection attempts to one endpoint. Attempts are numbered from 1. */
   private sealed interface State {
@@ -63,13 +51,14 @@ final class SeedConnector {
     record Pausing(Seed seed, int attempt) implements State {}
 
     /** The seed is a known member, or this node itself. */
-    record Done(Seed seed, int attempt) implements State {}
+    record Done(Seed seed, int attempt, PkiId peer) implements State {}
   }
 
   private final DiscoveryNode node;
   private final MembershipTable table;
   private final HeartbeatPublisher heartbeats;
   private final MembershipSync sync;
+  private final SeedBackOff backOff;
   private final List<Endpoint> ownEndpoints;
   private final Map<Endpoint, State> states = new LinkedHashMap<>();
 
@@ -82,6 +71,7 @@ final class SeedConnector {
     this.table = table;
     this.heartbeats = heartbeats;
     this.sync = sync;
+    this.backOff = new SeedBackOff(node);
     int port = node.self().internalEndpoint().port();
     this.ownEndpoints =
         List.of(
@@ -128,6 +118,17 @@ final class SeedConnector {
         .anyMatch(member ->
             member.internalEndpoint().equals(endpoint)
                 || member.externalEndpoint().equals(endpoint));
+  }
+
+  /**
+   * Returns whether a member is a seed. A seed's configured endpoint may differ from the endpoints
+   * that it advertises, for example if it has both a short and a fully qualified host name.
+   */
+  boolean isSeed(MemberEntry member) {
+    return table.isAtSeedEndpoint(member)
+        || states.values().stream()
+            .anyMatch(
+                state -> state instanceof State.Done done && done.peer().equals(member.pkiId()));
   }
 
   // ---- Identifying the peer ----
@@ -240,7 +241,7 @@ final class SeedConnector {
   }
 
   private void reached(Seed seed, int attempt, PkiId peer) {
-    enter(new State.Done(seed, attempt));
+    enter(new State.Done(seed, attempt, peer));
     node.services().metrics().seedReached(seed.endpoint(), kind(seed), peer);
   }
 
@@ -270,7 +271,7 @@ final class SeedConnector {
     String outcome = many ? cause + "; %s attempts failed".formatted(attempt) : cause;
     node.services().metrics().on(new SeedUnavailable(seed.endpoint(), kind(seed), outcome));
     enter(new State.Pausing(seed, attempt));
-    schedule(retryDelayAfter(attempt), new DiscoveryTimer.SeedRetryDue(seed.endpoint(), attempt));
+    schedule(backOff.after(attempt), new DiscoveryTimer.SeedRetryDue(seed.endpoint(), attempt));
   }
 
   private static SeedKind kind(Seed seed) {
@@ -278,18 +279,6 @@ final class SeedConnector {
       case Seed.Bootstrap bootstrap -> SeedKind.BOOTSTRAP;
       case Seed.Anchor anchor -> SeedKind.ANCHOR;
     };
-  }
-
-  private Duration retryDelayAfter(int attempt) {
-    int doublings = Math.min(attempt - 1, DOUBLINGS);
-    long nanos =
-        node.settings()
-            .reconnectInterval()
-            .dividedBy(FIRST_RETRY_DELAY_DIVISOR)
-            .multipliedBy(1L << doublings)
-            .toNanos();
-    int jitter = Math.clamp(nanos / JITTER_FRACTION, 1, Integer.MAX_VALUE);
-    return Duration.ofNanos(nanos - node.services().randomness().nextInt(jitter));
   }
 
   /** Starts the next attempt when the retry delay has elapsed. */

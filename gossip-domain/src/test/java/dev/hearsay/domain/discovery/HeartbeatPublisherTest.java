@@ -116,6 +116,18 @@ class HeartbeatPublisherTest {
   }
 
   @Test
+  void nodeThatFindsItsFirstPeerLateStillPublishesItsIdentity() {
+    node.advanceSeconds(60);
+
+    keepAlive(peer, 16);
+
+    assertThat(heartbeats())
+        .extracting(AliveMessage::identity)
+        .startsWith(node.self.identity().identity())
+        .endsWith(PeerIdentity.NONE);
+  }
+
+  @Test
   void failedSignatureSkipsOneHeartbeat() {
     keepAlive(peer, 1);
     node.keyWorks = false;

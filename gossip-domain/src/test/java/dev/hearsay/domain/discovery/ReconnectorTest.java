@@ -152,6 +152,83 @@ class ReconnectorTest {
   }
 
   @Test
+  void seedThatWasDeclaredDeadIsProbedEverySecondUntilItReturns() {
+    node.discovery.connect(new Seed.Bootstrap(peer.internal()), node.now());
+    kill(node, peer);
+
+    for (int second = 1; second <= 3; second++) {
+      node.advanceSeconds(1);
+      assertThat(node.probes).hasSize(second);
+      probed(peer.internal(), false);
+    }
+    node.push(node.alive(peer, 2, 1));
+    node.advanceSeconds(10);
+
+    assertThat(node.probes).hasSize(3);
+  }
+
+  @Test
+  void seedThatAdvertisesADifferentEndpointIsProbedEarlyToo() {
+    Endpoint alias = new Endpoint("alias:7051");
+    node.discovery.connect(new Seed.Bootstrap(alias), node.now());
+    node.discovery.identified(alias, peer.identity(), node.now());
+    node.settle();
+    node.respond(
+        peer,
+        node.nonceOfLastRequestTo(peer),
+        List.of(node.alive(peer, 1, 1).envelope()),
+        List.of());
+    node.advanceSeconds(6);
+
+    node.discovery.presumedDead(peer.pkiId(), node.now());
+    node.advanceSeconds(1);
+
+    assertThat(node.probes).containsExactly(peer.internal());
+  }
+
+  @Test
+  void memberThatIsNoSeedIsProbedOnlyInRounds() {
+    kill(node, peer);
+
+    node.advanceSeconds(24);
+
+    assertThat(node.probes).isEmpty();
+  }
+
+  @Test
+  void seedThatStaysDeadIsEventuallyProbedOnlyInRounds() {
+    node.discovery.connect(new Seed.Bootstrap(peer.internal()), node.now());
+    kill(node, peer);
+    failProbesFor(240);
+    assertThat(node.probes).hasSizeLessThan(75);
+    node.probes.clear();
+
+    failProbesFor(100);
+
+    assertThat(node.probes).hasSize(4);
+  }
+
+  @Test
+  void nodeInALargeNetworkLeavesMostEarlyProbesToOtherNodes() {
+    for (int i = 0; i < 160; i++) {
+      node.push(node.alive(SimplePeer.in(ORG1, "member" + i), 1, 1));
+    }
+    node.discovery.connect(new Seed.Bootstrap(peer.internal()), node.now());
+    kill(node, peer);
+
+    failProbesFor(24);
+
+    assertThat(node.probes).hasSizeBetween(1, 8);
+  }
+
+  private void failProbesFor(int seconds) {
+    for (int second = 0; second < seconds; second++) {
+      node.advanceSeconds(1);
+      probed(peer.internal(), false);
+    }
+  }
+
+  @Test
   void membersWithTheSameEndpointAreProbedOnceAndAllAsked() {
     SimplePeer second = SimplePeer.in(ORG1, "second");
     node.push(node.alive(peer, 1, 1));

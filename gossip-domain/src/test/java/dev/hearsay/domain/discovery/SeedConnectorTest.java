@@ -144,27 +144,30 @@ class SeedConnectorTest {
   }
 
   @Test
-  void unreachableSeedIsContactedAgainWithGrowingDelays() {
+  void unreachableSeedIsContactedEverySecondForOneReconnectInterval() {
     connect(new Seed.Bootstrap(SEED));
     identifyFailed(Rejection.UNREACHABLE, "connection rejected");
     assertThat(node.events(SeedUnavailable.class))
         .containsExactly(new SeedUnavailable(SEED, SeedKind.BOOTSTRAP, "connection rejected"));
 
+    for (int attempt = 2; attempt <= 33; attempt++) {
+      node.advanceSeconds(1);
+      assertThat(node.identifications).hasSize(attempt);
+      identifyFailed(Rejection.UNREACHABLE, "");
+    }
+
     node.advanceSeconds(1);
-    assertThat(node.identifications).hasSize(2);
-    identifyFailed(Rejection.UNREACHABLE, "");
+    assertThat(node.identifications).hasSize(33);
     node.advanceSeconds(1);
-    assertThat(node.identifications).hasSize(2);
-    node.advanceSeconds(1);
-    assertThat(node.identifications).hasSize(3);
+    assertThat(node.identifications).hasSize(34);
   }
 
   @Test
   void delaysGrowToTheReconnectInterval() {
     connect(new Seed.Bootstrap(SEED));
-    for (int attempt = 1; attempt <= 10; attempt++) {
+    for (int attempt = 1; attempt <= 64; attempt++) {
       identifyFailed(Rejection.UNREACHABLE, "");
-      node.advanceSeconds(26);
+      node.advanceSeconds(13);
     }
     int before = node.identifications.size();
     identifyFailed(Rejection.UNREACHABLE, "");

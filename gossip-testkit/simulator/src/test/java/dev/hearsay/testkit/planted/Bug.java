@@ -121,8 +121,7 @@ enum Bug {
       "no node is declared dead in a healthy network"),
 
   /** Dead members are never dialled. */
-  NO_RECONNECTION(
-      "domain.discovery.Reconnector", "roundDue", toNothing(), "membership converges", 8),
+  NO_RECONNECTION("domain.discovery.Reconnector", "probe", toNothing(), "membership converges", 8),
 
   /** Changes of the StateInfo are not published. */
   STATE_INFO_NOT_PUBLISHED(
@@ -161,7 +160,7 @@ enum Bug {
       "fits",
       toAnswer(true),
       "every queue and table is within its bound",
-      36),
+      4),
 
   /** Stored blocks never expire. */
   STORE_NEVER_EXPIRES(
