@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The operations endpoint of a node's process. It serves {@code /healthz}, {@code /version}, {@code
- * /logspec} and, if metrics are enabled, {@code /metrics}.
+ * The operations endpoint of a node's process. It serves {@code /healthz}, {@code /readyz}, {@code
+ * /version}, {@code /logspec} and, if metrics are enabled, {@code /metrics}.
  *
  * <p>With TLS, log levels and metrics require a client certificate. Without TLS, they are available
  * to any client that can connect.
@@ -38,9 +38,11 @@ public final class OperationsEndpoint implements AutoCloseable {
   private static final Duration HEALTH_TIME_LIMIT = Duration.ofSeconds(5);
 
   private final OperationsServer server;
+  private final ReadinessMonitor readiness;
 
-  private OperationsEndpoint(OperationsServer server) {
+  private OperationsEndpoint(OperationsServer server, ReadinessMonitor readiness) {
     this.server = server;
+    this.readiness = readiness;
   }
 
   /**
@@ -64,18 +66,17 @@ public final class OperationsEndpoint implements AutoCloseable {
       return Optional.empty();
     }
     HttpsConfigurator tls = OperationsTls.configurator(settings.security());
+    NodeHealth health = new NodeHealth(node, signingProblem, HEALTH_TIME_LIMIT);
+    ReadinessMonitor readiness = new ReadinessMonitor(node);
     try {
-      return Optional.of(
-          new OperationsEndpoint(
-              OperationsServer.start(
-                  new InetSocketAddress(listen.host(), listen.port()),
-                  tls,
-                  TIME_LIMIT,
-                  handlers(
-                      settings,
-                      process,
-                      metrics,
-                      new NodeHealth(node, signingProblem, HEALTH_TIME_LIMIT)))));
+      OperationsServer server =
+          OperationsServer.start(
+              new InetSocketAddress(listen.host(), listen.port()),
+              tls,
+              TIME_LIMIT,
+              handlers(settings, process, metrics, health, readiness));
+      readiness.start();
+      return Optional.of(new OperationsEndpoint(server, readiness));
     } catch (IOException e) {
       if (settings.metrics()) {
         throw new SetupException(
@@ -96,10 +97,12 @@ public final class OperationsEndpoint implements AutoCloseable {
       OperationsSettings settings,
       ProcessInfo process,
       PrometheusGossipMetrics metrics,
-      NodeHealth health) {
-    OperationsHandlers operations = new OperationsHandlers(health, process.version());
+      NodeHealth health,
+      ReadinessMonitor readiness) {
+    OperationsHandlers operations = new OperationsHandlers(health, readiness, process.version());
     Map<String, HttpHandler> handlers = new HashMap<>();
     handlers.put("/healthz", operations::health);
+    handlers.put("/readyz", operations::readiness);
     handlers.put("/version", operations::version);
     handlers.put("/logspec", withCertificate(new LogSpecHandler(process.logLevels())));
     if (settings.metrics()) {
@@ -134,5 +137,6 @@ public final class OperationsEndpoint implements AutoCloseable {
   @Override
   public void close() {
     server.close();
+    readiness.close();
   }
 }

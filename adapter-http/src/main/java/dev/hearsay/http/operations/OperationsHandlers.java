@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Responds to requests as a Fabric peer does (settings §7). As in Fabric, the error format differs
@@ -19,28 +19,45 @@ final class OperationsHandlers {
   private static final int WITHOUT_BODY = -1;
 
   private final NodeHealth health;
+  private final ReadinessMonitor readiness;
   private final ProgramVersion version;
 
-  OperationsHandlers(NodeHealth health, ProgramVersion version) {
+  OperationsHandlers(NodeHealth health, ReadinessMonitor readiness, ProgramVersion version) {
     this.version = version;
     this.health = health;
+    this.readiness = readiness;
   }
 
   /** Handles {@code /healthz}. */
   void health(HttpExchange exchange) throws IOException {
+    check(exchange, () -> health.problem().stream().toList());
+  }
+
+  /** Handles {@code /readyz}, which Fabric does not have. An unhealthy node is never ready. */
+  void readiness(HttpExchange exchange) throws IOException {
+    check(exchange, () -> health.problem().map(List::of).orElseGet(readiness::problems));
+  }
+
+  private static void check(HttpExchange exchange, Supplier<List<String>> check)
+      throws IOException {
     if (!exchange.getRequestMethod().equals("GET")) {
       exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_METHOD, WITHOUT_BODY);
       return;
     }
-    Optional<String> problem = health.problem();
+    List<String> problems = check.get();
     Map<String, Object> status = new LinkedHashMap<>();
-    status.put("status", problem.isEmpty() ? "OK" : "Service Unavailable");
+    status.put("status", problems.isEmpty() ? "OK" : "Service Unavailable");
     status.put("time", Instant.now().toString());
-    problem.ifPresent(reason ->
-        status.put("failed_checks", List.of(Map.of("component", "gossip", "reason", reason))));
+    if (!problems.isEmpty()) {
+      status.put(
+          "failed_checks",
+          problems.stream()
+              .map(reason -> Map.of("component", "gossip", "reason", reason))
+              .toList());
+    }
     JsonResponse.send(
         exchange,
-        problem.isEmpty() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE,
+        problems.isEmpty() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE,
         status);
   }
 

@@ -101,6 +101,26 @@ class NodeCommandTest {
     }
   }
 
+  @Test
+  void nodeBecomesReadyWhenItMeetsAPeerInItsChannel() throws IOException, InterruptedException {
+    int port = TestPorts.next();
+    String channel = folder.channel("mychannel");
+    String first = folder.value("peer.gossip.endpoint");
+    folder.with("operations.listenAddress", "127.0.0.1:" + port);
+    try (CommandInThread one = node("one.yaml", channel);
+        HttpClient client = HttpClient.newHttpClient()) {
+      one.awaitOutput("serving");
+      await().atMost(TIMEOUT).until(() -> get(client, port, "/readyz").contains("has no peers"));
+      assertThat(get(client, port, "/healthz")).startsWith("{\"status\":\"OK\"");
+
+      folder.configureSecondPeer().without("operations.listenAddress");
+      folder.with("peer.gossip.bootstrap", first);
+      try (CommandInThread _ = node("other.yaml", channel)) {
+        await().atMost(TIMEOUT).until(() -> get(client, port, "/readyz").contains("\"OK\""));
+      }
+    }
+  }
+
   private static String get(HttpClient client, int port, String path)
       throws IOException, InterruptedException {
     URI address = URI.create("http://127.0.0.1:" + port + path);
@@ -277,6 +297,11 @@ class NodeCommandTest {
   private static void assertEndsWithZero(Process process) throws InterruptedException {
     assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(process.exitValue()).isZero();
+  }
+
+  private CommandInThread node(String file, String channel) {
+    String config = folder.write(file).toString();
+    return new CommandInThread("node", "--config", config, "--channel", channel);
   }
 
   private CommandInThread node(String file) {

@@ -83,6 +83,7 @@ class OperationsEndpointTest {
         "POST   | /version  | 400 | {\"Error\":\"invalid request method: POST\"}",
         "POST   | /healthz  | 405 | ``",
         "HEAD   | /healthz  | 405 | ``",
+        "POST   | /readyz   | 405 | ``",
         "DELETE | /logspec  | 400 | {\"error\":\"invalid request method: DELETE\"}",
         "GET    | /metrics  | 404 | 404 page not found",
         "GET    | /healthz/ | 404 | 404 page not found",
@@ -134,10 +135,12 @@ class OperationsEndpointTest {
     try (OperationsEndpoint endpoint = start(false)) {
       node = Optional.empty();
       assertUnhealthy(get(endpoint, "/healthz"), "the node is starting");
+      assertUnhealthy(get(endpoint, "/readyz"), "the node is starting");
 
       CompletionStage<Void> stopped = CompletableFuture.failedStage(new IllegalStateException());
       node = Optional.of(StubbedNode.responding(stopped));
       assertUnhealthy(get(endpoint, "/healthz"), "the node has stopped");
+      assertUnhealthy(get(endpoint, "/readyz"), "the node has stopped");
     }
   }
 

@@ -3,7 +3,8 @@
 /**
  * The startup sequence of a complete node, implemented by {@link
  * dev.hearsay.application.startup.NodeStartup}. The CLI, the demo, the benchmarks and embedded
- * nodes all use it, regardless of how their adapters are chosen.
+ * nodes all use it, regardless of how their adapters are chosen. {@link
+ * dev.hearsay.application.startup.Readiness} decides when a started node has caught up.
  */
 @NullMarked
 package dev.hearsay.application.startup;

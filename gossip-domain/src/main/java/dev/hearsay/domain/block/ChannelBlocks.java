@@ -82,6 +82,7 @@ public final class ChannelBlocks {
   private final DuplicatePushDetector duplicatePushes = new DuplicatePushDetector();
   private boolean stopped;
   private long pushedBlocks;
+  private long deliveredBlocks;
 
   /**
    * Creates an instance with no known blocks.
@@ -444,6 +445,7 @@ public final class ChannelBlocks {
     if (chain.displacesNext(number, link)) {
       withdrawFrom(number + 1, now);
     }
+    deliveredBlocks++;
     duplicatePushes.nextBlock();
     long from = delivered.height();
     reportSkipped(from, delivered.add(number), now);
@@ -507,6 +509,16 @@ public final class ChannelBlocks {
   /** Returns the members that receive the block in parts, or an empty set if it is sent whole. */
   public Set<PkiId> recipientsOfParts(long number) {
     return parts.recipientsOf(number);
+  }
+
+  /** Returns the height below which all blocks are known to exist. */
+  public long provenHeight() {
+    return delivered.proven();
+  }
+
+  /** Returns the number of delivered blocks, including those that this node published. */
+  public long deliveredBlocks() {
+    return deliveredBlocks;
   }
 
   /** Returns the number of delivered blocks that arrived by push. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.SignedMessage;
@@ -17,6 +18,7 @@ public final class ChannelView {
   private final ChannelConfig config;
   private final boolean left;
   private final long ledgerHeight;
+  private final long provenHeight;
   private final long pushedBlocks;
   private final @Nullable SignedMessage ownStateInfo;
   private final List<ChannelPeer> peers;
@@ -25,12 +27,14 @@ public final class ChannelView {
       ChannelConfig config,
       boolean left,
       long ledgerHeight,
+      long provenHeight,
       long pushedBlocks,
       @Nullable SignedMessage ownStateInfo,
       List<ChannelPeer> peers) {
     this.config = config;
     this.left = left;
     this.ledgerHeight = ledgerHeight;
+    this.provenHeight = provenHeight;
     this.pushedBlocks = pushedBlocks;
     this.ownStateInfo = ownStateInfo;
     this.peers = peers;
@@ -57,6 +61,15 @@ public final class ChannelView {
    */
   public long ledgerHeight() {
     return ledgerHeight;
+  }
+
+  /**
+   * Returns the unsigned height below which all blocks are known to exist, because this node has
+   * verified or stored the last of them.
+   */
+  @InternalApi
+  public long provenHeight() {
+    return provenHeight;
   }
 
   /**

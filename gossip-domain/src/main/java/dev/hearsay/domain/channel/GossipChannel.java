@@ -416,7 +416,7 @@ final class GossipChannel implements ChannelAudience {
 
   /** Returns a version number that changes whenever the view changes. */
   long version() {
-    return changes + store.version() + own.version() + blocks.pushedBlocks();
+    return changes + store.version() + own.version() + blocks.deliveredBlocks();
   }
 
   /** Returns the current state. The same instance is returned until something changes. */
@@ -428,6 +428,7 @@ final class GossipChannel implements ChannelAudience {
               config,
               hasLeft(),
               own.ledgerHeight(),
+              blocks.provenHeight(),
               blocks.pushedBlocks(),
               own.latest().orElse(null),
               peers());

@@ -10,9 +10,13 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.ChannelPeerOffline;
 import dev.hearsay.domain.event.GossipEvent.ChannelPeerOnline;
 import dev.hearsay.domain.event.GossipEvent.ChannelPeers;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.ValidatedIdentity;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.testing.TestIdentities;
 import java.time.Duration;
 import java.util.List;
@@ -64,6 +68,24 @@ final class ChannelViewTest {
     assertThat(fixture.state.views()).isNotSameAs(all);
     assertThat(before.peers().getFirst().stateInfo())
         .isNotEqualTo(fixture.view().peers().getFirst().stateInfo());
+  }
+
+  @Test
+  void heightIsProvenByABlockButNotByAClaim() {
+    fixture.receiveStateInfo(peer0, 1, 900);
+    assertThat(fixture.view().provenHeight()).isLessThanOrEqualTo(1);
+
+    Content.Payload payload = new Content.Payload(600, Bytes.utf8("block"), List.of());
+    GossipMessage block = ChannelMessages.inChannel(CHANNEL, new Content.DataMessage(payload));
+    assertThat(
+            fixture.state.publishBlock(
+                CHANNEL,
+                fixture.signed(block, fixture.self.pkiId()),
+                BlockLink.UNKNOWN,
+                fixture.time.now()))
+        .isEmpty();
+
+    assertThat(fixture.view().provenHeight()).isEqualTo(601);
   }
 
   @Test
