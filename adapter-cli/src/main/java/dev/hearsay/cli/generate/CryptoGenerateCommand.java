@@ -7,16 +7,20 @@ import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
+import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.generate.NodeHosts;
 import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.crypto.x509.Certificate;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,12 +29,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /**
  * The {@code hearsay crypto generate} command, which writes keys and certificates in the directory
- * layout of Fabric's {@code cryptogen}. It never overwrites existing files.
+ * layout of Fabric's {@code cryptogen}. It overwrites existing files only to renew certificates.
  */
 @Command(
     name = "generate",
@@ -43,7 +48,8 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
       names = "--out",
       paramLabel = "DIR",
       required = true,
-      description = "the output directory; it must be empty or not exist")
+      description =
+          "the output directory; it must be empty or not exist, except with --extend or --renew")
   private Path out = Path.of("");
 
   @Option(
@@ -72,14 +78,30 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
 
   @Option(
       names = "--san",
-      paramLabel = "HOST[,HOST...]",
-      description = "additional host names and IP addresses for the nodes' TLS certificates")
+      paramLabel = "[NODE=]HOST[,HOST...]",
+      description =
+          "additional host names and IP addresses for the TLS certificates of all nodes, or of one"
+              + " node such as peer0.org1; {node} and {org} in a name stand for peer0 and org1;"
+              + " repeatable")
   private List<String> hosts = List.of();
 
   @Option(
       names = "--if-missing",
       description = "succeeds without writing anything if the directory is not empty")
   private boolean ifMissing;
+
+  @Option(
+      names = "--extend",
+      description = "adds the organizations and peers that the directory does not have yet")
+  private boolean extend;
+
+  @Option(
+      names = "--renew",
+      paramLabel = "NODE",
+      description =
+          "replaces the certificates of an existing node such as peer0.org1, keeping its keys and"
+              + " host names; repeatable")
+  private List<String> renew = List.of();
 
   private final SignatureAlgorithms algorithms;
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -112,10 +134,40 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
   public Integer call() {
     PrintWriter terminal = spec.commandLine().getOut();
     SignatureAlgorithm keys = algorithms.named("--algorithm", algorithm);
+    if (Stream.of(ifMissing, extend, !renew.isEmpty()).filter(isSet -> isSet).count() > 1) {
+      throw new ParameterException(
+          spec.commandLine(), "specify only one of --if-missing, --extend and --renew");
+    }
+    GeneratorSettings settings = settings();
+    NodeHosts names = UsageCheck.get(spec.commandLine(), () -> NodeHosts.parse(hosts, settings));
+    CryptoGenerator generator = new CryptoGenerator(Clock.systemUTC());
+    if (extend) {
+      List<Member> added = generator.extend(settings, keys, names, this::pluginAlgorithm);
+      print(terminal, added, "added");
+      if (added.isEmpty()) {
+        terminal.println(out + ": all nodes exist, nothing written");
+      }
+    } else if (!renew.isEmpty()) {
+      List<Member> renewed =
+          UsageCheck.get(
+              spec.commandLine(),
+              () -> generator.renew(settings, renew, names, this::pluginAlgorithm));
+      print(terminal, renewed, "renewed");
+    } else {
+      generate(terminal, () -> generator.generate(settings, keys, names));
+    }
+    return ExitCodes.GOAL_MET;
+  }
+
+  private Optional<SignatureAlgorithm> pluginAlgorithm(Certificate authority) {
+    return algorithms.neededFor(List.of(authority));
+  }
+
+  private void generate(PrintWriter terminal, Supplier<GeneratedNetwork> generator) {
     try {
       if (!ifMissing || !CryptoGenerator.isFilled(out)) {
-        print(terminal, new CryptoGenerator(Clock.systemUTC()).generate(settings(), keys));
-        return ExitCodes.GOAL_MET;
+        print(terminal, generator.get());
+        return;
       }
     } catch (CryptoConfigurationException e) {
       if (!ifMissing || !CryptoGenerator.isFilled(out)) {
@@ -124,7 +176,13 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
       // Another process filled the directory first.
     }
     terminal.println(out + ": not empty, nothing written");
-    return ExitCodes.GOAL_MET;
+  }
+
+  private static void print(PrintWriter terminal, List<Member> nodes, String action) {
+    for (Member node : nodes) {
+      terminal.printf(
+          "%s: %s in %s%n", node.name(), action, node.mspFolder().resolveSibling("").normalize());
+    }
   }
 
   private static void print(PrintWriter terminal, GeneratedNetwork network) {
@@ -144,7 +202,7 @@ public final class CryptoGenerateCommand implements Callable<Integer> {
                     .stream()
                     .toList(),
                 KeyAlgorithm.P256,
-                hosts.stream().flatMap(list -> Stream.of(list.split(",", -1))).toList()));
+                List.of()));
   }
 
   private static void print(PrintWriter out, GeneratedNetwork.Organization org, String node) {

@@ -9,17 +9,24 @@ import dev.hearsay.cli.support.OneLineErrors;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 @Isolated("changes the default locale")
@@ -93,6 +100,96 @@ class CryptoGenerateCommandTest {
   }
 
   @Test
+  void eachCertificateGetsItsOwnNames() throws Exception {
+    int exit =
+        generate(
+            "--org=Org1MSP:2",
+            "--san=all.example",
+            "--san={node}-{org}.svc",
+            "--san=peer1.org1=one.example,10.0.0.1");
+
+    assertThat(exit).isZero();
+    assertThat(hostsOf("peer0.org1"))
+        .contains("all.example", "peer0-org1.svc")
+        .doesNotContain("peer1-org1.svc", "one.example", "10.0.0.1");
+    assertThat(hostsOf("peer1.org1"))
+        .contains("all.example", "peer1-org1.svc", "one.example", "10.0.0.1")
+        .doesNotContain("peer0-org1.svc");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"p256", "p384", "ed25519"})
+  void extendAddsPeersThatTheExistingCasHaveSigned(String algorithm) throws Exception {
+    assertThat(generate("--org=Org1MSP:1", "--algorithm=" + algorithm)).isZero();
+    Map<Path, String> before = files();
+
+    assertThat(generate("--org=Org1MSP:2", "--org=Org2MSP:1", "--extend", "--san={node}.svc"))
+        .isZero();
+
+    assertThat(files()).containsAllEntriesOf(before);
+    assertThat(out.toString()).contains("peer1.org1: added in", "peer0.org2: added in");
+    assertThat(hostsOf("peer1.org1")).contains("peer1.svc");
+    assertIssuedByOrg1("peer1.org1");
+    assertThat(enrollment("peer1.org1").getPublicKey().getEncoded())
+        .hasSameSizeAs(enrollment("peer0.org1").getPublicKey().getEncoded());
+  }
+
+  @Test
+  void extendCanBeRepeated() throws IOException {
+    assertThat(generate("--org=Org1MSP:1", "--extend")).isZero();
+    Map<Path, String> before = files();
+
+    assertThat(generate("--org=Org1MSP:1", "--extend")).isZero();
+
+    assertThat(files()).isNotEmpty().isEqualTo(before);
+    assertThat(out.toString()).contains("all nodes exist, nothing written");
+  }
+
+  @Test
+  void renewReplacesOnlyTheCertificatesOfOneNode() throws Exception {
+    assertThat(generate("--org=Org1MSP:2", "--san=old.example,10.0.0.1")).isZero();
+    Map<Path, String> before = files();
+    List<String> hosts = hostsOf("peer1.org1");
+    X509Certificate old = enrollment("peer1.org1");
+
+    assertThat(generate("--org=Org1MSP:2", "--renew=peer1.org1", "--san=new.example,::1")).isZero();
+
+    Map<Path, String> after = files();
+    assertThat(after.keySet()).isEqualTo(before.keySet());
+    assertThat(after.keySet())
+        .filteredOn(file -> !after.get(file).equals(before.get(file)))
+        .containsExactlyInAnyOrder(enrollmentFile("peer1.org1"), tlsFile("peer1.org1"));
+    assertThat(hostsOf("peer1.org1"))
+        .isEqualTo(Stream.concat(hosts.stream(), Stream.of("new.example")).toList());
+    assertThat(enrollment("peer1.org1").getPublicKey()).isEqualTo(old.getPublicKey());
+    assertIssuedByOrg1("peer1.org1");
+  }
+
+  @Test
+  void failedUpdatesChangeNothing() throws IOException {
+    assertThat(generate("--org=Org1MSP:1", "--renew=peer0.org1")).isEqualTo(2);
+    assertOneLine("contains no network");
+    assertThat(generate("--org=Org1MSP:1", "--org=Org2MSP:1")).isZero();
+    Files.delete(folder.resolve("peerOrganizations/org2/ca/priv_sk"));
+    Map<Path, String> before = files();
+
+    assertThat(generate("--org=Org1MSP:2", "--org=Org2MSP:2", "--extend")).isEqualTo(2);
+    assertOneLine("priv_sk: contains no valid PEM block");
+    assertThat(generate("--org=Org1MSP:2", "--renew=peer0.org1", "--renew=peer1.org1"))
+        .isEqualTo(2);
+    assertOneLine("peer1.org1-cert.pem: is missing or is not a certificate");
+    assertThat(generate("--org=Org1MSP:1", "--renew=../peer0.org1")).isEqualTo(2);
+    assertOneLine("'../peer0.org1' is not a node of the specified organizations");
+    assertThat(generate("--org=Org1MSP:2", "--extend", "--san=peer7.org1=host")).isEqualTo(2);
+    assertOneLine("'peer7.org1' is not a node of the specified organizations");
+    assertThat(generate("--org=Org1MSP:2", "--extend", "--san={peer}.svc")).isEqualTo(2);
+    assertOneLine("'{peer}.svc' is neither a host name nor an IP address");
+    assertThat(generate("--org=Org1MSP:2", "--extend", "--if-missing")).isEqualTo(2);
+    assertOneLine("specify only one of");
+    assertThat(files()).isEqualTo(before);
+  }
+
+  @Test
   void wrongOptionsPrintOneLineAndExitWithTwo() {
     assertThat(run("--out", "x", "--org", "Org1MSP")).isEqualTo(2);
     assertOneLine("'Org1MSP' is not an MSP ID and a peer count such as Org1MSP:3");
@@ -110,6 +207,54 @@ class CryptoGenerateCommandTest {
     assertOneLine("'' is neither a host name nor an IP address");
     assertThat(run("--org", "Org1MSP:1")).isEqualTo(2);
     assertOneLine("--out");
+  }
+
+  private int generate(String... args) {
+    return run(Stream.concat(Stream.of("--out=" + folder), Stream.of(args)).toArray(String[]::new));
+  }
+
+  private Map<Path, String> files() throws IOException {
+    Map<Path, String> contents = new HashMap<>();
+    try (Stream<Path> all = Files.walk(folder)) {
+      for (Path file : all.filter(Files::isRegularFile).toList()) {
+        contents.put(file, Files.readString(file));
+      }
+    }
+    return contents;
+  }
+
+  private Path inOrg1(String file) {
+    return folder.resolve("peerOrganizations/org1").resolve(file);
+  }
+
+  private Path enrollmentFile(String peer) {
+    return inOrg1("peers/%s/msp/signcerts/%s-cert.pem".formatted(peer, peer));
+  }
+
+  private Path tlsFile(String peer) {
+    return inOrg1("peers/%s/tls/server.crt".formatted(peer));
+  }
+
+  private X509Certificate enrollment(String peer) throws Exception {
+    return certificate(enrollmentFile(peer));
+  }
+
+  private List<String> hostsOf(String peer) throws Exception {
+    return certificate(tlsFile(peer)).getSubjectAlternativeNames().stream()
+        .map(name -> (String) name.get(1))
+        .toList();
+  }
+
+  private void assertIssuedByOrg1(String peer) throws Exception {
+    enrollment(peer).verify(certificate(inOrg1("ca/ca.org1-cert.pem")).getPublicKey());
+    certificate(tlsFile(peer))
+        .verify(certificate(inOrg1("tlsca/tlsca.org1-cert.pem")).getPublicKey());
+  }
+
+  private static X509Certificate certificate(Path file) throws Exception {
+    try (InputStream pem = Files.newInputStream(file)) {
+      return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem);
+    }
   }
 
   private void assertOneLine(String error) {

@@ -2,11 +2,14 @@
 package dev.hearsay.crypto.generate;
 
 import dev.hearsay.crypto.msp.Role;
+import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.wire.HashFunction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +17,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.ASN1Sequence;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -24,6 +29,7 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x509.TBSCertificate;
 
 /**
  * The content of a certificate to be issued by a {@link CertificateAuthority}.
@@ -114,10 +120,37 @@ public record CertificateRequest(
   private static GeneralNames names(List<String> hosts) {
     return new GeneralNames(
         hosts.stream()
-            .distinct()
             .map(host ->
                 new GeneralName(isIp(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+            .distinct()
             .toArray(GeneralName[]::new));
+  }
+
+  /** Returns the host names and IP addresses for which a TLS certificate is valid. */
+  static List<String> hostsOf(Certificate certificate) {
+    GeneralNames names =
+        GeneralNames.fromExtensions(
+            TBSCertificate.getInstance(
+                    ASN1Sequence.getInstance(certificate.encoded().toArray()).getObjectAt(0))
+                .getExtensions(),
+            Extension.subjectAlternativeName);
+    List<String> hosts = new ArrayList<>();
+    for (GeneralName name : names == null ? new GeneralName[0] : names.getNames()) {
+      if (name.getTagNo() == GeneralName.dNSName) {
+        hosts.add(name.getName().toString());
+      } else if (name.getTagNo() == GeneralName.iPAddress) {
+        hosts.add(address(ASN1OctetString.getInstance(name.getName()).getOctets()));
+      }
+    }
+    return hosts;
+  }
+
+  private static String address(byte[] octets) {
+    try {
+      return InetAddress.getByAddress(octets).getHostAddress();
+    } catch (UnknownHostException wrongLength) {
+      throw new IllegalArgumentException("a certificate has a malformed IP address", wrongLength);
+    }
   }
 
   private static boolean isIp(String host) {

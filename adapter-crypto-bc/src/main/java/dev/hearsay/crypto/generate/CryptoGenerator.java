@@ -14,7 +14,10 @@ import dev.hearsay.crypto.signature.ProviderPreference;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.PemFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.Provider;
@@ -23,10 +26,13 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /**
  * A generator for the keys and certificates of a development or test network, in the directory
@@ -76,16 +82,108 @@ public final class CryptoGenerator {
    *     library supports the algorithm
    */
   public GeneratedNetwork generate(GeneratorSettings settings, SignatureAlgorithm identities) {
+    return generate(settings, identities, NodeHosts.NONE);
+  }
+
+  /** Generates a network in which each node's TLS certificate has its own additional hosts. */
+  @InternalApi
+  public GeneratedNetwork generate(
+      GeneratorSettings settings, SignatureAlgorithm identities, NodeHosts hosts) {
     Keys keys = identityKeys(identities);
-    try (StagedDirectory files = new StagedDirectory(settings.folder())) {
+    try (StagedDirectory files = StagedDirectory.filling(settings.folder())) {
       GeneratedNetwork network =
           network(
               settings,
-              folder ->
-                  new OrganizationGenerator(folder, settings.hosts(), keys, files).generate());
+              folder -> new Batch(files, settings, hosts).create(folder, keys).generate());
       files.publish();
       return network;
     }
+  }
+
+  /**
+   * Adds the organizations and nodes that a network's directory does not have yet. Existing files
+   * are not changed.
+   *
+   * @param identities the algorithm for new organizations; a new node in an existing organization
+   *     uses the algorithm of that organization's CA
+   * @param plugins returns the algorithm of a CA whose key Fabric does not support
+   * @return the nodes that were added
+   * @throws CryptoConfigurationException if the directory is not writable, or the files of a CA
+   *     cannot be read
+   */
+  @InternalApi
+  public List<Member> extend(
+      GeneratorSettings settings,
+      SignatureAlgorithm identities,
+      NodeHosts hosts,
+      Function<Certificate, Optional<SignatureAlgorithm>> plugins) {
+    List<Member> added = new ArrayList<>();
+    try (StagedDirectory files = StagedDirectory.changing(settings.folder())) {
+      for (OrganizationFolder folder : settings.organizations().toList()) {
+        Batch batch = new Batch(files, settings, hosts);
+        List<Member> missing = folder.nodes().stream().filter(node -> !exists(node)).toList();
+        if (!Files.exists(folder.path())) {
+          var ignored = batch.create(folder, identityKeys(identities)).generate();
+        } else if (!missing.isEmpty()) {
+          missing.forEach(batch.open(folder, plugins)::writeNode);
+        }
+        added.addAll(missing);
+      }
+      files.publish();
+    }
+    return added;
+  }
+
+  /**
+   * Replaces the enrollment and TLS certificates of some nodes. The nodes keep their keys, so a key
+   * and its certificate match at all times. Each TLS certificate keeps its hosts and gains those
+   * that are specified here.
+   *
+   * @param names the names of the nodes, such as {@code peer0.org1}
+   * @param plugins returns the algorithm of a CA whose key Fabric does not support
+   * @return the nodes whose certificates were replaced
+   * @throws IllegalArgumentException if a node is not part of the settings
+   * @throws CryptoConfigurationException if the directory is not writable, or the files of a node
+   *     or a CA cannot be read
+   */
+  @InternalApi
+  public List<Member> renew(
+      GeneratorSettings settings,
+      List<String> names,
+      NodeHosts hosts,
+      Function<Certificate, Optional<SignatureAlgorithm>> plugins) {
+    names.forEach(name -> GeneratorSettings.requireNode(settings.nodeNames(), name));
+    if (!isFilled(settings.folder())) {
+      throw new CryptoConfigurationException(
+          settings.folder().toString(), "contains no network", "specify the network's directory");
+    }
+    List<Member> renewed = new ArrayList<>();
+    try (StagedDirectory files = StagedDirectory.changing(settings.folder())) {
+      for (OrganizationFolder folder : settings.organizations().toList()) {
+        Batch batch = new Batch(files, settings, hosts);
+        List<Member> nodes =
+            folder.nodes().stream().filter(node -> names.contains(node.name())).toList();
+        if (!nodes.isEmpty()) {
+          nodes.forEach(batch.open(folder, plugins)::renew);
+        }
+        renewed.addAll(nodes);
+      }
+      files.publish();
+    }
+    return renewed;
+  }
+
+  private static boolean exists(Member node) {
+    return Files.exists(node.mspFolder());
+  }
+
+  private static Certificate read(Path file) {
+    return Certificate.parsePem(PemFile.read(file))
+        .orElseThrow(() ->
+            new CryptoConfigurationException(
+                file.toString(),
+                "is missing or is not a certificate",
+                "check that the organization and the node were generated in this directory"));
   }
 
   /**
@@ -95,12 +193,12 @@ public final class CryptoGenerator {
    */
   public GeneratedNetwork open(GeneratorSettings settings, SignatureAlgorithm identities) {
     Keys keys = identityKeys(identities);
-    return network(
-        settings,
-        folder ->
-            folder.with(
-                new Authorities(
-                    open(folder, CA, keys), open(folder, TLS_CA, keys(KeyAlgorithm.P256)))));
+    return network(settings, folder -> folder.with(authorities(folder, keys)));
+  }
+
+  private Authorities authorities(OrganizationFolder folder, Keys identities) {
+    return new Authorities(
+        open(folder, CA, identities), open(folder, TLS_CA, keys(KeyAlgorithm.P256)));
   }
 
   private CertificateAuthority open(OrganizationFolder folder, String authority, Keys kind) {
@@ -155,42 +253,83 @@ public final class CryptoGenerator {
     }
   }
 
-  /** The generator for a single organization. */
-  private final class OrganizationGenerator {
-
-    private final OrganizationFolder folder;
-    private final List<String> additionalHosts;
-    private final Keys identities;
-    private final Keys tls = keys(KeyAlgorithm.P256);
+  /** The destination, validity period and hosts of the certificates issued for one organization. */
+  private final class Batch {
     private final StagedDirectory files;
-    private final OrganizationPlan plan;
+    private final GeneratorSettings settings;
+    private final NodeHosts hosts;
     private final Instant notBefore =
         clock.instant().minus(BACKDATED).truncatedTo(ChronoUnit.SECONDS);
     private final Instant notAfter = notBefore.plus(VALIDITY);
+
+    Batch(StagedDirectory files, GeneratorSettings settings, NodeHosts hosts) {
+      this.files = files;
+      this.settings = settings;
+      this.hosts = hosts;
+    }
+
+    List<String> hostsOf(Member node, List<String> base) {
+      return Stream.of(base, settings.hosts(), hosts.of(node.name()))
+          .flatMap(List::stream)
+          .toList();
+    }
+
+    /** Returns a generator for an organization with new CAs. */
+    OrganizationGenerator create(OrganizationFolder folder, Keys identities) {
+      Authorities authorities =
+          new Authorities(
+              authority(folder, CA, identities),
+              authority(folder, TLS_CA, keys(KeyAlgorithm.P256)));
+      return new OrganizationGenerator(this, folder, identities, authorities);
+    }
+
+    private CertificateAuthority authority(OrganizationFolder folder, String which, Keys kind) {
+      KeyPair keys = kind.generate(random);
+      return CertificateAuthority.root(
+          new CertificateAuthority.Owner(folder.plan().domain(), kind.provider(), random),
+          CertificateRequest.authority(
+              folder.nameOf(which), KeyPairs.publicKey(keys), notBefore, notAfter),
+          keys,
+          kind.certificates());
+    }
+
+    /** Returns a generator for an organization whose CAs are on disk. */
+    OrganizationGenerator open(
+        OrganizationFolder folder, Function<Certificate, Optional<SignatureAlgorithm>> plugins) {
+      Path file = folder.certificateOf(CA);
+      Certificate root = read(file);
+      Keys identities =
+          KeyAlgorithm.of(root)
+              .map(KeyAlgorithm::algorithm)
+              .or(() -> plugins.apply(root))
+              .map(CryptoGenerator.this::identityKeys)
+              .orElseThrow(() ->
+                  new CryptoConfigurationException(
+                      file.toString(),
+                      "the CA's key algorithm is not supported",
+                      "install the plugin that provides the algorithm"));
+      return new OrganizationGenerator(this, folder, identities, authorities(folder, identities));
+    }
+  }
+
+  /** The generator for a single organization. */
+  private final class OrganizationGenerator {
+    private final Batch batch;
+    private final StagedDirectory files;
+    private final OrganizationFolder folder;
+    private final OrganizationPlan plan;
+    private final Keys identities;
+    private final Keys tls = keys(KeyAlgorithm.P256);
     private final Authorities authorities;
 
     OrganizationGenerator(
-        OrganizationFolder folder,
-        List<String> additionalHosts,
-        Keys identities,
-        StagedDirectory files) {
+        Batch batch, OrganizationFolder folder, Keys identities, Authorities authorities) {
+      this.batch = batch;
+      this.files = batch.files;
       this.folder = folder;
-      this.additionalHosts = additionalHosts;
-      this.identities = identities;
-      this.files = files;
       this.plan = folder.plan();
-      this.authorities =
-          new Authorities(
-              authority(folder.nameOf(CA), identities), authority(folder.nameOf(TLS_CA), tls));
-    }
-
-    private CertificateAuthority authority(String name, Keys kind) {
-      KeyPair keys = kind.generate(random);
-      return CertificateAuthority.root(
-          new CertificateAuthority.Owner(plan.domain(), kind.provider(), random),
-          CertificateRequest.authority(name, KeyPairs.publicKey(keys), notBefore, notAfter),
-          keys,
-          kind.certificates());
+      this.identities = identities;
+      this.authorities = authorities;
     }
 
     Organization generate() {
@@ -237,39 +376,52 @@ public final class CryptoGenerator {
       return yaml.toString();
     }
 
-    private void writeNode(Member node) {
+    void writeNode(Member node) {
       List<String> hosts =
-          Stream.concat(
-                  Stream.of(node.name(), "localhost", "127.0.0.1", "::1"), additionalHosts.stream())
-              .toList();
+          batch.hostsOf(node, List.of(node.name(), "localhost", "127.0.0.1", "::1"));
       writeMember(node, folder.role(), "server", hosts);
     }
 
     private void writeMember(Member member, Role memberRole, String tlsFile, List<String> hosts) {
-      String name = member.name();
       Path mspFolder = member.mspFolder();
       writeMsp(mspFolder);
       KeyPair keys = identities.generate(random);
-      Certificate certificate =
-          authorities
-              .identities()
-              .issue(
-                  CertificateRequest.member(
-                      name, memberRole, KeyPairs.publicKey(keys), notBefore, notAfter));
-      files.write(mspFolder.resolve("signcerts").resolve(name + "-cert.pem"), certificate.pem());
+      files.write(enrollmentFile(member), enrollment(member, memberRole, KeyPairs.publicKey(keys)));
       files.writePrivateKey(mspFolder.resolve("keystore").resolve(KEY_FILE), keys);
 
       Path tlsFolder = member.tlsFolder();
       KeyPair tlsKeys = tls.generate(random);
-      Certificate tlsCertificate =
-          authorities
-              .tls()
-              .issue(
-                  CertificateRequest.tls(
-                      name, hosts, KeyPairs.publicKey(tlsKeys), notBefore, notAfter));
       files.write(tlsFolder.resolve("ca.crt"), authorities.tls().certificate().pem());
-      files.write(tlsFolder.resolve(tlsFile + ".crt"), tlsCertificate.pem());
+      files.write(
+          tlsFolder.resolve(tlsFile + ".crt"),
+          tlsCertificate(member, hosts, KeyPairs.publicKey(tlsKeys)));
       files.writePrivateKey(tlsFolder.resolve(tlsFile + ".key"), tlsKeys);
+    }
+
+    void renew(Member node) {
+      Path file = enrollmentFile(node);
+      files.replace(file, enrollment(node, folder.role(), read(file).publicKey()));
+
+      Path tlsFile = node.tlsFolder().resolve("server.crt");
+      Certificate old = read(tlsFile);
+      List<String> hosts = batch.hostsOf(node, CertificateRequest.hostsOf(old));
+      files.replace(tlsFile, tlsCertificate(node, hosts, old.publicKey()));
+    }
+
+    private static Path enrollmentFile(Member member) {
+      return member.mspFolder().resolve("signcerts").resolve(member.name() + "-cert.pem");
+    }
+
+    private Bytes enrollment(Member member, Role role, SubjectPublicKeyInfo key) {
+      CertificateRequest request =
+          CertificateRequest.member(member.name(), role, key, batch.notBefore, batch.notAfter);
+      return authorities.identities().issue(request).pem();
+    }
+
+    private Bytes tlsCertificate(Member member, List<String> hosts, SubjectPublicKeyInfo key) {
+      CertificateRequest request =
+          CertificateRequest.tls(member.name(), hosts, key, batch.notBefore, batch.notAfter);
+      return authorities.tls().issue(request).pem();
     }
   }
 }

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.generate;
 
+import dev.hearsay.crypto.msp.Role;
 import java.net.IDN;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bouncycastle.util.IPAddress;
 
@@ -57,7 +60,7 @@ public record GeneratorSettings(
   }
 
   /** Validates a host and returns it in the form used in certificates. */
-  private static String host(String text) {
+  static String host(String text) {
     if (IPAddress.isValid(text)) {
       return text;
     }
@@ -80,6 +83,30 @@ public record GeneratorSettings(
       return IDN.toASCII(name);
     } catch (IllegalArgumentException impossible) {
       return "";
+    }
+  }
+
+  /** Returns the directories of all organizations, starting with the peer organizations. */
+  Stream<OrganizationFolder> organizations() {
+    return Stream.concat(
+        peerOrganizations.stream().map(plan -> new OrganizationFolder(folder, plan, Role.PEER)),
+        ordererOrganizations.stream()
+            .map(plan -> new OrganizationFolder(folder, plan, Role.ORDERER)));
+  }
+
+  /** Returns the names of all nodes, such as {@code peer0.org1}. */
+  Set<String> nodeNames() {
+    return organizations()
+        .flatMap(organization -> organization.nodes().stream())
+        .map(GeneratedNetwork.Member::name)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  static void requireNode(Set<String> nodeNames, String name) {
+    if (!nodeNames.contains(name)) {
+      throw new IllegalArgumentException(
+          "'%s' is not a node of the specified organizations: use a name such as %s"
+              .formatted(name, nodeNames.iterator().next()));
     }
   }
 

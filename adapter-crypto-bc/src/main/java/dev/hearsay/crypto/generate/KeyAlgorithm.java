@@ -2,10 +2,15 @@
 package dev.hearsay.crypto.generate;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
+import dev.hearsay.crypto.signature.Curve;
 import dev.hearsay.crypto.signature.Scheme;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import dev.hearsay.crypto.x509.Certificate;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
+import org.bouncycastle.asn1.edec.EdECObjectIdentifiers;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /** The algorithm for identity keys. TLS keys always use P-256. */
 public enum KeyAlgorithm {
@@ -43,6 +48,21 @@ public enum KeyAlgorithm {
         .orElseThrow(() ->
             new CryptoConfigurationException(
                 option, "'" + value + "' is not a key algorithm", "use p256, p384 or ed25519"));
+  }
+
+  /** Returns the algorithm of a certificate's key, or empty if it is none of these algorithms. */
+  static Optional<KeyAlgorithm> of(Certificate certificate) {
+    SubjectPublicKeyInfo key = certificate.publicKey();
+    if (key.getAlgorithm().getAlgorithm().equals(EdECObjectIdentifiers.id_Ed25519)) {
+      return Optional.of(ED25519);
+    }
+    return Curve.of(key)
+        .flatMap(curve ->
+            switch (curve) {
+              case P256 -> Optional.of(P256);
+              case P384 -> Optional.of(P384);
+              case P224, P521 -> Optional.empty();
+            });
   }
 
   /** Returns the command-line option value that selects this algorithm. */

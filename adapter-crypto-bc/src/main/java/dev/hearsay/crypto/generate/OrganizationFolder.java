@@ -50,12 +50,14 @@ record OrganizationFolder(Path network, OrganizationPlan plan, Role role) {
 
   /** Returns a description of the organization, including the directories of all its members. */
   Organization with(Authorities authorities) {
-    List<Member> nodes =
-        IntStream.range(0, plan.nodes())
-            .mapToObj(number -> member(kind() + "s", kind() + number + "." + plan.domain()))
-            .toList();
     Member admin = member("users", "Admin@" + plan.domain());
-    return new Organization(plan, path().resolve("msp"), nodes, admin, authorities);
+    return new Organization(plan, path().resolve("msp"), nodes(), admin, authorities);
+  }
+
+  List<Member> nodes() {
+    return IntStream.range(0, plan.nodes())
+        .mapToObj(number -> member(kind() + "s", kind() + number + "." + plan.domain()))
+        .toList();
   }
 
   private Member member(String group, String name) {

@@ -12,7 +12,9 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,16 +31,14 @@ final class StagedDirectory implements AutoCloseable {
 
   private final Path target;
   private final Path hidden;
+  private final boolean mustBeEmpty;
+  private final Set<Path> replaced = new HashSet<>();
 
-  /**
-   * Creates the directory if it does not exist.
-   *
-   * @throws CryptoConfigurationException if the directory is not empty or not writable
-   */
-  StagedDirectory(Path target) {
+  private StagedDirectory(Path target, boolean mustBeEmpty) {
     this.target = target;
-    if (Files.exists(target) && (!Files.isDirectory(target) || hasContent(target))) {
-      throw exists();
+    this.mustBeEmpty = mustBeEmpty;
+    if (Files.exists(target) && (!Files.isDirectory(target) || isOccupied())) {
+      throw exists(target);
     }
     try {
       Files.createDirectories(target);
@@ -46,6 +46,29 @@ final class StagedDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw unwritable(target, e);
     }
+  }
+
+  /**
+   * Stages the content of an empty directory, which is created if it does not exist.
+   *
+   * @throws CryptoConfigurationException if the directory is not empty or not writable
+   */
+  static StagedDirectory filling(Path target) {
+    return new StagedDirectory(target, true);
+  }
+
+  /**
+   * Stages changes to a directory, which is created if it does not exist. Each new subdirectory and
+   * each replaced file appears atomically.
+   *
+   * @throws CryptoConfigurationException if the directory is not writable
+   */
+  static StagedDirectory changing(Path target) {
+    return new StagedDirectory(target, false);
+  }
+
+  private boolean isOccupied() {
+    return mustBeEmpty && hasContent(target);
   }
 
   /**
@@ -65,6 +88,12 @@ final class StagedDirectory implements AutoCloseable {
 
   void write(Path file, Bytes content) {
     create(file, content);
+  }
+
+  /** Writes a file that takes the place of an existing file. */
+  void replace(Path file, Bytes content) {
+    create(file, content);
+    replaced.add(file);
   }
 
   /**
@@ -98,15 +127,28 @@ final class StagedDirectory implements AutoCloseable {
    * @throws CryptoConfigurationException if another writer finished first
    */
   void publish() {
-    if (hasContent(target)) {
-      throw exists();
+    if (isOccupied()) {
+      throw exists(target);
     }
-    try (Stream<Path> files = Files.list(hidden)) {
-      for (Path file : files.sorted().toList()) {
-        Files.move(file, target.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
-      }
+    try {
+      moveContent(hidden, target);
     } catch (IOException e) {
-      throw hasContent(target) ? exists() : unwritable(target, e);
+      throw isOccupied() ? exists(target) : unwritable(target, e);
+    }
+  }
+
+  private void moveContent(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.list(from)) {
+      for (Path file : files.sorted().toList()) {
+        Path destination = to.resolve(file.getFileName());
+        if (Files.notExists(destination) || replaced.contains(destination)) {
+          Files.move(file, destination, StandardCopyOption.ATOMIC_MOVE);
+        } else if (!mustBeEmpty && Files.isDirectory(file)) {
+          moveContent(file, destination);
+        } else {
+          throw exists(mustBeEmpty ? target : destination);
+        }
+      }
     }
   }
 
@@ -123,9 +165,9 @@ final class StagedDirectory implements AutoCloseable {
     }
   }
 
-  private CryptoConfigurationException exists() {
+  private static CryptoConfigurationException exists(Path file) {
     return new CryptoConfigurationException(
-        target.toString(),
+        file.toString(),
         "it already exists and will not be overwritten",
         "specify another directory, or remove it");
   }
