@@ -237,14 +237,14 @@ public final class AdminClient implements AutoCloseable {
   }
 
   private AdminException noResponse(Exception cause) {
-    return new AdminException(
+    return new AdminException.Unavailable(
         "no node responds at %s; pass the hearsay.adminAddress of a running node to --admin"
             .formatted(node),
         cause);
   }
 
   private AdminException timedOut(Duration timeout, Exception cause) {
-    return new AdminException(
+    return new AdminException.Unavailable(
         "%s did not respond within %s s; the node may be hung".formatted(node, timeout.toSeconds()),
         cause);
   }
@@ -287,6 +287,8 @@ public final class AdminClient implements AutoCloseable {
         case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_NO_CONTENT -> json;
         case HttpURLConnection.HTTP_PRECON_FAILED ->
             throw new AdminException.Overtaken(node + ": " + json.get("error"));
+        case HttpURLConnection.HTTP_UNAVAILABLE ->
+            throw new AdminException.Unavailable(node + ": " + json.get("error"));
         default -> throw new AdminException(node + ": " + json.get("error"));
       };
     } catch (ConnectException | HttpConnectTimeoutException e) {
@@ -299,7 +301,7 @@ public final class AdminClient implements AutoCloseable {
       if (Thread.interrupted()) {
         throw new InterruptedException("interrupted while reading a response");
       }
-      throw new AdminException(
+      throw new AdminException.Unavailable(
           "%s closed the connection without a response (%s); check the node's log, and make sure that this is its hearsay.adminAddress"
               .formatted(node, e),
           e);

@@ -29,6 +29,19 @@ public class AdminException extends RuntimeException {
     return ExitCodes.GOAL_MISSED;
   }
 
+  /** Thrown when the node cannot answer at the moment, for example because it is restarting. */
+  static final class Unavailable extends AdminException {
+    private static final long serialVersionUID = 1L;
+
+    Unavailable(String line) {
+      super(line);
+    }
+
+    Unavailable(String line, Throwable cause) {
+      super(line, cause);
+    }
+  }
+
   /**
    * Thrown when a block no longer extends the chain because another client published a block first.
    */

@@ -7,6 +7,7 @@ import dev.hearsay.application.base.Pacer;
 import dev.hearsay.cli.generate.OrganizationFiles;
 import dev.hearsay.cli.generate.SignatureAlgorithms;
 import dev.hearsay.cli.support.BlockSizeOption;
+import dev.hearsay.cli.support.DurationConverter;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.crypto.block.BlockMaker;
@@ -15,6 +16,7 @@ import dev.hearsay.crypto.msp.SigningIdentity;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.http.admin.LedgerInfo;
+import java.io.PrintWriter;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +40,9 @@ import picocli.CommandLine.Spec;
  * <p>Several instances of the command may run concurrently. The node whose address sorts first acts
  * as the arbiter: it accepts only one block for each block number. If an instance's block is
  * rejected, that instance continues the chain from the block that was accepted.
+ *
+ * <p>The nodes may restart while the command runs. The command waits for the arbiter, because
+ * switching to another node could fork the chain. Blocks for the other nodes are queued.
  */
 @Command(
     name = "publish",
@@ -87,6 +92,16 @@ public final class PublishCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE})")
   private List<String> nodes = List.of();
 
+  @Option(
+      names = "--reconnect-timeout",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      defaultValue = "2m",
+      description =
+          "how long to wait for a node that stops responding, for example during a restart"
+              + " (default: ${DEFAULT-VALUE})")
+  private Duration reconnectTimeout = Duration.ZERO;
+
   @ArgGroup(exclusive = false)
   private @Nullable TlsOptions tls;
 
@@ -108,34 +123,43 @@ public final class PublishCommand implements Callable<Integer> {
           spec.commandLine(), "--channel: '" + channel + "' is not a valid channel name");
     }
     try (Closer closer = new Closer()) {
-      List<AdminClient> clients =
+      PrintWriter err = spec.commandLine().getErr();
+      List<PublishTarget> targets =
           nodes.stream()
               .map(address -> AdminOptions.parse("--admin", address, spec))
               .sorted(Comparator.comparing(Endpoint::text))
-              .map(node -> TlsOptions.connect(node, tls))
+              .map(node ->
+                  new PublishTarget(
+                      node, TlsOptions.connect(node, tls), name, reconnectTimeout, err))
               .map(closer::register)
               .toList();
-      publish(name, workload, clients);
+      publish(name, workload, targets);
       return ExitCodes.GOAL_MET;
     } catch (AdminException e) {
       return e.report(spec.commandLine().getErr());
     }
   }
 
-  private void publish(ChannelId name, Workload workload, List<AdminClient> clients)
+  private void publish(ChannelId name, Workload workload, List<PublishTarget> targets)
       throws InterruptedException {
     SigningIdentity signer = OrganizationFiles.named("--orderer", orderer).firstOrderer(algorithms);
-    LedgerInfo ledger = commonLedger(name, clients);
+    for (PublishTarget target : targets) {
+      target.check();
+    }
+    LedgerInfo ledger = commonLedger(targets);
     long next = ledger.height();
     BlockMaker maker = continuing(ledger, new BlockMaker(name, signer, new SecureRandom()));
     long begin = System.nanoTime();
     for (int i = 0; i < workload.blocks(); i++) {
       Pacer.pause(Duration.ofNanos(begin + workload.dueNanos(i) - System.nanoTime()));
-      MadeBlock block = publishNext(name, workload, maker, clients.getFirst());
-      for (AdminClient client : clients.subList(1, clients.size())) {
-        client.publish(name, block.serialized());
+      MadeBlock block = publishNext(workload, maker, targets.getFirst());
+      for (PublishTarget target : targets.subList(1, targets.size())) {
+        target.publishLater(block.serialized());
       }
       next = block.number() + 1;
+    }
+    for (PublishTarget target : targets) {
+      target.flush();
     }
     spec.commandLine()
         .getOut()
@@ -155,33 +179,30 @@ public final class PublishCommand implements Callable<Integer> {
    * Publishes the next block through the first node, which acts as the arbiter. If another
    * publisher gets there first, the block is recreated on top of that publisher's block.
    */
-  private static MadeBlock publishNext(
-      ChannelId channel, Workload workload, BlockMaker maker, AdminClient first)
+  private static MadeBlock publishNext(Workload workload, BlockMaker maker, PublishTarget first)
       throws InterruptedException {
-    long deadline = System.nanoTime() + SYNC_TIMEOUT.toNanos();
-    while (true) {
+    for (long attempt = 0; ; attempt++) {
       MadeBlock block = maker.next(workload.blockBytes());
       try {
-        first.publish(channel, block.serialized());
+        first.publish(block.serialized());
         return block;
       } catch (AdminException.Overtaken overtaken) {
-        if (System.nanoTime() > deadline) {
+        if (attempt == SYNC_TIMEOUT.dividedBy(RETRY_INTERVAL)) {
           throw overtaken;
         }
         Pacer.await(RETRY_INTERVAL.toNanos());
-        var ignored = continuing(first.ledger(channel), maker);
+        var ignored = continuing(first.ledger(), maker);
       }
     }
   }
 
   /** Waits until all nodes have the same last block and no peer reports a newer one. */
-  private static LedgerInfo commonLedger(ChannelId channel, List<AdminClient> clients)
-      throws InterruptedException {
+  private static LedgerInfo commonLedger(List<PublishTarget> targets) throws InterruptedException {
     long deadline = System.nanoTime() + SYNC_TIMEOUT.toNanos();
     while (true) {
       List<LedgerInfo> ledgers = new ArrayList<>();
-      for (AdminClient client : clients) {
-        ledgers.add(client.ledger(channel));
+      for (PublishTarget target : targets) {
+        ledgers.add(target.ledger());
       }
       LedgerInfo first = ledgers.getFirst();
       if (ledgers.stream().allMatch(each -> each.hasSameEnd(first) && !each.isBehind())) {

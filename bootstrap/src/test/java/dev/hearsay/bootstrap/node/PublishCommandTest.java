@@ -3,10 +3,16 @@
 package dev.hearsay.bootstrap.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.Main;
 import dev.hearsay.bootstrap.TestPorts;
+import dev.hearsay.bootstrap.plugin.PluginAlgorithms;
 import dev.hearsay.cli.client.AdminClient;
+import dev.hearsay.cli.generate.OrganizationFiles;
+import dev.hearsay.crypto.block.BlockMaker;
+import dev.hearsay.crypto.msp.SigningIdentity;
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import java.io.IOException;
@@ -15,8 +21,10 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class PublishCommandTest {
   private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @TempDir private Path temporary;
   private final StringWriter out = new StringWriter();
@@ -50,7 +59,12 @@ class PublishCommandTest {
   }
 
   private CommandInThread node(String file) {
-    String config = folder.write(file).toString();
+    folder.write(file);
+    return start(file);
+  }
+
+  private CommandInThread start(String file) {
+    String config = temporary.resolve(file).toString();
     CommandInThread node =
         new CommandInThread("node", "--config", config, "--channel", channel, "--tail");
     node.awaitOutput("serving at");
@@ -116,6 +130,97 @@ class PublishCommandTest {
       assertThat(admin.ledger(CHANNEL).height()).isEqualTo(41);
       node.awaitOutput("mychannel #40 ");
     }
+  }
+
+  @Test
+  void publishingContinuesOneChainWhileEachNodeRestarts() throws InterruptedException {
+    Endpoint one = Endpoint.of("127.0.0.1", TestPorts.next());
+    Endpoint two = Endpoint.of("127.0.0.1", TestPorts.next());
+    folder.with("hearsay.adminAddress", one.text()).write("one.yaml");
+    folder.configureSecondOrgPeer().with("hearsay.adminAddress", two.text()).write("two.yaml");
+    try (CommandInThread first = start("one.yaml");
+        CommandInThread second = start("two.yaml");
+        CommandInThread publisher = publishForever("--admin=" + one, "--admin=" + two);
+        AdminClient here = new AdminClient(one);
+        AdminClient there = new AdminClient(two)) {
+      first.awaitOutput("mychannel #2 ");
+
+      try (CommandInThread firstAgain = restart(first, "one.yaml", one, publisher);
+          CommandInThread secondAgain = restart(second, "two.yaml", two, publisher)) {
+        long next = Math.max(here.ledger(CHANNEL).height(), there.ledger(CHANNEL).height());
+        firstAgain.awaitOutput("mychannel #" + next + " ");
+        secondAgain.awaitOutput("mychannel #" + next + " ");
+
+        assertThat(blockLine(firstAgain, next)).isEqualTo(blockLine(secondAgain, next));
+      }
+    }
+  }
+
+  private static String blockLine(CommandInThread node, long number) {
+    return node.out()
+        .lines()
+        .filter(line -> line.contains("#" + number + " "))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private CommandInThread restart(
+      CommandInThread node, String file, Endpoint address, CommandInThread publisher) {
+    assertThat(node.interrupt()).isZero();
+    await().atMost(TIMEOUT).until(() -> publisher.err().contains(address + " is unavailable"));
+    CommandInThread restarted = start(file);
+    await().atMost(TIMEOUT).until(() -> publisher.err().contains(address + " is back"));
+    return restarted;
+  }
+
+  @Test
+  void nodeThatDoesNotComeBackEndsTheCommand() {
+    Endpoint address = chooseAdminAddress();
+    try (CommandInThread node = node("core.yaml");
+        CommandInThread publisher =
+            publishForever("--admin=" + address, "--reconnect-timeout=300ms")) {
+      node.awaitOutput("mychannel #1 ");
+
+      assertThat(node.interrupt()).isZero();
+
+      assertThat(publisher.awaitEnd()).isEqualTo(1);
+      assertThat(publisher.err()).contains(address + " did not come back");
+    }
+  }
+
+  @Test
+  void blockWhoseResponseWasLostCanBeSentAgain() throws InterruptedException {
+    Endpoint address = chooseAdminAddress();
+    try (AdminClient admin = new AdminClient(address)) {
+      SigningIdentity signer =
+          new OrganizationFiles("OrdererMSP", folder.ordererOrganization())
+              .firstOrderer(new PluginAlgorithms());
+      Bytes block;
+      try (CommandInThread _ = node("core.yaml")) {
+        block =
+            new BlockMaker(CHANNEL, signer, new Random(1))
+                .after(0, admin.ledger(CHANNEL).hash(), 0)
+                .next(100)
+                .serialized();
+        admin.publish(CHANNEL, block);
+      }
+      try (CommandInThread _ = start("core.yaml")) {
+        admin.publish(CHANNEL, block);
+
+        assertThat(admin.ledger(CHANNEL).height()).isEqualTo(2);
+      }
+    }
+  }
+
+  private CommandInThread publishForever(String... options) {
+    Stream<String> common =
+        Stream.of(
+            "publish",
+            "--channel=mychannel",
+            "--orderer=" + orderer,
+            "--blocks=100000",
+            "--rate=20");
+    return new CommandInThread(Stream.concat(common, Stream.of(options)).toArray(String[]::new));
   }
 
   @Test
