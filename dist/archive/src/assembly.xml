@@ -44,6 +44,7 @@
       <includes>
         <include>course/**</include>
         <include>example/**</include>
+        <include>helm/**</include>
         <include>plugin/**</include>
       </includes>
       <excludes>

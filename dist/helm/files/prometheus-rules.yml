@@ -1,0 +1,164 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Prometheus alerting rules for Hearsay. Each "runbook" annotation points to the section of the documentation that
+# explains how to respond.
+#
+# increase() misses events that a new node counted before its first scrape, and events that occurred while Prometheus
+# was down. Most faults recur, so they are detected anyway. For faults that may be counted only once, the alert also
+# compares the counter with its value an hour earlier. If Prometheus has no earlier value, the alert assumes that a new
+# node started at 0, and that the data for an older node has been lost.
+groups:
+  - name: hearsay
+    rules:
+      - alert: HearsayNodeDown
+        # Considers only targets that have reported Hearsay metrics within the last week.
+        expr: up == 0 and on (job, instance) present_over_time(gossip_comm_links[7d:5m])
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is not responding"
+          runbook: docs/howto/operate.md#hearsaynodedown
+
+      - alert: HearsayNodeAlone
+        expr: gossip_membership_members{state="alive"} == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has no live peers"
+          runbook: docs/howto/operate.md#hearsaynodealone
+
+      - alert: HearsayMemberDead
+        expr: max by (job) (gossip_membership_members{state="dead"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A node in {{ $labels.job }} has declared {{ $value }} member(s) dead"
+          runbook: docs/howto/operate.md#hearsaymemberdead
+
+      - alert: HearsaySeedUnavailable
+        expr: increase(gossip_membership_seeds_unavailable_total[10m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reach a bootstrap or anchor peer"
+          runbook: docs/howto/operate.md#hearsayseedunavailable
+
+      - alert: HearsayPeersRefused
+        expr: >-
+          sum by (job, instance, reason) (increase(gossip_rejections_total{reason=~"TLS_HANDSHAKE_FAILED|NO_TLS_CERTIFICATE|TLS_BINDING_MISMATCH|HANDSHAKE_EXPECTED|HANDSHAKE_TIMEOUT|INVALID_IDENTITY|REVOKED_IDENTITY|EXPIRED_IDENTITY|WRONG_ORGANIZATION|UNEXPECTED_PEER"}[10m]))
+          > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is rejecting peers: {{ $labels.reason }}"
+          runbook: docs/howto/operate.md#hearsaypeersrefused
+
+      - alert: HearsayIdentityUsedTwice
+        expr: increase(gossip_membership_duplicate_identities_total[10m]) > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "Another node is using the identity of {{ $labels.instance }}"
+          runbook: docs/howto/operate.md#hearsayidentityusedtwice
+
+      - alert: HearsayCannotSign
+        expr: increase(gossip_signing_failures_total[10m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot sign its messages"
+          runbook: docs/howto/operate.md#hearsaycannotsign
+
+      - alert: HearsayCertificateEnds
+        expr: gossip_certificate_remaining_seconds < 7 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "The {{ $labels.type }} certificate of {{ $labels.instance }} expires in {{ humanizeDuration $value }}"
+          runbook: docs/howto/operate.md#hearsaycertificateends
+
+      - alert: HearsayCertificateEnds
+        expr: gossip_certificate_remaining_seconds < 86400
+        labels: {severity: critical}
+        annotations:
+          summary: "The {{ $labels.type }} certificate of {{ $labels.instance }} expires within a day or has already expired"
+          runbook: docs/howto/operate.md#hearsaycertificateends
+
+      - alert: HearsayLedgerBehind
+        # Fires if a node is missing blocks that another node had two minutes ago. Nodes are compared within a job. They
+        # are also compared within a Kubernetes namespace, because each node may have its own Service and therefore its
+        # own job.
+        expr: >-
+          gossip_state_height < on (job, channel) group_left () max by (job, channel) (gossip_state_height offset 2m)
+          or gossip_state_height{namespace!=""}
+          < on (namespace, channel) group_left () max by (namespace, channel) (gossip_state_height offset 2m)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is lagging behind on channel {{ $labels.channel }}, at height {{ $value }}"
+          runbook: docs/howto/operate.md#hearsayledgerbehind
+
+      - alert: HearsayNoOrderer
+        # A node stays connected to a working orderer, so repeated failures mean that it has not found one.
+        expr: sum by (job, instance, channel) (increase(gossip_orderer_failures_total{cause!="INVALID_BLOCK"}[5m])) > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is not receiving blocks from any orderer on channel {{ $labels.channel }}"
+          runbook: docs/howto/operate.md#hearsaynoorderer
+
+      - alert: HearsayOrderedBlocksRejected
+        expr: sum by (job, instance, channel) (increase(gossip_orderer_failures_total{cause="INVALID_BLOCK"}[5m])) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is rejecting blocks from the orderers on channel {{ $labels.channel }}"
+          runbook: docs/howto/operate.md#hearsayorderedblocksrejected
+
+      - alert: HearsayBlocksWithheld
+        expr: >-
+          increase(gossip_orderer_failures_total{cause="LAGGING"}[1h]) > 0
+          or gossip_orderer_failures_total{cause="LAGGING"} > (
+          last_over_time(gossip_orderer_failures_total{cause="LAGGING"}[1d:5m] offset 1h)
+          or gossip_orderer_failures_total{cause="LAGGING"} and on (job, instance) gossip_start_time_seconds < time() - 3600
+          or 0 * gossip_orderer_failures_total{cause="LAGGING"})
+        labels: {severity: warning}
+        annotations:
+          summary: "An orderer did not send {{ $labels.instance }} blocks that others already have on channel {{ $labels.channel }}"
+          runbook: docs/howto/operate.md#hearsayblockswithheld
+
+      - alert: HearsayBlocksSkipped
+        expr: >-
+          increase(gossip_blocks_skipped_total[1h]) > 0
+          or gossip_blocks_skipped_total > (
+          last_over_time(gossip_blocks_skipped_total[1d:5m] offset 1h)
+          or gossip_blocks_skipped_total and on (job, instance) gossip_start_time_seconds < time() - 3600
+          or 0 * gossip_blocks_skipped_total)
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has skipped blocks on channel {{ $labels.channel }}"
+          runbook: docs/howto/operate.md#hearsayblocksskipped
+
+      - alert: HearsayBlocksRejected
+        expr: >-
+          sum by (job, instance, reason) (increase(gossip_rejections_total{reason=~"BAD_BLOCK|WRONG_PREVIOUS_HASH|OVERSIZED_MESSAGE"}[10m]))
+          > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is rejecting blocks: {{ $labels.reason }}"
+          runbook: docs/howto/operate.md#hearsayblocksrejected
+
+      - alert: HearsayMessagesDropped
+        expr: sum by (job, instance, queue) (rate(gossip_drops_total{reason!="UNREACHABLE"}[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is dropping messages from a full queue: {{ $labels.queue }}"
+          runbook: docs/howto/operate.md#hearsaymessagesdropped
+
+      - alert: HearsayPrivateDataRefused
+        expr: >-
+          sum by (job, instance, reason) (increase(gossip_rejections_total{reason=~"NOT_STORED|STORE_FAILED"}[10m]))
+          > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot store private data: {{ $labels.reason }}"
+          runbook: docs/howto/operate.md#hearsayprivatedatarefused
