@@ -21,6 +21,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,7 +158,7 @@ class CryptoGenerateCommandTest {
     Map<Path, String> after = files();
     assertThat(after.keySet()).isEqualTo(before.keySet());
     assertThat(after.keySet())
-        .filteredOn(file -> !after.get(file).equals(before.get(file)))
+        .filteredOn(file -> !Objects.equals(after.get(file), before.get(file)))
         .containsExactlyInAnyOrder(enrollmentFile("peer1.org1"), tlsFile("peer1.org1"));
     assertThat(hostsOf("peer1.org1"))
         .isEqualTo(Stream.concat(hosts.stream(), Stream.of("new.example")).toList());
