@@ -24,6 +24,7 @@
     <module>proto</module>
     <module>gossip-application</module>
     <module>adapter-crypto-bc</module>
+    <module>adapter-socket</module>
     <module>adapter-grpc</module>
     <module>adapter-ledger</module>
     <module>adapter-metrics</module>

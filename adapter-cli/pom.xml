@@ -38,6 +38,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-socket</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>adapter-http</artifactId>
     </dependency>
     <dependency>
@@ -99,6 +103,7 @@
                     <include>dev.hearsay:gossip-domain</include>
                     <include>dev.hearsay:gossip-application</include>
                     <include>dev.hearsay:gossip-proto</include>
+                    <include>dev.hearsay:adapter-socket</include>
                     <include>dev.hearsay:adapter-crypto-bc</include>
                     <include>dev.hearsay:adapter-grpc</include>
                     <include>dev.hearsay:adapter-http</include>

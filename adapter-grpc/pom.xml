@@ -25,6 +25,11 @@
       <artifactId>gossip-proto</artifactId>
     </dependency>
     <dependency>
+      <!-- Reads TLS files and verifies certificates. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-socket</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
     </dependency>
@@ -64,7 +69,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>An adapter may depend only on the domain, proto and its own technology.</message>
+                  <message>This adapter may depend only on the domain, proto, the TLS classes of adapter-socket and its own technology.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -75,6 +80,7 @@
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
                     <include>dev.hearsay:gossip-proto</include>
+                    <include>dev.hearsay:adapter-socket</include>
                     <include>io.grpc:*</include>
                     <include>org.slf4j:slf4j-api</include>
                   </includes>

@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-socket</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>adapter-metrics</artifactId>
     </dependency>
     <dependency>
@@ -95,6 +99,7 @@
                     <include>dev.hearsay:gossip-domain</include>
                     <include>dev.hearsay:gossip-application</include>
                     <include>dev.hearsay:gossip-proto</include>
+                    <include>dev.hearsay:adapter-socket</include>
                     <include>dev.hearsay:adapter-grpc</include>
                     <include>dev.hearsay:adapter-metrics</include>
                     <include>com.fasterxml.jackson.jr:jackson-jr-objects</include>

@@ -49,6 +49,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
+        <artifactId>adapter-socket</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
         <artifactId>adapter-metrics</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -11,6 +11,7 @@ import dev.hearsay.domain.port.CommException;
 import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.socket.tls.TlsFileReader;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.ServerCall;

@@ -3,6 +3,7 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.socket.tls.TlsFileReader;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.security.cert.X509Certificate;
@@ -26,7 +27,7 @@ final class OrdererTls {
    */
   OrdererTls(TransportSecurity.MutualTls settings) {
     this.settings = settings;
-    this.own = TlsFileReader.certifiedKey(settings.client());
+    this.own = TlsFileReader.certifiedKey(settings.client().certificate(), settings.client().key());
     library.onOwnCertificate(own.chain().getFirst());
   }
 

@@ -3,6 +3,8 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.socket.tls.FabricTrustManager;
+import dev.hearsay.socket.tls.TlsFileReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -31,7 +33,7 @@ public final class PemSslContext {
    * @throws CommException if a file cannot be used; the message is a single line
    */
   public static SSLContext of(TransportSecurity.KeyFiles own, List<Path> roots) {
-    TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(own);
+    TlsFileReader.CertifiedKey pair = TlsFileReader.certifiedKey(own.certificate(), own.key());
     List<X509Certificate> trusted =
         roots.stream().flatMap(file -> TlsFileReader.certificates(file).stream()).toList();
     try {

@@ -3,6 +3,8 @@ package dev.hearsay.grpc;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.socket.tls.SingleKeyManager;
+import dev.hearsay.socket.tls.TlsFileReader;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.DelegatingSslContext;
@@ -72,11 +74,12 @@ record TlsContexts(
    * @throws CommException if a file cannot be used; the message identifies the file
    */
   static TlsContexts load(TransportSecurity.MutualTls settings) {
-    TlsFileReader.CertifiedKey server = TlsFileReader.certifiedKey(settings.server());
+    TlsFileReader.CertifiedKey server =
+        TlsFileReader.certifiedKey(settings.server().certificate(), settings.server().key());
     TlsFileReader.CertifiedKey client =
         settings.client().equals(settings.server())
             ? server
-            : TlsFileReader.certifiedKey(settings.client());
+            : TlsFileReader.certifiedKey(settings.client().certificate(), settings.client().key());
     List<X509Certificate> roots = certificates(settings.roots());
     ReplaceableTrustManager trustInServers = new ReplaceableTrustManager(List.of(), roots);
     List<X509Certificate> clientRoots = certificates(clientRoots(settings.clientAuth()));

@@ -17,8 +17,8 @@
  * <td>{@code GrpcConnector}; {@code DialLimiter}</td></tr>
  * <tr><td>Fetching blocks from orderers; a single delivery</td>
  * <td>{@link dev.hearsay.grpc.GrpcOrdererClient}; {@code DeliverCall}</td></tr>
- * <tr><td>Host name resolution; host names that the JDK rejects</td>
- * <td>{@code EndpointResolver}; {@code UnderscoreHostName}</td></tr>
+ * <tr><td>Host name resolution</td>
+ * <td>{@code EndpointResolver}</td></tr>
  * <tr><td>The gossip service; its methods and encoding</td>
  * <td>{@link dev.hearsay.grpc.GossipGrpcService}; {@code GossipMethods}</td></tr>
  * <tr><td>The node's own server; its connection limits</td>
@@ -32,8 +32,8 @@
  * <td>{@code TlsBinding}</td></tr>
  * <tr><td>TLS settings; TLS certificate verification</td>
  * <td>{@code TlsContexts}; {@code ReplaceableTrustManager}</td></tr>
- * <tr><td>TLS key formats; TLS library selection</td>
- * <td>{@code TlsFileReader}; {@code TlsLibrary}, {@code ServerTlsNegotiator}</td></tr>
+ * <tr><td>TLS key formats and accepted certificates; TLS library selection</td>
+ * <td>{@code dev.hearsay.socket.tls}; {@code TlsLibrary}, {@code ServerTlsNegotiator}</td></tr>
  * <tr><td>Ordering of calls to the node's listener</td>
  * <td>{@code LinkEvents}, {@code GuardedListener}</td></tr>
  * </table>

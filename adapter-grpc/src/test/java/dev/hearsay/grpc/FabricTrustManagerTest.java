@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.socket.tls.FabricTrustManager;
+import dev.hearsay.socket.tls.TlsFileReader;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.LazyX509Certificate;

@@ -3,6 +3,7 @@ package dev.hearsay.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.socket.tls.TlsFileReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -148,6 +149,6 @@ class KeyFormatsTest {
   }
 
   private static PrivateKey read(TransportSecurity.KeyFiles files) {
-    return TlsFileReader.certifiedKey(files).key();
+    return TlsFileReader.certifiedKey(files.certificate(), files.key()).key();
   }
 }

@@ -9,6 +9,7 @@ import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.LinkInfo;
+import dev.hearsay.socket.tls.TlsFileReader;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;

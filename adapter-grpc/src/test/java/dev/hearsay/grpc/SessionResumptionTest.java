@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.socket.tls.SingleKeyManager;
+import dev.hearsay.socket.tls.TlsFileReader;
 import dev.hearsay.testkit.contracts.CommStation;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
@@ -82,7 +84,9 @@ class SessionResumptionTest {
       throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(
-        new KeyManager[] {new SingleKeyManager(TlsFileReader.certifiedKey(files))},
+        new KeyManager[] {
+          new SingleKeyManager(TlsFileReader.certifiedKey(files.certificate(), files.key()))
+        },
         InsecureTrustManagerFactory.INSTANCE.getTrustManagers(),
         null);
     return context;

@@ -2,12 +2,16 @@
 package dev.hearsay.grpc;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.socket.tls.TlsFileReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.util.List;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.BeforeEach;
@@ -174,5 +178,14 @@ class TlsFileReaderTest {
           .isInstanceOf(CommException.class)
           .hasMessageNotContaining("\n");
     }
+  }
+
+  @Test
+  void damagedCertificateIsNotSkipped() throws CertificateException {
+    String damaged = "-----BEGIN CERTIFICATE-----\nAQID\n-----END CERTIFICATE-----\n";
+
+    assertThatThrownBy(() -> TlsFileReader.parse(Bytes.utf8(damaged)))
+        .isInstanceOf(CertificateException.class);
+    assertThat(TlsFileReader.parse(Bytes.utf8(damaged.replace("CERTIFICATE", "KEY")))).isEmpty();
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.socket.tls.TlsFileReader;
+import dev.hearsay.socket.tls.UnderscoreHostName;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import io.grpc.ManagedChannel;

@@ -102,6 +102,9 @@ final class HexagonTest {
           .ignoreDependency(alwaysTrue(), not(ADAPTERS))
           // Exception: all adapters that speak Fabric's formats share its protobuf definitions.
           .ignoreDependency(alwaysTrue(), in("wire.."))
+          // Exception: all adapters that use TLS accept the same key files and certificates. That
+          // logic needs java.security and files, so it cannot be in the domain.
+          .ignoreDependency(in("grpc..", "http..", "cli.."), in("socket.tls.."))
           // Exception: the CLI is the client of the admin API, and serves the live map.
           .ignoreDependency(in("cli.."), in("http.."))
           // Exception: the CLI generates, reads and diagnoses Fabric's certificates, block files

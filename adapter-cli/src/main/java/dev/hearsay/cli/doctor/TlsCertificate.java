@@ -3,11 +3,12 @@
 package dev.hearsay.cli.doctor;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.grpc.FabricTrustManager;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
+import dev.hearsay.socket.tls.FabricTrustManager;
+import dev.hearsay.socket.tls.TlsFileReader;
 import dev.hearsay.wire.HashFunction;
-import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.wire.PemFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -69,7 +70,7 @@ record TlsCertificate(List<X509Certificate> chain) {
 
   private static List<X509Certificate> parse(Bytes content) {
     try {
-      return PemFile.certificates(content);
+      return TlsFileReader.parse(content);
     } catch (CertificateException damaged) {
       return List.of();
     }

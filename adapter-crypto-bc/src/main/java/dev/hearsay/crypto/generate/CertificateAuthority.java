@@ -6,10 +6,10 @@ import dev.hearsay.crypto.msp.KeyFile;
 import dev.hearsay.crypto.msp.MspPart;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.crypto.x509.Certificate;
+import dev.hearsay.domain.der.PemBlock;
+import dev.hearsay.domain.der.Pkcs8;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.wire.der.PemBlock;
-import dev.hearsay.wire.der.PemFile;
-import dev.hearsay.wire.der.Pkcs8;
+import dev.hearsay.wire.PemFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -119,7 +119,7 @@ public final class CertificateAuthority {
               factory.generatePrivate(new PKCS8EncodedKeySpec(key)));
       X500Name name = X500Name.getInstance(certificate.subject().toArray());
       return new CertificateAuthority(owner, certificate, name, keys, algorithm);
-    } catch (IOException | GeneralSecurityException e) {
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw new CryptoConfigurationException(
           String.valueOf(keyFile.getParent()),
           "contains no CA (" + e + ")",

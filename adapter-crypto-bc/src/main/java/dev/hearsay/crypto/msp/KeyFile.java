@@ -3,13 +3,12 @@ package dev.hearsay.crypto.msp;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.der.Der;
+import dev.hearsay.domain.der.PemBlock;
+import dev.hearsay.domain.der.PemText;
+import dev.hearsay.domain.der.Pkcs8;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.wire.der.Der;
-import dev.hearsay.wire.der.PemBlock;
-import dev.hearsay.wire.der.PemFile;
-import dev.hearsay.wire.der.Pkcs8;
 import java.io.IOException;
-import java.security.spec.InvalidKeySpecException;
 import java.util.List;
 import java.util.Optional;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -34,7 +33,7 @@ public record KeyFile(String origin, Bytes key) {
    */
   public static KeyFile of(MspPart part) {
     List<PemBlock> intact =
-        PemFile.blocks(part.content()).stream()
+        PemText.blocks(part.content()).stream()
             .filter(block -> !block.content().isEmpty())
             .toList();
     PemBlock key =
@@ -73,7 +72,7 @@ public record KeyFile(String origin, Bytes key) {
   public Optional<PrivateKeyInfo> decode(SubjectPublicKeyInfo certified) {
     try {
       return Optional.of(PrivateKeyInfo.getInstance(Pkcs8.of(key, certified.getEncoded())));
-    } catch (IOException | InvalidKeySpecException | RuntimeException malformed) {
+    } catch (IOException | RuntimeException malformed) {
       // Bouncy Castle throws a variety of exceptions for malformed input.
       return Optional.empty();
     }

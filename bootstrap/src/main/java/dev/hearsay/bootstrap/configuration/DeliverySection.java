@@ -12,7 +12,8 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.grpc.GrpcOrdererSettings;
 import dev.hearsay.grpc.TransportSecurity;
-import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.socket.tls.TlsFileReader;
+import dev.hearsay.wire.PemFile;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.List;
@@ -127,7 +128,7 @@ final class DeliverySection {
 
   private static boolean hasCertificate(Bytes file) {
     try {
-      return !PemFile.certificates(file).isEmpty();
+      return !TlsFileReader.parse(file).isEmpty();
     } catch (CertificateException damaged) {
       return false;
     }

@@ -16,13 +16,13 @@ import dev.hearsay.crypto.msp.MspConfiguration;
 import dev.hearsay.crypto.msp.MspPart;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.crypto.x509.RevocationList;
+import dev.hearsay.domain.der.Der;
+import dev.hearsay.domain.der.PemBlock;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.IdentityVerdict;
-import dev.hearsay.wire.der.Der;
-import dev.hearsay.wire.der.PemBlock;
-import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.socket.tls.TlsFileReader;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
@@ -170,7 +170,7 @@ class CertificateAllocationTest {
 
     MANY_CERTIFICATES.check("many CAs", 100L * pem.length(), () -> assertInvalid(configuration));
     MANY_CERTIFICATES.check(
-        "many TLS CAs", file.length(), () -> assertThat(PemFile.certificates(file)).hasSize(100));
+        "many TLS CAs", file.length(), () -> assertThat(TlsFileReader.parse(file)).hasSize(100));
   }
 
   @Test

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.der;
+package dev.hearsay.domain.der;
 
 import dev.hearsay.domain.id.Bytes;
-import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -181,27 +181,29 @@ public final class Der {
 
   /** Encodes a constructed value from its elements. */
   public static byte[] constructed(int tag, List<byte[]> elements) {
-    ByteArrayOutputStream content = new ByteArrayOutputStream();
-    elements.forEach(content::writeBytes);
-    return primitive(tag, content.toByteArray());
+    return primitive(tag, Bytes.concat(elements.stream().map(Bytes::wrap).toList()).toArray());
   }
 
-  private static byte[] primitive(int tag, byte[] content) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream(content.length + 6);
-    out.write(tag);
-    writeLength(out, content.length);
-    out.writeBytes(content);
-    return out.toByteArray();
+  /** Encodes a value from its tag and its content. */
+  public static byte[] primitive(int tag, byte[] content) {
+    byte[] length = encodeLength(content.length);
+    return ByteBuffer.allocate(1 + length.length + content.length)
+        .put((byte) tag)
+        .put(length)
+        .put(content)
+        .array();
   }
 
-  private static void writeLength(ByteArrayOutputStream out, int length) {
+  private static byte[] encodeLength(int length) {
     if (length < 0x80) {
-      out.write(length);
-      return;
+      return new byte[] {(byte) length};
     }
     byte[] digits = BigInteger.valueOf(length).toByteArray();
     int from = digits[0] == 0 ? 1 : 0;
-    out.write(0x80 | (digits.length - from));
-    out.write(digits, from, digits.length - from);
+    int count = digits.length - from;
+    return ByteBuffer.allocate(1 + count)
+        .put((byte) (0x80 | count))
+        .put(digits, from, count)
+        .array();
   }
 }

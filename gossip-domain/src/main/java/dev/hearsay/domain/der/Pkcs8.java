@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.der;
+package dev.hearsay.domain.der;
 
 import dev.hearsay.domain.id.Bytes;
 import java.math.BigInteger;
-import java.security.spec.InvalidKeySpecException;
 import java.util.List;
 
 /**
@@ -24,12 +23,12 @@ public final class Pkcs8 {
    *     unchanged
    * @param certified the encoded public key from the key's certificate, which supplies the
    *     algorithm
-   * @throws InvalidKeySpecException if the key is larger than 32 KiB or exceeds its {@link
+   * @throws IllegalArgumentException if the key is larger than 32 KiB or exceeds its {@link
    *     DerLimit}
    */
-  public static byte[] of(Bytes key, byte[] certified) throws InvalidKeySpecException {
+  public static byte[] of(Bytes key, byte[] certified) {
     if (key.length() > MAX_BYTES || !DerLimit.SINGLE.allows(key)) {
-      throw new InvalidKeySpecException("the key is malformed or too large");
+      throw new IllegalArgumentException("the key is malformed or too large");
     }
     byte[] der = key.toArray();
     List<byte[]> parts = Der.children(der, Der.SEQUENCE);

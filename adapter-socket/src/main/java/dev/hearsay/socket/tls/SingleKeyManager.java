@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.grpc;
+package dev.hearsay.socket.tls;
 
 import java.net.Socket;
 import java.security.Principal;
@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
  * certificate's key type. It presents the certificate even if a server asks for one that was issued
  * by a different CA, because gossip always needs the certificate (wire §8).
  */
-final class SingleKeyManager extends X509ExtendedKeyManager {
+public final class SingleKeyManager extends X509ExtendedKeyManager {
 
   private static final String ALIAS = "node";
   private static final int P521_BITS = 521;
 
   private final TlsFileReader.CertifiedKey own;
 
-  SingleKeyManager(TlsFileReader.CertifiedKey own) {
+  /** Creates a key manager that presents {@code own}. */
+  public SingleKeyManager(TlsFileReader.CertifiedKey own) {
     this.own = own;
   }
 

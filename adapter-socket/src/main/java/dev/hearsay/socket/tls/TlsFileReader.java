@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.grpc;
+package dev.hearsay.socket.tls;
 
+import dev.hearsay.domain.der.Der;
+import dev.hearsay.domain.der.DerLimit;
+import dev.hearsay.domain.der.PemBlock;
+import dev.hearsay.domain.der.PemText;
+import dev.hearsay.domain.der.Pkcs8;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
-import dev.hearsay.wire.der.PemBlock;
-import dev.hearsay.wire.der.PemFile;
-import dev.hearsay.wire.der.Pkcs8;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,12 +20,14 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECKey;
 import java.security.interfaces.EdECKey;
 import java.security.interfaces.RSAKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * A reader for TLS certificates and private keys in PEM files. Errors are thrown as a {@link
  * CommException} whose one-line message gives the file, the problem and the fix.
  */
-final class TlsFileReader {
+public final class TlsFileReader {
 
   private static final int MAX_FILE_BYTES = 4 * 1024 * 1024;
   private static final List<String> KEY_ALGORITHMS = List.of("EC", "RSA", "EdDSA");
@@ -43,22 +48,22 @@ final class TlsFileReader {
    *
    * @param chain the chain, leaf first
    */
-  record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {}
+  public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {}
 
   /** Reads a certificate chain and its key, and checks that they match. */
-  static CertifiedKey certifiedKey(TransportSecurity.KeyFiles files) {
-    List<X509Certificate> chain = certificates(files.certificate());
+  public static CertifiedKey certifiedKey(Path certificateFile, Path keyFile) {
+    List<X509Certificate> chain = certificates(certificateFile);
     PublicKey certified = chain.getFirst().getPublicKey();
     if (!(certified instanceof ECKey
         || certified instanceof RSAKey
         || certified instanceof EdECKey)) {
-      throw unsupportedKey(files.certificate(), "of type " + certified.getAlgorithm());
+      throw unsupportedKey(certificateFile, "of type " + certified.getAlgorithm());
     }
-    PrivateKey key = key(files.key(), certified);
+    PrivateKey key = key(keyFile, certified);
     if (!matches(key, certified)) {
       throw unusable(
-          files.key(),
-          "does not match the certificate in " + files.certificate(),
+          keyFile,
+          "does not match the certificate in " + certificateFile,
           "specify a certificate and its matching private key",
           null);
     }
@@ -100,10 +105,10 @@ final class TlsFileReader {
   }
 
   /** Reads all certificates in a file, which must contain at least one. */
-  static List<X509Certificate> certificates(Path file) {
+  public static List<X509Certificate> certificates(Path file) {
     Bytes content = content(file, "certificate");
     try {
-      List<X509Certificate> found = PemFile.certificates(content);
+      List<X509Certificate> found = parse(content);
       if (found.isEmpty()) {
         throw unusable(file, "contains no certificate", "provide PEM certificates", null);
       }
@@ -120,11 +125,11 @@ final class TlsFileReader {
    *
    * @throws IllegalArgumentException if one of them is not a certificate
    */
-  static List<X509Certificate> authorities(List<Bytes> certificates) {
+  public static List<X509Certificate> authorities(List<Bytes> certificates) {
     List<X509Certificate> parsed = new ArrayList<>();
     for (Bytes certificate : certificates) {
       try {
-        List<X509Certificate> found = PemFile.certificates(certificate);
+        List<X509Certificate> found = parse(certificate);
         if (found.isEmpty()) {
           throw new IllegalArgumentException("not a TLS certificate: " + certificate);
         }
@@ -136,10 +141,53 @@ final class TlsFileReader {
     return parsed;
   }
 
+  /**
+   * Returns the certificates in a file's content. Other blocks, such as keys, are skipped.
+   *
+   * @throws CertificateException if a certificate is damaged or exceeds its {@link DerLimit}
+   */
+  public static List<X509Certificate> parse(Bytes file) throws CertificateException {
+    List<X509Certificate> found = new ArrayList<>();
+    for (PemBlock block : PemText.blocks(file)) {
+      if (block.type().isEmpty()
+          || block.type().endsWith(PemBlock.CERTIFICATE)
+          || block.type().equals("PKCS7")) {
+        found.addAll(parseDer(block.content()));
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  private static List<X509Certificate> parseDer(Bytes der) throws CertificateException {
+    // The JDK would search non-DER data for more PEM blocks, which would bypass the limit.
+    if (der.isEmpty() || der.at(0) != Der.SEQUENCE) {
+      throw new CertificateException("empty, not base64, or not DER");
+    }
+    if (!(isPkcs7OrSeveral(der) ? DerLimit.BUNDLE : DerLimit.SINGLE).allows(der)) {
+      throw new CertificateException("malformed, or has too many ASN.1 values");
+    }
+    Collection<?> parsed;
+    try {
+      parsed =
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(der.toArray()));
+    } catch (RuntimeException malformed) {
+      throw new CertificateException("malformed", malformed);
+    }
+    if (parsed.isEmpty()) {
+      throw new CertificateException("contains no certificate");
+    }
+    return parsed.stream().map(X509Certificate.class::cast).toList();
+  }
+
+  private static boolean isPkcs7OrSeveral(Bytes der) {
+    return Der.fields(der, Der.SEQUENCE).size() != 3;
+  }
+
   /** Reads the first private key in a file, in any format that Fabric accepts (wire §8). */
   private static PrivateKey key(Path file, PublicKey certified) {
     PemBlock block =
-        PemFile.blocks(content(file, "private key")).stream()
+        PemText.blocks(content(file, "private key")).stream()
             .filter(PemBlock::isPrivateKey)
             .findFirst()
             .orElseThrow(() ->
@@ -176,7 +224,8 @@ final class TlsFileReader {
     }
   }
 
-  static Bytes content(Path file, String kind) {
+  /** Reads a file of at most 4 MiB that is expected to contain the given kind of data. */
+  public static Bytes content(Path file, String kind) {
     try (InputStream in = Files.newInputStream(file)) {
       // Limit the bytes read, because devices and pipes do not report a size.
       byte[] content = in.readNBytes(MAX_FILE_BYTES + 1);
@@ -194,7 +243,7 @@ final class TlsFileReader {
   private static CommException unusable(
       Path file, String reason, String remedy, @Nullable Throwable cause) {
     return new CommException(
-        StatusText.oneLine("TLS file " + file + " " + reason + ": " + remedy),
+        FailureText.oneLine("TLS file " + file + " " + reason + ": " + remedy),
         cause == null ? new IOException(reason) : cause);
   }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.grpc;
+package dev.hearsay.socket.tls;
 
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Such names are common with Docker Compose, but the JDK rejects them no matter what the
  * certificate says. All other names are verified by the JDK.
  */
-final class UnderscoreHostName {
+public final class UnderscoreHostName {
 
   /** The type code for DNS names in {@link X509Certificate#getSubjectAlternativeNames}. */
   private static final Integer DNS_NAME = 2;
@@ -27,9 +27,14 @@ final class UnderscoreHostName {
    * Returns the name of the host that a client is connecting to, or {@code null} if the name does
    * not contain an underscore.
    */
-  static @Nullable String dialedBy(@Nullable SSLEngine client) {
+  public static @Nullable String dialedBy(@Nullable SSLEngine client) {
     String host = client == null ? null : client.getPeerHost();
-    return host == null || host.indexOf('_') < 0 ? null : host;
+    return host != null && appliesTo(host) ? host : null;
+  }
+
+  /** Returns whether {@code host} must be verified by this class instead of the JDK. */
+  static boolean appliesTo(String host) {
+    return host.indexOf('_') >= 0;
   }
 
   /**
@@ -38,7 +43,7 @@ final class UnderscoreHostName {
    *
    * @throws CertificateException if no name matches
    */
-  static void verify(String host, X509Certificate certificate) throws CertificateException {
+  public static void verify(String host, X509Certificate certificate) throws CertificateException {
     for (List<?> name : alternativeNames(certificate)) {
       if (DNS_NAME.equals(name.get(0)) && matches(host, String.valueOf(name.get(1)))) {
         return;

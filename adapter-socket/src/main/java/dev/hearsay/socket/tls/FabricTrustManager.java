@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.grpc;
+package dev.hearsay.socket.tls;
 
-import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.der.Der;
+import dev.hearsay.domain.der.DerLimit;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.wire.der.Der;
-import dev.hearsay.wire.der.DerLimit;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -40,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  * <p>These certificates still undergo every check that Fabric performs: the chain, its dates and
  * signatures, the extended key usage and the server's host name. Thread-safe.
  */
-@InternalApi
 public final class FabricTrustManager extends X509ExtendedTrustManager {
 
   /** The extended key usages of RFC 5280 §4.2.1.12. */

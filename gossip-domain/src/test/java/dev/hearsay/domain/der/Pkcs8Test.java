@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.wire.der;
+package dev.hearsay.domain.der;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +29,7 @@ final class Pkcs8Test {
   }
 
   @Test
-  void malformedKeyStaysAsItIs() throws GeneralSecurityException {
+  void malformedKeyStaysAsItIs() {
     assertThat(Pkcs8.of(Bytes.hex("010203"), new byte[0])).containsExactly(1, 2, 3);
   }
 }

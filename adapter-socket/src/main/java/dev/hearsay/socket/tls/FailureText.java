@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.socket.tls;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A formatter that describes connection failures, especially TLS failures, for the log. */
+public final class FailureText {
+
+  private static final int MAX_LENGTH = 300;
+  private static final int MAX_CAUSES = 10;
+
+  /** Matches the errors that Netty and the JDK report for input that is not TLS. */
+  private static final Pattern NOT_TLS =
+      Pattern.compile("not an SSL/TLS record|Unsupported or unrecognized SSL message");
+
+  /**
+   * Matches errors about an untrusted CA. The second alternative occurs if a CA has the name of a
+   * trusted CA but a different key.
+   */
+  private static final Pattern UNKNOWN_AUTHORITY =
+      Pattern.compile(
+          "unable to find valid certification path|Path does not chain with any of the trust");
+
+  /** Matches the certificate alerts of RFC 8446 §6.2, as the JDK and BoringSSL print them. */
+  private static final Pattern CERTIFICATE_REFUSED =
+      Pattern.compile(
+          "unknown_ca|bad_certificate|certificate_(unknown|expired|required|revoked)",
+          Pattern.CASE_INSENSITIVE);
+
+  /** Matches the alert for an internal error on the remote side, as both libraries print it. */
+  private static final Pattern INTERNAL_ERROR =
+      Pattern.compile("alert.{0,80}internal_error", Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\u2028\\u2029]+");
+
+  private FailureText() {}
+
+  /**
+   * Removes line breaks and other control characters, and truncates the text to 300 characters.
+   * Apply this method to any text that a remote node can influence.
+   */
+  public static String oneLine(String text) {
+    String clean = CONTROL.matcher(text).replaceAll(" ").strip();
+    return clean.length() <= MAX_LENGTH ? clean : clean.substring(0, MAX_LENGTH) + "…";
+  }
+
+  /** Describes the root cause of a failure. */
+  public static String rootCause(Throwable cause) {
+    Throwable root = cause;
+    Throwable next = cause.getCause();
+    for (int depth = 0; next != null && depth < MAX_CAUSES; depth++) {
+      root = next;
+      next = root.getCause();
+    }
+    String message = root.getMessage();
+    return message == null ? root.getClass().getSimpleName() : explained(message);
+  }
+
+  /** Translates the error messages of the TLS libraries into plain language. */
+  private static String explained(String message) {
+    if (NOT_TLS.matcher(message).lookingAt()) {
+      return "the other side does not use TLS";
+    }
+    if (UNKNOWN_AUTHORITY.matcher(message).find()) {
+      return "the other side's TLS certificate was not issued by a CA that this node trusts";
+    }
+    if (INTERNAL_ERROR.matcher(message).find()) {
+      return "the other side aborted the handshake because of an internal error; see its log";
+    }
+    Matcher refusal = CERTIFICATE_REFUSED.matcher(message);
+    return refusal.find()
+        ? "the other side does not accept this node's TLS certificate (%s)"
+            .formatted(refusal.group().toLowerCase(Locale.ROOT))
+        : message;
+  }
+}
