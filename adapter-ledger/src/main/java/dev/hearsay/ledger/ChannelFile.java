@@ -4,6 +4,7 @@ package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.application.ledger.FileNames;
 import dev.hearsay.crypto.block.BlockHeadline;
@@ -18,6 +19,7 @@ import dev.hearsay.wire.config.GenesisBlocks;
 import dev.hearsay.wire.config.NewChannel;
 import dev.hearsay.wire.config.UnusableConfigException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -150,6 +152,44 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     return read(file, content(file));
   }
 
+  /**
+   * Reads a join block into memory. Unlike {@link #read}, this method reads the file only once, so
+   * the file can be a pipe.
+   *
+   * @throws SetupException in the same cases as {@link #read}
+   */
+  @InternalApi
+  public static JoinBlock load(Path file) {
+    return parse(file.toString(), content(file));
+  }
+
+  /**
+   * Reads a join block from a stream.
+   *
+   * @param source the name to use in place of a file name in error messages
+   * @throws SetupException if the stream does not contain a complete configuration block
+   */
+  @InternalApi
+  public static JoinBlock load(String source, InputStream in) {
+    try {
+      // Anything longer is cut off, and is then reported as truncated.
+      return parse(source, Bytes.wrap(in.readNBytes(maxBytes())));
+    } catch (IOException e) {
+      throw new SetupException("%s: cannot be read (%s)".formatted(source, e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Checks a join block that is already in memory.
+   *
+   * @param source the name to use in place of a file name in error messages
+   * @throws SetupException if the data is not a complete configuration block
+   */
+  @InternalApi
+  public static JoinBlock parse(String source, Bytes block) {
+    return new LoadedJoinBlock(read(Path.of(source), block).config(), block, source);
+  }
+
   private static ChannelFile read(ChannelId channel, Path file, Bytes block) {
     BlockHeadline headline = headline(file, block);
     if (!headline.channel().equals(channel)) {
@@ -206,13 +246,17 @@ public record ChannelFile(Path file, BlockHeadline headline, ChannelConfig confi
     }
   }
 
+  private static int maxBytes() {
+    return (int) Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / MEMORY_PER_BYTE);
+  }
+
   private static Bytes content(Path file) {
     if (Files.isDirectory(file)) {
       throw new SetupException(
           file + ": is a directory; specify the file that contains the channel's genesis block");
     }
     long memory = Runtime.getRuntime().maxMemory();
-    int max = (int) Math.min(MAX_BYTES, memory / MEMORY_PER_BYTE);
+    int max = maxBytes();
     try {
       return WholeFile.read(file, max)
           .map(Bytes::wrap)

@@ -166,6 +166,18 @@ class StalledChannelTest {
   }
 
   @Test
+  void channelThatIsRemovedWhileStalledStaysRemoved() {
+    failToAppend();
+    channels.remove(CHANNEL, () -> {});
+
+    tryToGoOn();
+
+    assertThat(joined).containsExactly("first node");
+    assertThat(attempts).isEmpty();
+    assertThat(node.service().view().channel(CHANNEL)).isEmpty();
+  }
+
+  @Test
   void nextNodeJoinsAChannelThatStandsStillOnce() {
     failToAppend();
     joinFailure = new IllegalArgumentException("planted");

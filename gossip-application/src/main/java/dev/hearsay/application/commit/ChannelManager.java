@@ -11,7 +11,6 @@ import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.port.MessageCryptoService;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -41,9 +41,8 @@ public final class ChannelManager implements AutoCloseable {
   private static final long RETRY_SECONDS = 2;
 
   private final List<JoinBlock> joinBlocks;
-  private final Closer ledgers = new Closer();
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
-  private final Map<ChannelId, OpenChannel> opened = new HashMap<>();
+  private final Map<ChannelId, OpenChannel> opened = new ConcurrentHashMap<>();
   private final Map<ChannelId, JoinedChannel> joined = new ConcurrentHashMap<>();
 
   /** The lock that is held while channels are being joined. */
@@ -88,6 +87,16 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   /**
+   * A summary of a channel whose ledger is open.
+   *
+   * @param start the block with which the channel was joined
+   * @param config the newest known configuration
+   * @param isActive false if the organization is no longer a member, or a block was rejected
+   */
+  @InternalApi
+  public record ChannelInfo(JoinBlock start, ChannelConfig config, boolean isActive) {}
+
+  /**
    * Creates a manager for the given channels. No ledger is opened until a node joins its channel.
    */
   public ChannelManager(List<? extends JoinBlock> channels) {
@@ -98,7 +107,7 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   ChannelManager(List<? extends JoinBlock> channels, Executor attempts) {
-    this.joinBlocks = List.copyOf(channels);
+    this.joinBlocks = new CopyOnWriteArrayList<>(channels);
     this.attempts = attempts;
   }
 
@@ -141,7 +150,7 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   private OpenChannel open(JoinBlock start, CommitPorts ports) {
-    Committer committer = ledgers.register(Committer.open(start, ports));
+    Committer committer = Committer.open(start, ports);
     OpenChannel channel = new OpenChannel(start, committer, ports.ledgers().isOptional());
     OrgId org = ports.crypto().self().org();
     if (!channel.admitsNode() && channel.isOptional() && committer.isMember(start.config())) {
@@ -151,6 +160,7 @@ public final class ChannelManager implements AutoCloseable {
           org,
           start.channel());
     } else if (!channel.admitsNode()) {
+      committer.close();
       throw new SetupException(
           "%s: %s is not a member of channel '%s'; start the node without this channel, or with a newer configuration block"
               .formatted(start.source(), org, start.channel()));
@@ -228,6 +238,9 @@ public final class ChannelManager implements AutoCloseable {
     ChannelId name = channel.start().channel();
     joining.lock();
     try {
+      if (!channel.equals(opened.get(name))) {
+        return; // The channel was removed while it was stalled.
+      }
       if (node == null) {
         resumeLater(channel, reported);
         return;
@@ -261,7 +274,7 @@ public final class ChannelManager implements AutoCloseable {
   public void check(CommitPorts ports, Consumer<ChannelConfig> trust) {
     requireMemory();
     for (JoinBlock start : joinBlocks) {
-      var ignored = open(start, ports);
+      opened.put(start.channel(), open(start, ports));
       try {
         trust.accept(start.config());
       } catch (IllegalArgumentException e) {
@@ -272,6 +285,86 @@ public final class ChannelManager implements AutoCloseable {
       }
     }
   }
+
+  // ---- Adding and removing channels while a node runs
+
+  /**
+   * Adds a channel and has the current node join it. Later nodes join the channel too.
+   *
+   * @throws SetupException if the heap is too small, or the channel or its ledger cannot be used
+   * @throws IllegalStateException if no node is attached, or the channel has already been added
+   */
+  @InternalApi
+  public void add(JoinBlock start, CommitPorts ports) {
+    joining.lock();
+    try {
+      if (node == null || opened.containsKey(start.channel())) {
+        throw new IllegalStateException("channel '" + start.channel() + "' cannot be added now");
+      }
+      joinBlocks.add(start);
+      try {
+        requireMemory();
+        OpenChannel channel = open(start, ports);
+        opened.put(start.channel(), channel);
+        if (!channel.admitsNode()) {
+          throw new SetupException(
+              "%s: %s was later removed from channel '%s'; use a newer configuration block"
+                  .formatted(start.source(), ports.crypto().self().org(), start.channel()));
+        }
+        join(channel, node);
+      } catch (RuntimeException | Error failed) {
+        remove(start.channel(), () -> {});
+        throw failed;
+      }
+    } finally {
+      joining.unlock();
+    }
+  }
+
+  /**
+   * Has the current node leave a channel, and closes the channel's ledger. Unknown channels are
+   * ignored.
+   *
+   * @param stopFetching stops the delivery of the channel's blocks from orderers
+   * @throws IllegalStateException if the channel does not finish committing its last block in time
+   */
+  @InternalApi
+  public void remove(ChannelId name, Runnable stopFetching) {
+    joining.lock();
+    try {
+      stopFetching.run();
+      // Stop committing before leaving, because a configuration block would rejoin the channel.
+      closeAndAwait(find(name).map(JoinedChannel::follower).stream().toList());
+      if (node != null && opened.containsKey(name)) {
+        // Leaving fails if the node is no longer in the channel, which is the desired state.
+        node.service().leaveChan(name).exceptionally(gone -> null).toCompletableFuture().join();
+        node.service().serveBlocks(name, number -> Optional.empty());
+      }
+      joined.remove(name);
+      joinBlocks.removeIf(start -> start.channel().equals(name));
+      Optional.ofNullable(opened.remove(name)).ifPresent(channel -> channel.committer().close());
+    } finally {
+      joining.unlock();
+    }
+  }
+
+  /** Returns a summary of a channel, or empty if its ledger is not open. */
+  @InternalApi
+  public Optional<ChannelInfo> info(ChannelId name) {
+    boolean hasStopped =
+        find(name)
+            .flatMap(JoinedChannel::failure)
+            .filter(RefusedBlockException.class::isInstance)
+            .isPresent();
+    return Optional.ofNullable(opened.get(name))
+        .map(channel ->
+            new ChannelInfo(
+                channel.start(),
+                channel.committer().config(),
+                channel.admitsNode() && !hasStopped));
+  }
+
+  // ---- State and shutdown
 
   /** Returns whether there are no channels to join. */
   @InternalApi
@@ -338,6 +431,9 @@ public final class ChannelManager implements AutoCloseable {
   public void close() {
     closed = true;
     detach();
+    Closer ledgers = new Closer();
+    opened.values().forEach(channel -> ledgers.register(channel.committer()));
+    opened.clear();
     ledgers.close();
   }
 }

@@ -4,6 +4,7 @@ package dev.hearsay.application.delivery;
 import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.loop.SystemScheduler;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.ChannelId;
@@ -73,6 +74,15 @@ public final class ElectedDelivery implements AutoCloseable {
     Optional.ofNullable(candidates.put(ledger.channel(), candidate))
         .ifPresent(ChannelCandidate::close);
     candidate.start();
+  }
+
+  /**
+   * Withdraws from a channel's election, if the node is participating. After this method returns,
+   * this object adds no more blocks to the channel's ledger.
+   */
+  @InternalApi
+  public void stop(ChannelId channel) {
+    Optional.ofNullable(candidates.remove(channel)).ifPresent(ChannelCandidate::close);
   }
 
   /**

@@ -2,14 +2,12 @@
 package dev.hearsay.application.startup;
 
 import dev.hearsay.application.base.Closer;
-import dev.hearsay.application.commit.ChannelManager;
-import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.LedgerPublisher;
+import dev.hearsay.application.participation.ChannelHost;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.delivery.DeliveryView;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * A running gossip node that also commits blocks and fetches them from orderers. {@link
@@ -18,34 +16,25 @@ import java.util.function.Supplier;
 public final class FullNode implements AutoCloseable {
   private final Closer closer = new Closer();
   private final GossipService service;
-  private final NodeStartup startup;
+  private final NodeChannels channels;
   private final LedgerPublisher publisher;
-  private volatile Supplier<List<DeliveryView>> deliveries = List::of;
 
   FullNode(GossipService service, NodeStartup startup) {
     this.service = closer.register(service);
-    this.startup = startup;
+    this.channels = closer.register(new NodeChannels(service, startup));
     this.publisher = new LedgerPublisher(service, startup.commit(), startup.plan().channels());
   }
 
   /** Completes the startup after {@link NodeStartup#serve}. Call this method only once. */
   @InternalApi
   public void joinChannels() {
-    ChannelManager channels = startup.plan().channels();
-    if (channels.isEmpty()) {
-      return;
-    }
-    List<CommitListener> listeners = startup.listeners().apply(service, closer);
-    closer.register(channels::detach);
-    LeaderDelivery delivery =
-        new LeaderDelivery(
-            startup.plan().delivery(),
-            service,
-            startup.commit().crypto(),
-            () -> startup.orderers().apply(service),
-            closer);
-    deliveries = delivery::views;
-    channels.join(service, startup.commit(), listeners, delivery::fetch);
+    channels.joinPlanned();
+  }
+
+  /** Returns the means to join and leave channels while this node runs. */
+  @InternalApi
+  public ChannelHost channels() {
+    return channels;
   }
 
   /** Returns the gossip node. */
@@ -66,7 +55,7 @@ public final class FullNode implements AutoCloseable {
    * Thread-safe.
    */
   public List<DeliveryView> deliveries() {
-    return deliveries.get();
+    return channels.deliveries();
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.hearsay.application.delivery.OrdererDelivery;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 final class LeaderDelivery {
   private final DeliveryClientSettings settings;
   private final Consumer<JoinedChannel> fetching;
+  private final Consumer<ChannelId> stopping;
   private final Supplier<List<DeliveryView>> views;
 
   /**
@@ -42,6 +44,7 @@ final class LeaderDelivery {
     this.settings = settings;
     if (settings.leadership() == Leadership.NONE) {
       fetching = channel -> {};
+      stopping = channel -> {};
       views = List::of;
       return;
     }
@@ -56,16 +59,25 @@ final class LeaderDelivery {
             delivery.stop(channel.follower().channel());
             delivery.start(channel.follower(), orderersOf(channel));
           };
+      stopping = delivery::stop;
     } else {
       ElectedDelivery elected =
           closer.register(new ElectedDelivery(service, delivery, settings.election()));
       fetching = channel -> elected.start(channel.follower(), orderersOf(channel));
+      stopping = elected::stop;
     }
   }
 
   /** Enables fetching for a channel that the node has joined or rejoined. */
   void fetch(JoinedChannel channel) {
     fetching.accept(channel);
+  }
+
+  /**
+   * Stops fetching for a channel that the node is about to leave, and withdraws from its election.
+   */
+  void stop(ChannelId channel) {
+    stopping.accept(channel);
   }
 
   /** Returns the result of {@link OrdererDelivery#views}. */

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.ledger;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.participation.JoinBlockSource;
+import dev.hearsay.domain.InternalApi;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the join blocks in a directory that other programs write to. The directory may be missing.
+ * File names do not matter, except that hidden files and subdirectories are ignored. Symbolic links
+ * are followed on every scan, because Kubernetes updates a volume by replacing a link.
+ *
+ * <p>A file is read only when it has changed. Because a file may still be incomplete, it is not
+ * reported as a problem until it is the same in two consecutive scans. The first scan reports all
+ * problems immediately. Not thread-safe.
+ */
+@InternalApi
+public final class JoinBlockDirectory implements JoinBlockSource {
+
+  /** The maximum number of files that are examined. */
+  static final int MAX_FILES = 10_000;
+
+  private final Path directory;
+  private final Predicate<String> names;
+  private Map<Path, Entry> entries = Map.of();
+  private boolean isFirstScan = true;
+
+  /** The attributes that change when a file is written, replaced, or made readable. */
+  private record Stamp(@Nullable Object inode, long size, FileTime modified, boolean isReadable) {}
+
+  /**
+   * What is known about a file.
+   *
+   * @param stamp the file's attributes before it was read, or null if they cannot be read
+   * @param block the file's block, or null if the file cannot be used
+   * @param problem the problem to report, or null if there is none or it may be temporary
+   * @param isSettled whether the file needs no further reading as long as its stamp is the same
+   */
+  private record Entry(
+      @Nullable Stamp stamp,
+      @Nullable JoinBlock block,
+      @Nullable String problem,
+      boolean isSettled) {}
+
+  /** Creates a source for all visible files in a directory. */
+  public JoinBlockDirectory(Path directory) {
+    this(directory, name -> !name.startsWith("."));
+  }
+
+  /** Creates a source for the files whose names are accepted by {@code names}. */
+  JoinBlockDirectory(Path directory, Predicate<String> names) {
+    this.directory = directory;
+    this.names = names;
+  }
+
+  @Override
+  public Contents scan() {
+    List<JoinBlock> blocks = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
+    Map<Path, Entry> current = new HashMap<>();
+    for (Path file : list(problems)) {
+      Entry entry = examine(file, entries.get(file));
+      current.put(file, entry);
+      Optional.ofNullable(entry.block()).ifPresent(blocks::add);
+      Optional.ofNullable(entry.problem()).ifPresent(problems::add);
+    }
+    entries = current;
+    isFirstScan = false;
+    return new Contents(blocks, problems);
+  }
+
+  /** Returns the files in the order of their names, and adds any problem with the directory. */
+  private List<Path> list(List<String> problems) {
+    try (Stream<Path> all = Files.list(directory)) {
+      List<Path> files =
+          all.filter(file -> names.test(String.valueOf(file.getFileName())))
+              .filter(file -> !Files.isDirectory(file))
+              .limit(MAX_FILES + 1)
+              .sorted()
+              .toList();
+      if (files.size() > MAX_FILES) {
+        problems.add(
+            "%s: contains more than %s files, so some are ignored; keep only join blocks in it"
+                .formatted(directory, MAX_FILES));
+      }
+      return files;
+    } catch (NoSuchFileException notYet) {
+      return List.of();
+    } catch (IOException | UncheckedIOException e) {
+      problems.add(
+          "%s: cannot be listed (%s); check that it is a directory that this user can read"
+              .formatted(directory, e.getClass().getSimpleName()));
+      return List.of();
+    }
+  }
+
+  private Entry examine(Path file, @Nullable Entry before) {
+    Stamp stamp = stampOf(file);
+    boolean isUnchanged = before != null && Objects.equals(stamp, before.stamp());
+    if (before != null && isUnchanged && before.isSettled()) {
+      return before;
+    }
+    try {
+      if (stamp == null) {
+        throw new SetupException(file + ": not a regular file, or a broken link; remove it");
+      }
+      return new Entry(stamp, ChannelFile.read(file), null, true);
+    } catch (SetupException unusable) {
+      return isUnchanged || isFirstScan
+          ? new Entry(stamp, null, unusable.getMessage(), isUnchanged)
+          : new Entry(stamp, null, before == null ? null : before.problem(), false);
+    }
+  }
+
+  /** Returns null for anything but a regular file, because opening a named pipe would block. */
+  private static @Nullable Stamp stampOf(Path file) {
+    try {
+      BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
+      return found.isRegularFile()
+          ? new Stamp(
+              found.fileKey(), found.size(), found.lastModifiedTime(), Files.isReadable(file))
+          : null;
+    } catch (IOException gone) {
+      return null;
+    }
+  }
+}

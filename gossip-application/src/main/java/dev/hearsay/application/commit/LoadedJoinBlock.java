@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.commit;
+
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.Bytes;
+
+/** A join block that is held in memory, so it stays readable whatever happens to its source. */
+@InternalApi
+public record LoadedJoinBlock(ChannelConfig config, Bytes block, String source)
+    implements JoinBlock {
+
+  /**
+   * Reads a join block into memory.
+   *
+   * @throws dev.hearsay.application.base.SetupException if the block can no longer be read
+   */
+  public static LoadedJoinBlock of(JoinBlock start) {
+    return new LoadedJoinBlock(start.config(), start.block(), start.source());
+  }
+}

@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.participation;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.application.participation.ParticipationStore.LastCommand;
+import dev.hearsay.domain.id.ChannelId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which channels a node is in. A channel is either configured at startup, found in the
+ * channel directory, or joined by an operator's command. The rules are:
+ *
+ * <ul>
+ *   <li>A command outlasts a restart and overrides the configuration and the directory. A channel
+ *       that was left stays left until an operator joins it again.
+ *   <li>Only a command makes a running node leave a channel. Removing a block from the directory
+ *       takes effect at the next start.
+ *   <li>If there are several blocks for a channel, the one with the newest configuration is used.
+ *   <li>A block that cannot be used is reported once and affects nothing else.
+ * </ul>
+ *
+ * <p>The node is passed to each method, because a process replaces its node when the certificates
+ * are renewed. Thread-safe.
+ */
+public final class ChannelParticipation {
+
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  private static final Comparator<JoinBlock> NEWEST_FIRST =
+      (one, other) -> Long.compareUnsigned(other.config().sequence(), one.config().sequence());
+
+  private final ParticipationStore store;
+  private final JoinBlockSource directory;
+  private final Consumer<ChannelId> precondition;
+  private final Lock lock = new ReentrantLock();
+
+  /** The blocks with which the node could not join, and the reasons. They are not tried again. */
+  private final Map<JoinBlock, String> failures = new HashMap<>();
+
+  /** The problems that the last call to {@link #joinAvailable} found. */
+  private Set<String> reported = Set.of();
+
+  /** The channels that were left but are still offered, and whose state has been logged. */
+  private final Set<ChannelId> reportedAsLeft = new HashSet<>();
+
+  /**
+   * Creates an instance that has not read anything yet.
+   *
+   * @param precondition throws a {@link SetupException} if the process cannot take a channel
+   */
+  public ChannelParticipation(
+      ParticipationStore store, JoinBlockSource directory, Consumer<ChannelId> precondition) {
+    this.store = store;
+    this.directory = directory;
+    this.precondition = precondition;
+  }
+
+  // ---- Commands
+
+  /**
+   * Joins a channel, now and after every restart. If the channel had stopped, for example because
+   * the organization was removed from it, the node starts over with the new block.
+   *
+   * @return false if the node was already in the channel, in which case the block is not used
+   * @throws SetupException if the channel cannot be joined or the command cannot be stored
+   */
+  public boolean join(ChannelHost node, JoinBlock block) {
+    return locked(() -> {
+      Optional<ChannelInfo> active = node.find(block.channel()).filter(ChannelInfo::isActive);
+      if (active.isPresent()) {
+        if (store.lastCommand(block.channel()) != LastCommand.JOIN) {
+          store.recordJoin(active.get().start());
+        }
+        return false;
+      }
+      // Join before recording, so that a crash cannot leave an unusable block in the store.
+      start(node, block);
+      try {
+        store.recordJoin(block);
+      } catch (SetupException unstored) {
+        node.leave(block.channel());
+        throw unstored;
+      }
+      reportedAsLeft.remove(block.channel());
+      return true;
+    });
+  }
+
+  /**
+   * Leaves a channel, now and after every restart. The channel's blocks and private data are kept.
+   *
+   * @return false if the node had already left the channel
+   * @throws SetupException if the node has never joined the channel or the command cannot be stored
+   */
+  public boolean leave(ChannelHost node, ChannelId channel) {
+    return locked(() -> {
+      LastCommand last = store.lastCommand(channel);
+      boolean isKnown = last == LastCommand.JOIN || node.find(channel).isPresent();
+      if (!isKnown && last == LastCommand.NONE) {
+        throw new SetupException(
+            "the node has not joined channel '%s'; 'hearsay channels' lists its channels"
+                .formatted(channel));
+      }
+      if (isKnown) {
+        store.recordLeave(channel);
+        node.leave(channel);
+        failures.clear(); // A channel that exceeded a limit may fit now.
+      }
+      return isKnown;
+    });
+  }
+
+  private void start(ChannelHost node, JoinBlock block) {
+    precondition.accept(block.channel());
+    node.leave(block.channel());
+    node.join(block);
+  }
+
+  // ---- Configured, stored and discovered channels
+
+  /**
+   * Returns the blocks with which a node starts: the configured ones, except for the channels that
+   * were left. A configured block is replaced if an operator has joined with a newer one.
+   */
+  public List<JoinBlock> atStartup(List<? extends JoinBlock> configured) {
+    return locked(() -> {
+      Map<ChannelId, List<JoinBlock>> stored = byChannel(store.scan().blocks());
+      List<JoinBlock> blocks = new ArrayList<>();
+      for (JoinBlock block : configured) {
+        List<JoinBlock> candidates = new ArrayList<>(List.of(block));
+        candidates.addAll(stored.getOrDefault(block.channel(), List.of()));
+        candidates.sort(NEWEST_FIRST);
+        if (!wasLeft(block)) {
+          blocks.add(candidates.getFirst());
+        }
+      }
+      return blocks;
+    });
+  }
+
+  /**
+   * Joins the channels in the directory and the store that the node is not in yet, and logs any new
+   * problems. Call this once the node has started, and whenever the directory may have changed.
+   *
+   * @return one line for each block or file that currently cannot be used
+   */
+  public List<String> joinAvailable(ChannelHost node) {
+    return locked(() -> {
+      List<JoinBlock> blocks = new ArrayList<>();
+      Set<String> problems = new LinkedHashSet<>();
+      for (JoinBlockSource source : List.of(directory, store)) {
+        JoinBlockSource.Contents contents = source.scan();
+        blocks.addAll(contents.blocks());
+        problems.addAll(contents.problems());
+      }
+      failures.keySet().retainAll(blocks);
+      byChannel(blocks).values().forEach(candidates -> joinWithOneOf(node, candidates));
+      for (JoinBlock block : blocks) {
+        Optional.ofNullable(failures.get(block))
+            .or(() -> conflict(node, block))
+            .ifPresent(problems::add);
+      }
+      report(problems);
+      return problems.stream().map(PrintableText::of).toList();
+    });
+  }
+
+  /** Groups blocks by channel, newest first. Blocks that are equally new keep their order. */
+  private static Map<ChannelId, List<JoinBlock>> byChannel(List<JoinBlock> blocks) {
+    Map<ChannelId, List<JoinBlock>> channels = new TreeMap<>();
+    for (JoinBlock block : blocks.stream().sorted(NEWEST_FIRST).toList()) {
+      channels.computeIfAbsent(block.channel(), name -> new ArrayList<>()).add(block);
+    }
+    return channels;
+  }
+
+  private void joinWithOneOf(ChannelHost node, List<JoinBlock> candidates) {
+    for (JoinBlock block : candidates) {
+      if (!isNeeded(node, block) || wasLeft(block)) {
+        return;
+      }
+      if (!failures.containsKey(block)) {
+        try {
+          start(node, block);
+          return;
+        } catch (SetupException unusable) {
+          failures.put(block, String.valueOf(unusable.getMessage()));
+        } catch (RuntimeException unexpected) {
+          failures.put(block, block.source() + ": " + unexpected);
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns whether a block's channel is new to the node, or has stopped at a configuration that is
+   * older than the block.
+   */
+  private static boolean isNeeded(ChannelHost node, JoinBlock block) {
+    return node.find(block.channel())
+        .map(known ->
+            !known.isActive()
+                && Long.compareUnsigned(known.config().sequence(), block.config().sequence()) < 0)
+        .orElse(true);
+  }
+
+  /** Detects a block that belongs to a different channel with the same name as a joined one. */
+  private static Optional<String> conflict(ChannelHost node, JoinBlock block) {
+    return node.find(block.channel())
+        .map(ChannelInfo::start)
+        .filter(
+            used -> NEWEST_FIRST.compare(used, block) == 0 && !used.config().equals(block.config()))
+        .map(used ->
+            "%s: channel '%s' was joined with %s, which belongs to another channel of that name; remove the wrong block, and restart the node if that block is in use"
+                .formatted(block.source(), block.channel(), used.source()));
+  }
+
+  /** Returns whether an operator has left a block's channel, and logs that the first time. */
+  private boolean wasLeft(JoinBlock block) {
+    boolean left = store.lastCommand(block.channel()) == LastCommand.LEAVE;
+    if (left && reportedAsLeft.add(block.channel())) {
+      LOG.warn(
+          "ignoring {} because channel '{}' was left with 'hearsay channel leave': remove the block"
+              + " from the configuration, or run 'hearsay channel join'",
+          PrintableText.of(block.source()),
+          block.channel());
+    }
+    return left;
+  }
+
+  private void report(Set<String> problems) {
+    for (String problem : problems) {
+      if (!reported.contains(problem)) {
+        LOG.warn("not joining with {}", PrintableText.of(problem));
+      }
+    }
+    reported = problems;
+  }
+
+  private <T> T locked(Supplier<T> action) {
+    lock.lock();
+    try {
+      return action.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+}
