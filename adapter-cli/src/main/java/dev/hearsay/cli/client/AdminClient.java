@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.http.admin.AdminServer;
+import dev.hearsay.http.admin.AdminToken;
 import dev.hearsay.http.admin.LedgerInfo;
 import dev.hearsay.http.operations.JsonInput;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -32,6 +34,8 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 /** A client for the {@link AdminServer} of a running node. */
 public final class AdminClient implements AutoCloseable {
   private static final String DATA = "data: ";
+  private static final Set<String> WILDCARD_HOSTS = Set.of("0.0.0.0", "::");
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
@@ -61,6 +66,12 @@ public final class AdminClient implements AutoCloseable {
   private final Endpoint node;
   private final String scheme;
   private final HttpClient http;
+
+  /**
+   * The proof derived from the node's {@link AdminToken}, or null if the node has not asked for
+   * one.
+   */
+  private volatile @Nullable String proof;
 
   /** Creates a client for the node whose {@code hearsay.adminAddress} is the given endpoint. */
   public AdminClient(Endpoint node) {
@@ -139,7 +150,8 @@ public final class AdminClient implements AutoCloseable {
   public void follow(Consumer<Map<String, Object>> onEvent) throws InterruptedException {
     CompletableFuture<HttpResponse<InputStream>> response =
         http.sendAsync(
-            HttpRequest.newBuilder(uri("/events")).GET().build(), BodyHandlers.ofInputStream());
+            authorized(HttpRequest.newBuilder(uri("/events")).GET().build()),
+            BodyHandlers.ofInputStream());
     try (ResponseBody events =
         new ResponseBody(
             response.get(queryTimeout.toMillis(), TimeUnit.MILLISECONDS).body(), STREAM_TIMEOUT)) {
@@ -208,6 +220,57 @@ public final class AdminClient implements AutoCloseable {
                 .build());
   }
 
+  /**
+   * Has the node join a channel, now and after every restart.
+   *
+   * @return false if the node was already in the channel
+   * @throws AdminException if the node does not respond or cannot join the channel
+   */
+  public boolean join(ChannelId channel, Bytes block) throws InterruptedException {
+    // Settle access first, because a server that refuses a large request resets the connection.
+    var ignored = get("/node");
+    return change(request("/channels/" + channel).PUT(BodyPublishers.ofByteArray(block.toArray())));
+  }
+
+  /**
+   * Has the node leave a channel, now and after every restart.
+   *
+   * @return false if the node had already left the channel
+   * @throws AdminException if the node does not respond or has never joined the channel
+   */
+  public boolean leave(ChannelId channel) throws InterruptedException {
+    return change(request("/channels/" + channel).DELETE());
+  }
+
+  private boolean change(HttpRequest.Builder request) throws InterruptedException {
+    Map<String, Object> json = send(request.build());
+    try {
+      return field(json, "changed", Boolean.class);
+    } catch (IllegalArgumentException e) {
+      throw malformed(e);
+    }
+  }
+
+  private HttpRequest authorized(HttpRequest request) {
+    String known = proof;
+    return known == null
+        ? request
+        : HttpRequest.newBuilder(request, (name, value) -> true)
+            .header(AdminToken.HEADER, known)
+            .build();
+  }
+
+  /** Reads the token file that a refusal points to. Returns whether that yields a new proof. */
+  private boolean learnProof(Map<String, Object> refusal) {
+    String before = proof;
+    if (refusal.get(AdminToken.FILE_FIELD) instanceof String file) {
+      proof =
+          AdminToken.proofFrom(file, new InetSocketAddress(urlAddress().host(), node.port()))
+              .orElse(before);
+    }
+    return !Objects.equals(proof, before);
+  }
+
   private HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(uri(path)).timeout(RESPONSE_TIMEOUT);
   }
@@ -223,9 +286,12 @@ public final class AdminClient implements AutoCloseable {
 
   /**
    * Returns the address to use in URLs. The JDK's HTTP client needs an IP address if the host name
-   * contains an underscore.
+   * contains an underscore. A wildcard address stands for this machine.
    */
   private Endpoint urlAddress() {
+    if (WILDCARD_HOSTS.contains(node.host())) {
+      return Endpoint.of("127.0.0.1", node.port());
+    }
     if (node.host().indexOf('_') < 0) {
       return node;
     }
@@ -272,9 +338,15 @@ public final class AdminClient implements AutoCloseable {
   }
 
   private Map<String, Object> send(HttpRequest request) throws InterruptedException {
+    return send(request, true);
+  }
+
+  private Map<String, Object> send(HttpRequest request, boolean mayRetry)
+      throws InterruptedException {
     Duration timeout = request.timeout().orElse(RESPONSE_TIMEOUT);
     try {
-      HttpResponse<InputStream> response = http.send(request, BodyHandlers.ofInputStream());
+      HttpResponse<InputStream> response =
+          http.send(authorized(request), BodyHandlers.ofInputStream());
       byte[] body = read(response, timeout);
       if (isPlain(response)) {
         throw new AdminException(
@@ -283,13 +355,18 @@ public final class AdminClient implements AutoCloseable {
       }
       Map<String, Object> json =
           body.length == 0 ? Map.of() : parse(new String(body, StandardCharsets.UTF_8));
+      if (response.statusCode() == HttpURLConnection.HTTP_FORBIDDEN
+          && mayRetry
+          && learnProof(json)) {
+        return send(request, false);
+      }
       return switch (response.statusCode()) {
         case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_NO_CONTENT -> json;
         case HttpURLConnection.HTTP_PRECON_FAILED ->
             throw new AdminException.Overtaken(node + ": " + json.get("error"));
         case HttpURLConnection.HTTP_UNAVAILABLE ->
             throw new AdminException.Unavailable(node + ": " + json.get("error"));
-        default -> throw new AdminException(node + ": " + json.get("error"));
+        default -> throw new AdminException(PrintableText.of(node + ": " + json.get("error")));
       };
     } catch (ConnectException | HttpConnectTimeoutException e) {
       throw noResponse(e);

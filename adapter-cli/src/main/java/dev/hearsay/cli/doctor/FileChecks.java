@@ -108,6 +108,7 @@ final class FileChecks {
                 Problem.CERTIFICATE_PURPOSE,
                 "the node's TLS certificate is not valid for server authentication: "
                     + certificate));
+    node.unusableBlocks().forEach(reason -> add(Problem.JOIN_BLOCK_UNUSABLE, reason));
     for (ChannelFile channel : node.channels()) {
       ConfigBlocks.creationTime(channel.block())
           .ifPresent(time -> checkClock(time, channel.file() + " was created at"));

@@ -91,6 +91,10 @@ enum Problem {
           + " with certificates that it does not list, so contact their operators. If the rejected"
           + " block does not extend the ledger, the network was re-created. In that case, move the"
           + " node's block log aside and start the node with the new genesis block."),
+  JOIN_BLOCK_UNUSABLE(
+      "The node does not use this block, so it may be missing a channel.",
+      "Replace the file with the channel's genesis block or latest configuration block, or remove"
+          + " it."),
   NOBODY_FETCHES_BLOCKS(
       "The orderers have new blocks, but no peer delivers them to this node.",
       "Set `peer.gossip.useLeaderElection` to `true` on all of the organization's peers, or"

@@ -2,13 +2,15 @@
 
 package dev.hearsay.cli.generate;
 
+import dev.hearsay.cli.client.ChannelJoinCommand;
+import dev.hearsay.cli.client.ChannelLeaveCommand;
 import dev.hearsay.cli.support.CommandGroup;
 import picocli.CommandLine.Command;
 
 /** The {@code hearsay channel} command group. */
 @Command(
     name = "channel",
-    description = "Creates channels.",
+    description = "Creates channels, and has a running node join or leave them.",
     mixinStandardHelpOptions = true,
-    subcommands = ChannelCreateCommand.class)
+    subcommands = {ChannelCreateCommand.class, ChannelJoinCommand.class, ChannelLeaveCommand.class})
 public final class ChannelCommand extends CommandGroup {}

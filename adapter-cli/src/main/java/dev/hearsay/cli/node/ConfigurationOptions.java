@@ -51,9 +51,4 @@ public final class ConfigurationOptions {
     return ChannelFile.named(
         "--channel", argument.substring(0, file) + HomeDirectory.expand(argument.substring(file)));
   }
-
-  /** Returns whether at least one channel was specified. */
-  boolean hasChannels() {
-    return !channels.isEmpty();
-  }
 }

@@ -95,10 +95,10 @@ public final class NodeCommand implements Callable<Integer> {
       termination.haltIfStuckAfter(node::hasFailed);
       running.complete(node);
       print(spec.commandLine().getOut(), node.introduction());
-      if (!configuration.hasChannels()) {
+      if (!node.hasChannels()) {
         LOG.info(
-            "no channel joined: specify one with --channel to receive blocks and discover other"
-                + " organizations");
+            "no channel joined: specify one with --channel, or run 'hearsay channel join', to"
+                + " receive blocks and discover other organizations");
       }
       CompletableFuture.anyOf(end, node.termination().toCompletableFuture()).get();
       LOG.info("received a signal, shutting down");

@@ -57,6 +57,9 @@ public interface NodeLauncher {
      */
     String introduction();
 
+    /** Returns whether the node has at least one channel. */
+    boolean hasChannels();
+
     /**
      * Immediately switches to renewed keys and certificates, if there are any.
      *

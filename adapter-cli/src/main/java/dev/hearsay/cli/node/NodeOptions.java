@@ -63,6 +63,19 @@ public record NodeOptions(
     this(channels, blockLog, recording, tails, new CompletableFuture<>());
   }
 
+  /**
+   * Checks that a node with these options can join a channel while it runs.
+   *
+   * @throws SetupException if the block log belongs to another channel
+   */
+  public void requireRoomFor(ChannelId channel) {
+    if (blockLog != null && !channels.getFirst().channel().equals(channel)) {
+      throw new SetupException(
+          "--block-log %s holds the blocks of one channel; start the node without this option to join '%s' as well"
+              .formatted(blockLog, channel));
+    }
+  }
+
   /** Returns options that only join the given channels, with no block log, recording or output. */
   public static NodeOptions joining(List<ChannelFile> channels) {
     return new NodeOptions(channels, null, null, List.of());

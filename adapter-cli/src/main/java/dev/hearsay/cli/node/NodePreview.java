@@ -13,6 +13,7 @@ import java.util.List;
  *
  * @param settings the node's configuration
  * @param channels the channels that the node would join
+ * @param unusableBlocks one line for each stored or discovered join block that the node would skip
  * @param crypto the node's identity and its view of other identities
  * @param tlsRoots the PEM-encoded CAs whose TLS certificates the node accepts
  * @param adapters the adapters to close along with this preview
@@ -20,6 +21,7 @@ import java.util.List;
 public record NodePreview(
     NodeProfile settings,
     List<ChannelFile> channels,
+    List<String> unusableBlocks,
     MessageCryptoService crypto,
     List<Bytes> tlsRoots,
     Closer adapters)

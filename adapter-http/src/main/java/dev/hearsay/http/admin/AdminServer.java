@@ -10,6 +10,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.CommException;
 import dev.hearsay.http.operations.HttpSecurity;
 import dev.hearsay.http.operations.JsonResponse;
 import dev.hearsay.http.operations.OperationsTls;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -30,20 +32,29 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The HTTP server for a running node's admin API. Responses are JSON objects. {@link NodeRoutes}
  * and {@link MapRoutes} serve the node's state. The server adds these routes:
  *
  * <pre>
- * GET  /channels/NAME          {"height": 5, "hash": "…", "lastConfig": 0, "peersHeight": 5}
- * POST /channels/NAME/blocks   takes a serialized block; returns {}, or {"error": "…"} with
- *                              status 409, or with 412 if the block does not continue the
- *                              chain (read the ledger again)
+ * GET    /channels/NAME          {"height": 5, "hash": "…", "lastConfig": 0, "peersHeight": 5}
+ * POST   /channels/NAME/blocks   takes a serialized block; returns {}, or {"error": "…"} with
+ *                                status 409, or with 412 if the block does not continue the
+ *                                chain (read the ledger again)
+ * PUT    /channels/NAME          takes a join block and joins the channel; returns
+ *                                {"changed": true}, or {"error": "…"} with status 409
+ * DELETE /channels/NAME          leaves the channel; responds like PUT
  * </pre>
  *
- * <p>Without TLS there is no authentication, so only the operator should be able to reach the
- * address. Clients can publish blocks, but only blocks that the channel's orderers have signed.
+ * <p>Without TLS, the first two routes have no authentication, so only the operator should be able
+ * to reach the address. Clients can publish blocks, but only blocks that the channel's orderers
+ * have signed. All other routes are <em>restricted</em>. Unless the API is public, they are served
+ * only to clients with a certificate, to local clients of a loopback address, or to clients that
+ * can read the {@link AdminToken}.
  */
 public final class AdminServer implements AutoCloseable {
   private static final String CHANNELS = "/channels/";
@@ -68,6 +79,7 @@ public final class AdminServer implements AutoCloseable {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("admin-timer").factory());
   private final Semaphore blockPermits = new Semaphore(MAX_CONCURRENT_BLOCKS);
+  private final AdminToken token = new AdminToken();
   private final Backend backend;
   private final int maxBlockBytes;
   private final Duration arrival;
@@ -87,21 +99,37 @@ public final class AdminServer implements AutoCloseable {
      * @throws ForkedBlockException if the block does not continue the channel's chain
      */
     Optional<String> publish(ChannelId channel, Bytes block);
+
+    /**
+     * Joins a channel, now and after every restart.
+     *
+     * @return false if the node was already in the channel
+     * @throws SetupException if the node cannot join the channel with this block
+     */
+    boolean join(ChannelId channel, Bytes block);
+
+    /**
+     * Leaves a channel, now and after every restart.
+     *
+     * @return false if the node had already left the channel
+     * @throws SetupException if the node has never joined the channel, or cannot store the change
+     */
+    boolean leave(ChannelId channel);
   }
 
   /**
    * Starts a server.
    *
-   * @param isPublic whether {@code state} is served to all clients
+   * @param isPublic whether the restricted routes are served to all clients
    * @param arrival the base timeout for receiving a block; extra time is added in proportion to the
    *     block's size
-   * @param state the handlers that expose the node's state, by path; unless public, they are served
-   *     only to local clients or clients with certificates
+   * @param state the restricted handlers that expose the node's state, by path
    */
   AdminServer(
       InetSocketAddress address,
       HttpSecurity security,
       boolean isPublic,
+      Supplier<Path> dataDirectory,
       Backend backend,
       int maxBlockBytes,
       Duration arrival,
@@ -112,17 +140,24 @@ public final class AdminServer implements AutoCloseable {
     this.arrival = arrival;
     HttpsConfigurator tls = OperationsTls.configurator(security);
     boolean isLocal = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
-    Map<String, HttpHandler> handlers = new HashMap<>();
+    boolean needsToken = tls == null && !isLocal && !isPublic;
+    UnaryOperator<HttpHandler> restrict;
     if (tls != null) {
-      handlers.putAll(state);
+      restrict = UnaryOperator.identity();
     } else if (isLocal) {
-      handlers.putAll(LocalRequests.only(state));
-    } else if (isPublic) {
-      state.forEach(
-          (path, handler) -> handlers.put(path, LocalRequests.withoutForeignOrigin(handler)));
+      restrict = LocalRequests::only;
+    } else {
+      restrict = isPublic ? LocalRequests::withoutForeignOrigin : token::require;
     }
-    handlers.put(CHANNELS, LocalRequests.withoutForeignOrigin(this::handle));
+    Map<String, HttpHandler> handlers = new HashMap<>();
+    state.forEach((path, handler) -> handlers.put(path, restrict.apply(handler)));
+    HttpHandler change = restrict.apply(this::joinOrLeave);
+    handlers.put(
+        CHANNELS, LocalRequests.withoutForeignOrigin(exchange -> handle(exchange, change)));
     this.server = OperationsServer.start(address, tls, TIME_LIMIT, handlers);
+    if (needsToken) {
+      token.writeTo(dataDirectory.get());
+    }
   }
 
   /**
@@ -131,15 +166,17 @@ public final class AdminServer implements AutoCloseable {
    * @param key the configuration key of the address, for error messages
    * @param access the settings for whether clients need a certificate and whether {@code state} is
    *     public
+   * @param dataDirectory supplies the directory for the {@link AdminToken}; called only if a token
+   *     is needed
    * @param maxBlockBytes the maximum accepted block size
-   * @param state the handlers that expose the node's state, by path; unless public, they are served
-   *     only to local clients or clients with certificates
+   * @param state the restricted handlers that expose the node's state, by path
    * @throws SetupException if the server cannot listen on the address
    */
   public static AdminServer start(
       ListenAddress listen,
       String key,
       AdminSettings access,
+      Supplier<Path> dataDirectory,
       Backend backend,
       int maxBlockBytes,
       Map<String, HttpHandler> state) {
@@ -148,6 +185,7 @@ public final class AdminServer implements AutoCloseable {
           new InetSocketAddress(listen.host(), listen.port()),
           access.security(),
           access.isPublic(),
+          dataDirectory,
           backend,
           maxBlockBytes,
           RECEIVE_TIMEOUT,
@@ -165,13 +203,20 @@ public final class AdminServer implements AutoCloseable {
     return server.port();
   }
 
-  private void handle(HttpExchange exchange) throws IOException {
-    String path = exchange.getRequestURI().getPath().substring(CHANNELS.length());
+  private static String pathOf(HttpExchange exchange) {
+    return exchange.getRequestURI().getPath().substring(CHANNELS.length());
+  }
+
+  private void handle(HttpExchange exchange, HttpHandler change) throws IOException {
+    String path = pathOf(exchange);
     String method = exchange.getRequestMethod();
     if (method.equals("GET") && !path.contains("/")) {
       sendLedger(exchange, ChannelId.of(path));
     } else if (method.equals("POST") && path.endsWith(BLOCKS)) {
-      receiveBlock(exchange, ChannelId.of(path.substring(0, path.length() - BLOCKS.length())));
+      ChannelId channel = ChannelId.of(path.substring(0, path.length() - BLOCKS.length()));
+      receiveBlock(exchange, block -> sendPublished(exchange, channel, block));
+    } else if ((method.equals("PUT") || method.equals("DELETE")) && !path.contains("/")) {
+      change.handle(exchange);
     } else {
       JsonResponse.sendError(exchange, HttpURLConnection.HTTP_NOT_FOUND, "no such resource");
     }
@@ -192,10 +237,50 @@ public final class AdminServer implements AutoCloseable {
   }
 
   private static String notJoined(ChannelId channel) {
-    return "the node has not joined channel '" + channel + "'; start it with --channel";
+    return "the node has not joined channel '" + channel + "'; run 'hearsay channel join'";
   }
 
-  private void receiveBlock(HttpExchange exchange, ChannelId channel) throws IOException {
+  private void joinOrLeave(HttpExchange exchange) throws IOException {
+    ChannelId channel = ChannelId.of(pathOf(exchange));
+    if (exchange.getRequestMethod().equals("PUT")) {
+      receiveBlock(exchange, block -> sendChange(exchange, () -> backend.join(channel, block)));
+    } else {
+      sendChange(exchange, () -> backend.leave(channel));
+    }
+  }
+
+  private static void sendChange(HttpExchange exchange, BooleanSupplier change) throws IOException {
+    try {
+      JsonResponse.send(
+          exchange, HttpURLConnection.HTTP_OK, Map.of("changed", change.getAsBoolean()));
+    } catch (SetupException | CommException | IllegalStateException refused) {
+      JsonResponse.sendError(
+          exchange, HttpURLConnection.HTTP_CONFLICT, String.valueOf(refused.getMessage()));
+    }
+  }
+
+  private void sendPublished(HttpExchange exchange, ChannelId channel, Bytes block)
+      throws IOException {
+    try {
+      Optional<String> rejection = publish(channel, block);
+      if (rejection.isPresent()) {
+        JsonResponse.sendError(exchange, HttpURLConnection.HTTP_CONFLICT, rejection.get());
+      } else {
+        JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, Map.of());
+      }
+    } catch (ForkedBlockException forked) {
+      JsonResponse.sendError(
+          exchange, HttpURLConnection.HTTP_PRECON_FAILED, String.valueOf(forked.getMessage()));
+    }
+  }
+
+  @FunctionalInterface
+  private interface BlockAction {
+    void accept(Bytes block) throws IOException;
+  }
+
+  /** Reads the block in a request and passes it to an action, which sends the response. */
+  private void receiveBlock(HttpExchange exchange, BlockAction action) throws IOException {
     long length = lengthOf(exchange);
     InputStream body = exchange.getRequestBody();
     if (length >= 0 && length <= MAX_SMALL_BYTES) {
@@ -221,15 +306,7 @@ public final class AdminServer implements AutoCloseable {
                 + " bytes, the limit set by peer.maxRecvMsgSize or the heap size");
         return;
       }
-      Optional<String> rejection = publish(channel, Bytes.wrap(block));
-      if (rejection.isPresent()) {
-        JsonResponse.sendError(exchange, HttpURLConnection.HTTP_CONFLICT, rejection.get());
-      } else {
-        JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, Map.of());
-      }
-    } catch (ForkedBlockException forked) {
-      JsonResponse.sendError(
-          exchange, HttpURLConnection.HTTP_PRECON_FAILED, String.valueOf(forked.getMessage()));
+      action.accept(Bytes.wrap(block));
     } finally {
       blockPermits.release(permits);
     }
@@ -303,5 +380,6 @@ public final class AdminServer implements AutoCloseable {
   public void close() {
     server.close();
     timer.shutdownNow();
+    token.close();
   }
 }

@@ -32,7 +32,8 @@ final class LocalRequests {
     return local;
   }
 
-  private static HttpHandler only(HttpHandler handler) {
+  /** Wraps a handler so that non-local requests are rejected with status 403. */
+  static HttpHandler only(HttpHandler handler) {
     return exchange -> {
       if (isLocal(exchange)) {
         handler.handle(exchange);

@@ -4,6 +4,7 @@ package dev.hearsay.http.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.http.operations.HttpSecurity;
@@ -18,6 +19,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +48,7 @@ class AdminServerTest {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new HttpSecurity.Plaintext(),
             false,
+            () -> Path.of("unused"),
             new Accepting(),
             MAX_BLOCK_BYTES,
             Duration.ofMillis(50),
@@ -74,6 +77,17 @@ class AdminServerTest {
     public Optional<String> publish(ChannelId channel, Bytes block) {
       return Optional.empty();
     }
+
+    @Override
+    public boolean join(ChannelId channel, Bytes block) {
+      return ledger(channel).isEmpty();
+    }
+
+    @Override
+    public boolean leave(ChannelId channel) {
+      var _ = ledger(channel).orElseThrow(() -> new SetupException("not joined"));
+      return true;
+    }
   }
 
   @ParameterizedTest
@@ -84,7 +98,11 @@ class AdminServerTest {
         "GET | /channels/other | 404",
         "GET | /channels/a/b | 404",
         "GET | /elsewhere | 404",
-        "DELETE | /channels/mychannel | 404",
+        "PATCH | /channels/mychannel | 404",
+        "PUT | /channels/other | 200",
+        "PUT | /channels/a/b | 404",
+        "DELETE | /channels/mychannel | 200",
+        "DELETE | /channels/other | 409",
         "POST | /channels/mychannel/blocks | 200",
         "POST | /channels/other/blocks | 409"
       })

@@ -41,6 +41,11 @@ public final class DataDirectory {
     return folder.resolve("ledgers");
   }
 
+  /** Returns the location of the recorded join and leave commands within a node's directory. */
+  public static Path channels(Path folder) {
+    return folder.resolve("channels");
+  }
+
   /**
    * Finds a node's directory, which may not exist yet. Does not modify anything.
    *

@@ -124,6 +124,9 @@ final class PeerKeys {
   /** Whether blocks are stored even if no block log file is specified on the command line. */
   static final Key<String> LEDGER = text("hearsay.ledger", "on");
 
+  /** The directory whose join blocks the node uses as they appear. */
+  static final Key<String> CHANNEL_DIRECTORY = text("hearsay.channelDirectory", "");
+
   /**
    * The address of the admin API. If this key is unset, the API uses a default address, provided
    * that the address is free.

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param ordererTransport the settings for connections to orderers
  * @param privateData the location and limits of the private data store
  * @param keepsLedgers whether channel blocks are stored, in the same directory as private data
+ * @param channelDirectory the directory that is watched for join blocks, or null if there is none
  * @param operations the settings of the server for monitoring and log levels
  * @param admin the address and access settings of the admin API
  * @param adapters the names of the replaceable adapters
@@ -50,6 +51,7 @@ public record PeerSettings(
     GrpcOrdererSettings ordererTransport,
     PrivateData privateData,
     boolean keepsLedgers,
+    @Nullable Path channelDirectory,
     OperationsSettings operations,
     AdminSettings admin,
     AdapterNames adapters,

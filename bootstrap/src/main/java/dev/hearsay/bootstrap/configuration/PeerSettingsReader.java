@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a node's configuration from a file in the format of Fabric's {@code core.yaml}, with
@@ -70,6 +71,7 @@ public final class PeerSettingsReader {
         new DeliverySection(values).transport(transport.security()),
         privateData(values, listen, msp),
         keepsLedgers(values),
+        channelDirectory(values),
         operations.read(),
         operations.admin(),
         adapters(values),
@@ -101,6 +103,17 @@ public final class PeerSettingsReader {
       case "off" -> false;
       default -> throw values.invalid(PeerKeys.LEDGER, "neither on nor off", "use on or off");
     };
+  }
+
+  private static @Nullable Path channelDirectory(ConfigValues values) {
+    Path directory = values.path(PeerKeys.CHANNEL_DIRECTORY).orElse(null);
+    if (directory != null && Files.isRegularFile(directory)) {
+      throw values.invalid(
+          PeerKeys.CHANNEL_DIRECTORY,
+          "a file, not a directory",
+          "specify the directory that contains the blocks");
+    }
+    return directory;
   }
 
   private static PrivateData privateData(ConfigValues values, ListenAddress listen, LocalMsp msp) {

@@ -2,30 +2,46 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
-import dev.hearsay.application.commit.LedgerPublisher;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.participation.ChannelParticipation;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.UnknownChannelException;
+import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.http.admin.AdminServer;
 import dev.hearsay.http.admin.LedgerInfo;
+import dev.hearsay.ledger.ChannelFile;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** Executes admin API requests on a running node. */
 final class AdminBackend implements AdminServer.Backend {
+  private final FullNode node;
   private final GossipService service;
-  private final LedgerPublisher publisher;
+  private final ChannelParticipation participation;
   private final ChannelManager channels;
   private final PublishedBlocks published;
 
+  /**
+   * Publishing holds the read lock, and leaving holds the write lock, so that no block is being
+   * added to a ledger while it is closed.
+   */
+  private final ReadWriteLock ledgersInUse = new ReentrantReadWriteLock(true);
+
   AdminBackend(
-      GossipService service,
-      LedgerPublisher publisher,
+      FullNode node,
+      ChannelParticipation participation,
       ChannelManager channels,
       PublishedBlocks published) {
-    this.service = service;
-    this.publisher = publisher;
+    this.node = node;
+    this.service = node.service();
+    this.participation = participation;
     this.channels = channels;
     this.published = published;
   }
@@ -53,10 +69,43 @@ final class AdminBackend implements AdminServer.Backend {
 
   @Override
   public Optional<String> publish(ChannelId channel, Bytes block) {
-    Optional<String> rejection = publisher.publish(channel, block);
-    if (rejection.isEmpty()) {
-      published.add(channel, block);
+    ledgersInUse.readLock().lock();
+    try {
+      Optional<String> rejection = node.publisher().publish(channel, block);
+      if (rejection.isEmpty()) {
+        published.add(channel, block);
+      }
+      return rejection;
+    } catch (UnknownChannelException left) {
+      return Optional.of("the node has left channel '" + channel + "'");
+    } finally {
+      ledgersInUse.readLock().unlock();
     }
-    return rejection;
+  }
+
+  @Override
+  public boolean join(ChannelId channel, Bytes block) {
+    JoinBlock start = ChannelFile.parse("the join block", block);
+    if (!start.channel().equals(channel)) {
+      throw new SetupException(
+          "the join block belongs to channel '%s', not to '%s'"
+              .formatted(start.channel(), channel));
+    }
+    return participation.join(node.channels(), start);
+  }
+
+  @Override
+  public boolean leave(ChannelId channel) {
+    ledgersInUse.writeLock().lock();
+    try {
+      return participation.leave(node.channels(), channel);
+    } finally {
+      ledgersInUse.writeLock().unlock();
+    }
+  }
+
+  /** Joins the channels whose blocks have appeared, and returns the problems that remain. */
+  List<String> joinAvailable() {
+    return participation.joinAvailable(node.channels());
   }
 }

@@ -88,12 +88,15 @@ public final class CoreYamlLauncher implements NodeLauncher {
         closer.register(ports.comm());
         checkFiles(settings.operations().security());
         List<Bytes> tlsRoots = new ArrayList<>(ports.tls().configured());
-        factory.channels().check(node.commitPorts(), channel -> trust(channel, ports, tlsRoots));
+        PreviewedChannels joined =
+            new PreviewedChannels(node.commitPorts(), channel -> trust(channel, ports, tlsRoots));
+        joined.joinAll(factory.initialChannels());
+        List<String> unusable = factory.participation().joinAvailable(joined);
         if (!(settings.admin().address() instanceof HttpAddress.Off)) {
           checkFiles(settings.admin().security());
         }
         return new NodePreview(
-            profile(), options.channels(), ports.crypto(), List.copyOf(tlsRoots), closer);
+            profile(), joined.files(), unusable, ports.crypto(), List.copyOf(tlsRoots), closer);
       } catch (RuntimeException e) {
         closer.close();
         throw e;

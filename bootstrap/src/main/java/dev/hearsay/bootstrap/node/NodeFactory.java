@@ -10,9 +10,12 @@ import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitPorts;
+import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
+import dev.hearsay.application.participation.ChannelParticipation;
+import dev.hearsay.application.participation.JoinBlockSource;
 import dev.hearsay.application.recording.Recorder;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.NodeRuntime;
@@ -36,7 +39,9 @@ import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.http.report.EventFeed;
 import dev.hearsay.http.report.NodeObserver;
+import dev.hearsay.ledger.JoinBlockDirectory;
 import dev.hearsay.ledger.NumberedFile;
+import dev.hearsay.ledger.ParticipationFiles;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -68,6 +73,8 @@ final class NodeFactory implements AutoCloseable {
   private final NodeRuntime runtime = closer.register(new NodeRuntime());
   private final List<Module> shared = new ArrayList<>();
   private final Module overrides;
+  private final ChannelParticipation participation;
+  private final List<JoinBlock> initialChannels;
   private final ChannelManager channels;
   private final PublishedBlocks published = new PublishedBlocks();
   private final EventFeed events = new EventFeed(MAX_EVENTS);
@@ -106,7 +113,14 @@ final class NodeFactory implements AutoCloseable {
     shared.add(ledgers(keepsLedgers));
     shared.add(adapters.orderers());
     shared.add(adapters.privateData());
-    this.channels = closer.register(new ChannelManager(options.channels()));
+    Path directory = settings.channelDirectory();
+    this.participation =
+        new ChannelParticipation(
+            new ParticipationFiles(DataDirectory.channels(settings.privateData().folder())),
+            directory == null ? JoinBlockSource.none() : new JoinBlockDirectory(directory),
+            options::requireRoomFor);
+    this.initialChannels = participation.atStartup(options.channels());
+    this.channels = closer.register(new ChannelManager(initialChannels));
   }
 
   private Module ledgers(boolean keepsLedgers) {
@@ -131,6 +145,16 @@ final class NodeFactory implements AutoCloseable {
   /** Returns the object that tracks whether the current node can sign. */
   SigningHealth signing() {
     return signing;
+  }
+
+  /** Returns the use case that decides which channels the nodes are in. */
+  ChannelParticipation participation() {
+    return participation;
+  }
+
+  /** Returns the configured channels that the first node must be able to join. */
+  List<JoinBlock> initialChannels() {
+    return initialChannels;
   }
 
   /** Returns the channel manager that all nodes share. */
@@ -202,12 +226,13 @@ final class NodeFactory implements AutoCloseable {
         signing.watch(assembled.crypto()::sign);
         FullNode node = own.register(startup.start(maker));
         if (isFirst) {
+          var ignored = participation.joinAvailable(node.channels());
           reportUnusedOrderers();
         }
         GossipService service = node.service();
         contacts.forEach(service::connect);
         published.republish(service);
-        AdminBackend admin = new AdminBackend(service, node.publisher(), channels, published);
+        AdminBackend admin = new AdminBackend(node, participation, channels, published);
         int port = transport.port().getAsInt();
         ChannelStatuses statuses =
             new ChannelStatuses(

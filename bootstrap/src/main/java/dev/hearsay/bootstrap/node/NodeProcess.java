@@ -31,6 +31,8 @@ import dev.hearsay.http.report.ObservedNode;
 import dev.hearsay.http.report.ObservedNodes;
 import dev.hearsay.metrics.CertificateMetrics;
 import dev.hearsay.metrics.PrometheusGossipMetrics;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +40,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
@@ -56,11 +61,14 @@ import org.slf4j.LoggerFactory;
 public final class NodeProcess implements NodeLauncher.Launched {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
+  /** The interval between two scans of the channel directory. */
+  private static final int POLL_SECONDS = 1;
+
   private final Closer closer = new Closer();
   private final PeerSettings settings;
 
-  /** Whether the node stores any data. A node without channels does not. */
-  private final boolean hasData;
+  /** Whether the node uses its data directory. A node that has never had a channel may not. */
+  private volatile boolean hasData;
 
   private final NodeFactory factory;
   private final PrometheusGossipMetrics metrics = new PrometheusGossipMetrics();
@@ -78,7 +86,10 @@ public final class NodeProcess implements NodeLauncher.Launched {
 
   private NodeProcess(PeerSettings settings, NodeOptions options, List<Module> more) {
     this.settings = settings;
-    this.hasData = !options.channels().isEmpty();
+    this.hasData =
+        !options.channels().isEmpty()
+            || settings.channelDirectory() != null
+            || Files.isDirectory(DataDirectory.channels(settings.privateData().folder()));
     claimData();
     try {
       this.factory =
@@ -104,6 +115,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
       watch(node);
       serveAdmin();
       closer.register(credentials).start();
+      watchChannelDirectory();
     } catch (RuntimeException | Error e) {
       closer.close();
       throw e;
@@ -143,6 +155,38 @@ public final class NodeProcess implements NodeLauncher.Launched {
     }
   }
 
+  /** Claims the data directory for a node that is about to write to it, and returns its path. */
+  private synchronized Path useDataDirectory() {
+    if (!hasData) {
+      hasData = true;
+      claimData();
+    }
+    return settings.privateData().folder();
+  }
+
+  /**
+   * Polls the channel directory, if there is one. File system notifications are not available for
+   * network volumes, or for a directory that does not exist yet.
+   */
+  private void watchChannelDirectory() {
+    if (settings.channelDirectory() == null) {
+      return;
+    }
+    ScheduledExecutorService thread =
+        closer.register(
+            Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name("hearsay-channel-directory").factory()));
+    Runnable poll =
+        () -> {
+          try {
+            var ignored = withNode(AdminBackend::joinAvailable);
+          } catch (RuntimeException | Error bug) {
+            fail(bug);
+          }
+        };
+    var ignored = thread.scheduleWithFixedDelay(poll, POLL_SECONDS, POLL_SECONDS, TimeUnit.SECONDS);
+  }
+
   /**
    * Starts the admin API. If no address is configured and the default address is in use, the node
    * runs without an admin API.
@@ -175,6 +219,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
         listen,
         key,
         settings.admin(),
+        this::useDataDirectory,
         new CurrentNode(),
         HeapLimits.ofThisProcess().largestBlock(settings.transport().limits().sizes().receive()),
         state);
@@ -200,13 +245,24 @@ public final class NodeProcess implements NodeLauncher.Launched {
       return withNode(admin -> admin.publish(channel, block));
     }
 
-    private <T> T withNode(Function<AdminBackend, T> request) {
-      inUse.readLock().lock();
-      try {
-        return request.apply(node.admin());
-      } finally {
-        inUse.readLock().unlock();
-      }
+    @Override
+    public boolean join(ChannelId channel, Bytes block) {
+      var ignored = useDataDirectory();
+      return withNode(admin -> admin.join(channel, block));
+    }
+
+    @Override
+    public boolean leave(ChannelId channel) {
+      return withNode(admin -> admin.leave(channel));
+    }
+  }
+
+  private <T> T withNode(Function<AdminBackend, T> request) {
+    inUse.readLock().lock();
+    try {
+      return request.apply(node.admin());
+    } finally {
+      inUse.readLock().unlock();
     }
   }
 
@@ -288,6 +344,11 @@ public final class NodeProcess implements NodeLauncher.Launched {
     return node.service().hasFailed()
         || ended.isCompletedExceptionally()
         || factory.channels().failure().toCompletableFuture().isCompletedExceptionally();
+  }
+
+  @Override
+  public boolean hasChannels() {
+    return !factory.channels().isEmpty();
   }
 
   @Override

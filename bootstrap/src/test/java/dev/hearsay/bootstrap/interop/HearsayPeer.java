@@ -27,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -141,22 +142,28 @@ final class HearsayPeer implements AutoCloseable {
 
   /** The same node as a process of its own. Do not start both at the same time. */
   FabricProcess process() {
-    return new FabricProcess(
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            PluginJar.programClassPath(),
-            Main.class.getName(),
-            "node",
-            "--config",
-            configuration.toString(),
-            "--channel",
-            channel,
-            "--block-log",
-            blockLog().toString()),
-        Map.of(),
-        folder().resolve("node.log"));
+    return process(List.of("--channel", channel, "--block-log", blockLog().toString()));
+  }
+
+  /** Returns the same node as a separate process that has no channel on its command line. */
+  FabricProcess processWithoutChannels() {
+    return process(List.of());
+  }
+
+  private FabricProcess process(List<String> options) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                PluginJar.programClassPath(),
+                Main.class.getName(),
+                "node",
+                "--config",
+                configuration.toString()));
+    command.addAll(options);
+    return new FabricProcess(command, Map.of(), folder().resolve("node.log"));
   }
 
   private Path blockLog() {
@@ -195,6 +202,11 @@ final class HearsayPeer implements AutoCloseable {
 
   Endpoint endpoint() {
     return endpoint;
+  }
+
+  /** Returns the address of the node's admin API. */
+  Endpoint admin() {
+    return admin;
   }
 
   /** The file with its configuration. */

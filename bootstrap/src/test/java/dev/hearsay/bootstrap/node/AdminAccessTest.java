@@ -6,12 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
+import dev.hearsay.http.admin.AdminToken;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who learns something from a node whose admin interface other machines can reach. */
@@ -26,6 +39,7 @@ class AdminAccessTest {
   void configure() {
     folder = new NodeFolder(temporary);
     folder.with("hearsay.adminAddress", "0.0.0.0:" + port);
+    folder.with("peer.fileSystemPath", temporary.resolve("data").toString());
     tls = folder.peer(0).tlsFolder();
   }
 
@@ -42,8 +56,84 @@ class AdminAccessTest {
   }
 
   @Test
-  void withoutTlsOnlyPublishingIsPossible() {
+  void commandsOnTheSameMachineNeedNoCredentials() {
+    String admin = "127.0.0.1:" + port;
     try (CommandInThread _ = node()) {
+      assertThat(ask("channels", "--admin", admin)).contains("mychannel");
+      assertThat(ask("channels", "--admin", "0.0.0.0:" + port)).contains("mychannel");
+      assertThat(ask("channel", "join", blockOf("other"), "--admin", admin))
+          .contains("other: joined");
+      assertThat(ask("channel", "leave", "other", "--admin", admin)).contains("other: left");
+    }
+  }
+
+  private String blockOf(String channel) {
+    return folder.channels(channel).getFirst().file().toString();
+  }
+
+  private Path token() throws IOException {
+    try (Stream<Path> files = Files.walk(temporary)) {
+      return files.filter(file -> file.endsWith("admin.token")).findAny().orElseThrow();
+    }
+  }
+
+  /** Behind a sidecar proxy, every client has a loopback address. */
+  @Test
+  void loopbackAddressIsNotEnough() throws Exception {
+    try (CommandInThread _ = node();
+        HttpClient client = HttpClient.newHttpClient()) {
+      String forAnotherAddress =
+          AdminToken.proofFrom(token().toString(), new InetSocketAddress("127.0.0.1", port + 1))
+              .orElseThrow();
+      for (String proof : List.of("Bearer", forAnotherAddress)) {
+        for (String request :
+            List.of(
+                "GET /members",
+                "PUT /logspec",
+                "PUT /channels/other",
+                "DELETE /channels/mychannel")) {
+          String[] words = request.split(" ", 2);
+          HttpRequest sent =
+              HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + words[1]))
+                  .header(AdminToken.HEADER, proof)
+                  .method(words[0], BodyPublishers.noBody())
+                  .build();
+          assertThat(client.send(sent, BodyHandlers.discarding()).statusCode())
+              .as(request)
+              .isEqualTo(403);
+        }
+      }
+    }
+  }
+
+  @Test
+  @EnabledOnOs({OS.LINUX, OS.MAC})
+  void tokenIsPrivateAndLastsAsLongAsTheNode() throws IOException {
+    Path token;
+    try (CommandInThread _ = node()) {
+      token = token();
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(token)))
+          .isEqualTo("rw-------");
+    }
+    assertThat(token).doesNotExist();
+  }
+
+  @Test
+  void clientReadsNoFileButAToken() throws IOException {
+    Path key = Files.write(temporary.resolve("key"), new byte[32]);
+
+    assertThat(AdminToken.proofFrom(key.toString(), new InetSocketAddress("127.0.0.1", port)))
+        .isEmpty();
+  }
+
+  @Test
+  void withoutTlsOrTheTokenOnlyPublishingIsPossible() throws IOException {
+    try (CommandInThread _ = node()) {
+      Files.delete(token());
+      assertThat(ask("channel", "leave", "mychannel", "--admin", "localhost:" + port))
+          .contains("requires hearsay.adminTls");
+      assertThat(ask("channel", "join", blockOf("other"), "--admin", "localhost:" + port))
+          .contains("requires hearsay.adminTls");
       assertThat(ask("status", "--admin", "localhost:" + port))
           .contains("requires hearsay.adminTls");
       assertThat(
@@ -77,6 +167,9 @@ class AdminAccessTest {
     try (CommandInThread _ = node()) {
       assertThat(ask("status", "--admin", "localhost:" + port)).startsWith("hearsay: ");
       assertThat(askWithCertificate("status")).startsWith("peer0.org1 (");
+      assertThat(ask("channel", "leave", "mychannel", "--admin", "localhost:" + port))
+          .startsWith("hearsay: ");
+      assertThat(askWithCertificate("channel", "join", blockOf("other"))).contains("other: joined");
       assertThat(
               askWithCertificate(
                   "publish",

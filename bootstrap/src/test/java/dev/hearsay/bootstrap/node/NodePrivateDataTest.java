@@ -13,7 +13,9 @@ import dev.hearsay.application.service.MessageFilter;
 import dev.hearsay.application.service.NotEnoughAcksException;
 import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.application.service.Subscription;
+import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
+import dev.hearsay.cli.client.AdminClient;
 import dev.hearsay.cli.node.NodeOptions;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.discovery.NetworkMember;
@@ -103,6 +105,32 @@ class NodePrivateDataTest {
       try (NodeProcess again = start(keeper)) {
         assertThat(request(one, again)).hasSize(1);
       }
+    }
+  }
+
+  @Test
+  void channelJoinedAtRunTimeStoresDataAndKeepsItAcrossALeave() throws Exception {
+    Endpoint admin = Endpoint.of("127.0.0.1", TestPorts.next());
+    Path config =
+        visible(
+            folder
+                .configureSecondPeer()
+                .with("peer.localMspId", "Org1MSP")
+                .with("hearsay.adminAddress", admin.text()),
+            "late.yaml");
+    try (NodeProcess one = start(endorser);
+        NodeProcess node =
+            NodeProcess.start(
+                new PeerSettingsReader().read(config), NodeOptions.joining(List.of()));
+        AdminClient client = new AdminClient(admin)) {
+      client.join(CHANNEL, channel.block());
+      assertThat(push(one, node).successes()).isEqualTo(1);
+
+      client.leave(CHANNEL);
+      client.join(CHANNEL, channel.block());
+
+      assertThat(request(one, node))
+          .containsExactly(new PrivateDataElement(DIGEST, List.of(RWSET)));
     }
   }
 

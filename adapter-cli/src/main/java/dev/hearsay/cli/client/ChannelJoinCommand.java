@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.client;
+
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.cli.support.ExitCodes;
+import dev.hearsay.ledger.ChannelFile;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The {@code hearsay channel join} command, which adds a channel to a running node. */
+@Command(
+    name = "join",
+    description =
+        "Has a running node join a channel. The node stays in the channel after a restart.",
+    mixinStandardHelpOptions = true)
+public final class ChannelJoinCommand implements Callable<Integer> {
+
+  @Mixin private AdminOptions node = new AdminOptions();
+
+  @Parameters(
+      paramLabel = "FILE",
+      description =
+          "the channel's genesis block or a later configuration block; - for standard input")
+  private Path file = Path.of("");
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    JoinBlock start =
+        file.toString().equals("-")
+            ? ChannelFile.load("standard input", System.in)
+            : ChannelFile.load(file);
+    try (AdminClient client = node.connect()) {
+      String outcome =
+          client.join(start.channel(), start.block())
+              ? "joined"
+              : "already joined, so this block was not used";
+      spec.commandLine().getOut().println(start.channel() + ": " + outcome);
+      return ExitCodes.GOAL_MET;
+    } catch (AdminException e) {
+      return e.report(spec.commandLine().getErr());
+    }
+  }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.node;
+
+import dev.hearsay.application.commit.ChannelManager;
+import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
+import dev.hearsay.application.commit.CommitPorts;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.participation.ChannelHost;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.ledger.ChannelFile;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Stands in for the node in {@code hearsay check} and {@code hearsay doctor}. It checks each
+ * channel that the node would join, without joining it. Not thread-safe.
+ */
+final class PreviewedChannels implements ChannelHost {
+
+  private final CommitPorts ports;
+  private final Consumer<ChannelConfig> trust;
+  private final Map<ChannelId, JoinBlock> channels = new LinkedHashMap<>();
+
+  /**
+   * Creates an instance without channels.
+   *
+   * @param trust accepts a configuration or throws an {@link IllegalArgumentException}
+   */
+  PreviewedChannels(CommitPorts ports, Consumer<ChannelConfig> trust) {
+    this.ports = ports;
+    this.trust = trust;
+  }
+
+  /** Checks the channels together, as a node does at startup. */
+  void joinAll(List<JoinBlock> blocks) {
+    try (ChannelManager manager = new ChannelManager(blocks)) {
+      manager.check(ports, trust);
+    }
+    blocks.forEach(block -> channels.put(block.channel(), block));
+  }
+
+  @Override
+  public Optional<ChannelInfo> find(ChannelId channel) {
+    return Optional.ofNullable(channels.get(channel))
+        .map(start -> new ChannelInfo(start, start.config(), true));
+  }
+
+  @Override
+  public void join(JoinBlock start) {
+    joinAll(List.of(start));
+  }
+
+  @Override
+  public void leave(ChannelId channel) {
+    channels.remove(channel);
+  }
+
+  /** Returns the channels that the node would join. All of their blocks come from files. */
+  List<ChannelFile> files() {
+    return channels.values().stream().map(ChannelFile.class::cast).toList();
+  }
+}

@@ -1,0 +1,414 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.hearsay.application.service.Await;
+import dev.hearsay.bootstrap.CommandResult;
+import dev.hearsay.bootstrap.TestPorts;
+import dev.hearsay.bootstrap.configuration.DataDirectory;
+import dev.hearsay.bootstrap.configuration.PeerSettingsReader;
+import dev.hearsay.bootstrap.wiring.ListenerModule;
+import dev.hearsay.cli.client.AdminClient;
+import dev.hearsay.cli.node.NodeOptions;
+import dev.hearsay.crypto.block.BlockHeadline;
+import dev.hearsay.domain.channel.ChannelView;
+import dev.hearsay.domain.event.GossipEvent.LeaderChanged;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.LogCapture;
+import dev.hearsay.fixtures.NewConfigurations;
+import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.testkit.memory.RecordingMetrics;
+import dev.hearsay.wire.common.ConfigGroup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests how a running node joins and leaves channels, by command and from its channel directory.
+ */
+@Timeout(300)
+class JoinAndLeaveTest {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final ChannelId CHANNEL = ChannelId.of("mychannel");
+
+  private final Endpoint admin = Endpoint.of("127.0.0.1", TestPorts.next());
+  private final RecordingMetrics events = new RecordingMetrics();
+
+  @TempDir private Path temporary;
+  private NodeFolder folder;
+  private ChannelFile genesis;
+  private Path directory;
+
+  @BeforeEach
+  void configure() {
+    folder = new NodeFolder(temporary).with("hearsay.adminAddress", admin.text());
+    genesis = block("mychannel");
+    directory = temporary.resolve("blocks");
+  }
+
+  private ChannelFile block(String channel) {
+    return folder.channels(channel).getFirst();
+  }
+
+  private NodeProcess start(ChannelFile... channels) {
+    return start(NodeOptions.joining(List.of(channels)));
+  }
+
+  private NodeProcess start(NodeOptions options) {
+    return NodeProcess.start(
+        new PeerSettingsReader().read(folder.write("core.yaml")),
+        options,
+        List.of(new ListenerModule(List.of(events))));
+  }
+
+  private CommandResult run(String... command) {
+    return CommandResult.of(
+        Stream.concat(Stream.of(command), Stream.of("--admin", admin.text())).toList());
+  }
+
+  private CommandResult join(Path file) {
+    return run("channel", "join", file.toString());
+  }
+
+  private CommandResult leave(String channel) {
+    return run("channel", "leave", channel);
+  }
+
+  private String publish(int blocks) {
+    return run(
+            "publish",
+            "--channel",
+            "mychannel",
+            "--blocks",
+            String.valueOf(blocks),
+            "--orderer",
+            folder.ordererOrganization().toString())
+        .text();
+  }
+
+  private static List<String> channelsOf(NodeProcess node) {
+    return node.service().view().channels().stream()
+        .filter(channel -> !channel.left())
+        .map(channel -> channel.channel().toString())
+        .toList();
+  }
+
+  private static void awaitChannels(NodeProcess node, String... channels) {
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(channelsOf(node)).containsExactlyInAnyOrder(channels));
+  }
+
+  private static long sequenceOf(NodeProcess node) {
+    return node.service().view().channel(CHANNEL).orElseThrow().config().sequence();
+  }
+
+  private static void assertRefused(CommandResult result, int exitCode, String reason) {
+    assertThat(result.exitCode()).as(result.text()).isEqualTo(exitCode);
+    assertThat(result.err()).contains(reason).hasLineCount(1);
+  }
+
+  /** Writes the configuration block that follows another one. */
+  private ChannelFile after(ChannelFile last, UnaryOperator<ConfigGroup.Builder> change)
+      throws IOException {
+    BlockHeadline head = last.headline();
+    Bytes block =
+        folder
+            .blockMaker(CHANNEL)
+            .after(head.number(), head.hash(), head.lastConfiguration())
+            .configuring(NewConfigurations.after(last.block(), change, folder.administrators()))
+            .serialized();
+    return ChannelFile.read(
+        Files.write(temporary.resolve("config" + (head.number() + 1)), block.toArray()));
+  }
+
+  private static ConfigGroup.Builder withoutFirstOrg(ConfigGroup.Builder root) {
+    return root.putGroups(
+        "Application",
+        root.getGroupsOrThrow("Application").toBuilder().removeGroups("Org1MSP").build());
+  }
+
+  // ---- Commands
+
+  @Test
+  void joinAndLeaveSurviveRestartsAndRejoiningResumes() {
+    try (NodeProcess node = start()) {
+      assertThat(node.hasChannels()).isFalse();
+      assertThat(join(genesis.file()).out()).contains("mychannel: joined");
+      assertThat(publish(3)).contains("next block number 4");
+    }
+    try (NodeProcess node = start()) {
+      assertThat(run("channels").out()).containsPattern("mychannel +.this node. +4");
+      assertThat(leave("mychannel").out()).contains("mychannel: left");
+      assertThat(channelsOf(node)).isEmpty();
+      assertThat(publish(1)).contains("has not joined");
+    }
+    try (NodeProcess node = start()) {
+      assertThat(channelsOf(node)).isEmpty();
+      assertThat(join(genesis.file()).exitCode()).isZero();
+      assertThat(publish(1)).contains("next block number 5");
+      assertThat(leave("mychannel").exitCode()).isZero();
+      assertThat(join(genesis.file()).exitCode()).isZero();
+      assertThat(publish(1)).contains("next block number 6");
+    }
+  }
+
+  @Test
+  void leaveOverridesTheConfigurationUntilTheNextJoin() throws IOException {
+    folder.with("hearsay.channelDirectory", "blocks");
+    Files.copy(block("listed").file(), Files.createDirectory(directory).resolve("listed"));
+    try (NodeProcess _ = start(genesis, block("other"))) {
+      assertThat(leave("mychannel").exitCode()).isZero();
+      assertThat(leave("listed").exitCode()).isZero();
+    }
+    try (LogCapture log = new LogCapture("hearsay.node");
+        NodeProcess node = start(genesis, block("other"))) {
+      assertThat(channelsOf(node)).containsExactly("other");
+      assertThat(log.lines()).filteredOn(line -> line.startsWith("WARN ignoring")).hasSize(2);
+      assertThat(join(genesis.file()).exitCode()).isZero();
+    }
+    try (NodeProcess node = start(genesis)) {
+      assertThat(channelsOf(node)).containsExactly("mychannel");
+    }
+  }
+
+  @Test
+  void commandsCanBeRepeated() {
+    try (NodeProcess _ = start(genesis)) {
+      assertThat(join(genesis.file()).out()).contains("already joined");
+    }
+    try (NodeProcess node = start()) {
+      assertThat(channelsOf(node)).containsExactly("mychannel");
+      assertThat(leave("mychannel").exitCode()).isZero();
+      assertThat(leave("mychannel").out()).contains("already left");
+    }
+  }
+
+  @Test
+  void refusedCommandsChangeNothing() {
+    try (NodeProcess node = start(genesis)) {
+      assertRefused(leave("typo"), 1, "has not joined channel 'typo'");
+      assertRefused(leave("../owner"), 2, "not a valid channel name");
+      assertRefused(join(folder.write("core.yaml")), 2, "not a block");
+      try (AdminClient client = new AdminClient(admin)) {
+        assertThatThrownBy(() -> client.join(CHANNEL, Bytes.utf8("text")))
+            .hasMessageContaining("not a block");
+        assertThatThrownBy(() -> client.join(ChannelId.of("other"), genesis.block()))
+            .hasMessageContaining("belongs to channel 'mychannel'");
+      }
+      assertThat(channelsOf(node)).containsExactly("mychannel");
+    }
+    try (NodeProcess node = start()) {
+      assertThat(channelsOf(node)).isEmpty();
+    }
+  }
+
+  private Path storedCommands() {
+    return DataDirectory.channels(
+        new PeerSettingsReader().read(folder.write("core.yaml")).privateData().folder());
+  }
+
+  @Test
+  void commandThatCannotBeStoredFails() throws IOException {
+    try (NodeProcess node = start(genesis)) {
+      Files.createDirectories(storedCommands().resolve("command.part"));
+
+      assertRefused(join(block("other").file()), 1, "would not survive a restart");
+      assertRefused(leave("mychannel"), 1, "would not survive a restart");
+      assertThat(channelsOf(node)).containsExactly("mychannel");
+    }
+  }
+
+  @Test
+  void damagedStoredBlockCostsOnlyItsChannel() throws IOException {
+    try (NodeProcess _ = start()) {
+      join(genesis.file());
+      join(block("other").file());
+    }
+    Files.write(storedCommands().resolve("mychannel.block"), new byte[10]);
+
+    try (LogCapture log = new LogCapture("hearsay.node");
+        NodeProcess node = start()) {
+      assertThat(channelsOf(node)).containsExactly("other");
+      assertThat(log.lines())
+          .anyMatch(line -> line.matches("WARN not joining with .*mychannel.block: .*"));
+      assertThat(join(genesis.file()).out()).contains("mychannel: joined");
+    }
+  }
+
+  @Test
+  void blockLogAdmitsNoOtherChannel() {
+    try (NodeProcess _ =
+        start(new NodeOptions(List.of(genesis), temporary.resolve("log"), null, List.of()))) {
+      leave("mychannel");
+
+      assertRefused(join(block("other").file()), 1, "--block-log");
+      assertThat(join(genesis.file()).exitCode()).isZero();
+    }
+  }
+
+  @Test
+  void newerBlockFromACommandReplacesTheConfiguredOne() throws IOException {
+    folder.with("hearsay.ledger", "off");
+    try (NodeProcess _ = start(genesis)) {
+      leave("mychannel");
+      join(after(genesis, NewConfigurations::addPolicy).file());
+    }
+    try (NodeProcess node = start(genesis)) {
+      assertThat(sequenceOf(node)).isEqualTo(genesis.config().sequence() + 1);
+    }
+  }
+
+  @Test
+  void organizationThatWasRemovedCanJoinWithTheBlockThatAddsItAgain() throws Exception {
+    ChannelFile removal = after(genesis, JoinAndLeaveTest::withoutFirstOrg);
+    ChannelFile addition = after(removal, NewConfigurations.withMembersOf(genesis.file()));
+    try (NodeProcess node = start(genesis);
+        AdminClient client = new AdminClient(admin)) {
+      client.publish(CHANNEL, removal.block());
+      awaitChannels(node);
+
+      assertThat(join(addition.file()).out()).contains("mychannel: joined");
+      assertThat(sequenceOf(node)).isEqualTo(addition.config().sequence());
+    }
+  }
+
+  @Test
+  void commandsCarryOverToANodeWithRenewedCertificates() throws Exception {
+    try (NodeProcess node = start(block("old"))) {
+      join(genesis.file());
+      leave("old");
+
+      RenewedFiles.renewIdentity(folder.peer(0), folder.firstOrg());
+      Await.result(node.renew(), TIMEOUT);
+
+      assertThat(channelsOf(node)).containsExactly("mychannel");
+      assertThat(join(block("new").file()).exitCode()).isZero();
+      assertThat(leave("mychannel").exitCode()).isZero();
+      assertThat(channelsOf(node)).containsExactly("new");
+    }
+  }
+
+  @Test
+  void joinedChannelHasAnElectionAnOrdererAndMetricsUntilItIsLeft() {
+    int metrics = TestPorts.next();
+    folder
+        .with("metrics.address", "127.0.0.1:" + metrics)
+        .with(
+            "peer.deliveryclient.addressOverrides",
+            "[{from: 'orderer0.orderer:7050', to: '127.0.0.1:" + TestPorts.next() + "'}]")
+        .with("peer.gossip.useLeaderElection", "true")
+        .with("peer.gossip.election.membershipSampleInterval", "100ms")
+        .with("peer.gossip.election.leaderElectionDuration", "100ms");
+    try (NodeProcess _ = start()) {
+      for (int round = 0; round < 2; round++) {
+        join(genesis.file());
+        await()
+            .atMost(TIMEOUT)
+            .until(
+                () -> run("channels").out().contains("mychannel receives no blocks from orderers"));
+        assertThat(ScrapedMetrics.of(metrics).value("gossip_state_height", "channel", "mychannel"))
+            .isOne();
+
+        leave("mychannel");
+        assertThat(events.events(LeaderChanged.class))
+            .endsWith(new LeaderChanged(CHANNEL, true), new LeaderChanged(CHANNEL, false));
+        assertThat(run("channels").out()).doesNotContain("mychannel");
+      }
+      join(block("other").file());
+      assertThat(ScrapedMetrics.of(metrics).valuesOf("gossip_state_height", "channel"))
+          .containsExactly("other");
+    }
+  }
+
+  // ---- The channel directory
+
+  @Test
+  void blocksAreJoinedAsTheyAppearAndABadFileIsReportedOnce() throws IOException {
+    folder.with("hearsay.channelDirectory", "blocks");
+    try (LogCapture log = new LogCapture("hearsay.node");
+        NodeProcess node = start()) {
+      Files.writeString(Files.createDirectory(directory).resolve("README"), "not a block");
+      Files.copy(genesis.file(), directory.resolve("first"));
+      awaitChannels(node, "mychannel");
+      await().atMost(TIMEOUT).until(() -> log.contains("README", 1));
+
+      Files.delete(directory.resolve("first"));
+      Files.copy(block("other").file(), directory.resolve("second"));
+      awaitChannels(node, "mychannel", "other");
+
+      assertThat(publish(1)).contains("next block number 2");
+      assertThat(log.lines()).filteredOn(line -> line.startsWith("WARN not joining")).hasSize(1);
+    }
+    try (NodeProcess node = start()) {
+      assertThat(channelsOf(node)).containsExactly("other");
+    }
+  }
+
+  @Test
+  void newestOfSeveralBlocksIsUsed() throws IOException {
+    folder.with("hearsay.channelDirectory", "blocks");
+    Files.copy(genesis.file(), Files.createDirectory(directory).resolve("a"));
+    Files.copy(after(genesis, NewConfigurations::addPolicy).file(), directory.resolve("b"));
+    Files.copy(genesis.file(), directory.resolve("c"));
+
+    try (LogCapture log = new LogCapture("hearsay.node");
+        NodeProcess node = start()) {
+      assertThat(sequenceOf(node)).isEqualTo(genesis.config().sequence() + 1);
+      assertThat(log.lines()).noneMatch(line -> line.contains("not joining"));
+    }
+  }
+
+  @Test
+  void blockOfAnotherChannelWithTheSameNameIsReported() throws IOException {
+    folder.with("hearsay.channelDirectory", "blocks");
+    Files.copy(genesis.file(), Files.createDirectory(directory).resolve("a"));
+    ChannelFile.create(
+        directory.resolve("b"), folder.newChannel("mychannel", folder.firstOrgInChannel()));
+
+    try (LogCapture log = new LogCapture("hearsay.node");
+        NodeProcess node = start()) {
+      assertThat(node.service().view().channel(CHANNEL).map(ChannelView::config))
+          .contains(genesis.config());
+      assertThat(log.contains("not joining with " + directory.resolve("b"), 1)).isTrue();
+    }
+  }
+
+  @Test
+  void checkAndDoctorSeeTheChannelsOfTheRunningNode() throws IOException {
+    folder.with("hearsay.channelDirectory", "blocks");
+    Files.copy(block("listed").file(), Files.createDirectory(directory).resolve("listed"));
+    Files.writeString(directory.resolve("README"), "not a block");
+    folder.with(
+        "peer.deliveryclient.addressOverrides",
+        "[{from: 'orderer0.orderer:7050', to: '127.0.0.1:" + TestPorts.next() + "'}]");
+    String config = folder.write("core.yaml").toString();
+    try (NodeProcess _ = start(block("gone"))) {
+      join(genesis.file());
+      leave("gone");
+
+      assertThat(
+              CommandResult.of("check", "--config", config, "--channel", folder.channel("gone"))
+                  .out())
+          .contains("mychannel, from block 0", "listed, from block 0")
+          .doesNotContain("gone, from");
+      assertThat(CommandResult.of("doctor", "--config", config).out())
+          .contains("join-block-unusable", "README: contains text");
+    }
+  }
+}
