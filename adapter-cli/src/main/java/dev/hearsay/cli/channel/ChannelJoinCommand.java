@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.cli.client;
+package dev.hearsay.cli.channel;
 
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.cli.client.AdminClient;
+import dev.hearsay.cli.client.AdminException;
+import dev.hearsay.cli.client.AdminOptions;
 import dev.hearsay.cli.support.ExitCodes;
 import dev.hearsay.ledger.ChannelFile;
 import java.nio.file.Path;

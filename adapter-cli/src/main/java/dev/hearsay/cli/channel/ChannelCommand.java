@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package dev.hearsay.cli.generate;
+package dev.hearsay.cli.channel;
 
-import dev.hearsay.cli.client.ChannelJoinCommand;
-import dev.hearsay.cli.client.ChannelLeaveCommand;
+import dev.hearsay.cli.generate.ChannelCreateCommand;
 import dev.hearsay.cli.support.CommandGroup;
 import picocli.CommandLine.Command;
 
