@@ -68,6 +68,7 @@ final class GrpcServer {
             .directExecutor()
             .addStreamTracerFactory(service.streamEndings())
             .addService(service)
+            .fallbackHandlerRegistry(new ClientServices(transports::schedule))
             .build();
     try {
       return new GrpcServer(server.start(), connections, transports);

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.grpc;
+
+import io.grpc.HandlerRegistry;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses calls to the services that a Fabric peer offers to client applications.
+ *
+ * <p>Every call fails with the same gRPC error and no response message. Fabric's SDKs try another
+ * peer after a gRPC error, but treat a response as the peer's verdict (ADR 60). Requests are never
+ * read, so a caller learns nothing about the node's channels, and can make the server buffer no
+ * more than the connection's flow control window.
+ */
+final class ClientServices extends HandlerRegistry {
+
+  /**
+   * How long a Deliver call stays open before it fails. The Go and Node SDKs reconnect a failed
+   * event stream without any delay of their own.
+   */
+  static final Duration DELIVER_PAUSE = Duration.ofMillis(250);
+
+  private static final String DELIVER = "protos.Deliver";
+  private static final Set<String> OTHERS =
+      Set.of("protos.Endorser", "discovery.Discovery", "gateway.Gateway");
+
+  private static final Status REFUSAL =
+      Status.UNIMPLEMENTED.withDescription(
+          "this is a gossip node, which does not serve client applications; use a Fabric peer");
+
+  private final BiFunction<Duration, Runnable, Future<?>> scheduler;
+
+  /**
+   * Creates the handlers.
+   *
+   * @param scheduler runs a task after a delay
+   */
+  ClientServices(BiFunction<Duration, Runnable, Future<?>> scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  @Override
+  public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
+      String method, @Nullable String authority) {
+    String service = MethodDescriptor.extractFullServiceName(method);
+    if (DELIVER.equals(service)) {
+      return define(method, (call, headers) -> refuseAfterPause(call));
+    }
+    return service != null && OTHERS.contains(service)
+        ? define(method, (call, headers) -> GossipGrpcService.reject(call, REFUSAL))
+        : null;
+  }
+
+  private ServerCall.Listener<InputStream> refuseAfterPause(
+      ServerCall<InputStream, InputStream> call) {
+    Future<?> refusal = scheduler.apply(DELIVER_PAUSE, () -> call.close(REFUSAL, new Metadata()));
+    return new ServerCall.Listener<>() {
+      @Override
+      public void onCancel() {
+        refusal.cancel(false);
+      }
+    };
+  }
+
+  private static ServerMethodDefinition<InputStream, InputStream> define(
+      String method, ServerCallHandler<InputStream, InputStream> handler) {
+    Unparsed unparsed = new Unparsed();
+    return ServerMethodDefinition.create(
+        MethodDescriptor.newBuilder(unparsed, unparsed)
+            .setType(MethodDescriptor.MethodType.UNKNOWN)
+            .setFullMethodName(method)
+            .build(),
+        handler);
+  }
+
+  /** A placeholder, because gRPC requires a marshaller even if no message is read or written. */
+  private static final class Unparsed implements MethodDescriptor.Marshaller<InputStream> {
+    @Override
+    public InputStream stream(InputStream message) {
+      return message;
+    }
+
+    @Override
+    public InputStream parse(InputStream message) {
+      return message;
+    }
+  }
+}
