@@ -12,6 +12,7 @@ import dev.hearsay.domain.message.DecodeFailure;
 import dev.hearsay.domain.message.Decoded;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.PullType;
+import dev.hearsay.domain.message.StateInfoFlag;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.wire.gossip.AliveMessage;
 import dev.hearsay.wire.gossip.Chaincode;
@@ -90,7 +91,7 @@ final class MessageDecoder {
       case DATA_UPDATE -> value(update(message.getDataUpdate()));
       case EMPTY -> value(new Content.Empty());
       case CONN -> connection(message.getConn());
-      case STATE_INFO -> stateInfo(message.getStateInfo());
+      case STATE_INFO -> stateInfo(message.getStateInfo(), message.getNonce());
       case STATE_SNAPSHOT ->
           value(
               new Content.StateInfoSnapshot(
@@ -246,7 +247,7 @@ final class MessageDecoder {
 
   // ---- channel state
 
-  private static Decoded<Content> stateInfo(StateInfo wire) {
+  private static Decoded<Content> stateInfo(StateInfo wire, long flags) {
     if (wire.getPkiId().isEmpty()) {
       return missing(DecodeFailure.MISSING_PKI_ID, "state info without PKI-ID");
     }
@@ -261,13 +262,13 @@ final class MessageDecoder {
             time(wire.getTimestamp()),
             pkiId(wire.getPkiId()),
             ZeroCopy.toBytes(wire.getChannelMAC()),
-            properties(wire.getProperties())));
+            properties(wire.getProperties(), flags)));
   }
 
-  private static Content.Properties properties(Properties wire) {
+  private static Content.Properties properties(Properties wire, long flags) {
     return new Content.Properties(
         wire.getLedgerHeight(),
-        wire.getLeftChannel(),
+        wire.getLeftChannel() && !StateInfoFlag.HIDDEN.isSetIn(flags),
         wire.getChaincodesList().stream().map(MessageDecoder::chaincode).toList());
   }
 

@@ -7,6 +7,7 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.PullType;
+import dev.hearsay.domain.message.StateInfoFlag;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.wire.gossip.Acknowledgement;
 import dev.hearsay.wire.gossip.AliveMessage;
@@ -58,6 +59,9 @@ final class MessageEncoder {
             .setChannel(ZeroCopy.toByteString(message.channel().name()))
             .setTag(tag(message.tag()));
     setContent(message.content(), wire);
+    if (wire.hasStateInfo() && StateInfoFlag.HIDDEN.isSetIn(message.nonce())) {
+      wire.getStateInfoBuilder().getPropertiesBuilder().setLeftChannel(true);
+    }
     return wire.build();
   }
 

@@ -144,6 +144,10 @@ final class PeerKeys {
    */
   static final Key<Boolean> ADMIN_PUBLIC = bool("hearsay.adminPublic", false);
 
+  /** Whether Fabric's service discovery lists the node, so that client applications contact it. */
+  static final Key<Boolean> LIST_IN_SERVICE_DISCOVERY =
+      bool("hearsay.listInServiceDiscovery", false);
+
   // ---- Gossip: endpoints ----
 
   static final Key<List<Endpoint>> BOOTSTRAP = endpoints("peer.gossip.bootstrap");

@@ -85,7 +85,8 @@ public final class PeerSettingsReader {
         internal.getFirst(),
         internal.subList(1, internal.size()),
         values.get(PeerKeys.EXTERNAL_ENDPOINT),
-        values.get(PeerKeys.BOOTSTRAP));
+        values.get(PeerKeys.BOOTSTRAP),
+        values.get(PeerKeys.LIST_IN_SERVICE_DISCOVERY));
   }
 
   private static AdapterNames adapters(ConfigValues values) {

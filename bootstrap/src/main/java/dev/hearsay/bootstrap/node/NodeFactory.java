@@ -230,6 +230,9 @@ final class NodeFactory implements AutoCloseable {
           reportUnusedOrderers();
         }
         GossipService service = node.service();
+        if (settings.endpoints().listed()) {
+          var ignored = service.listInServiceDiscovery(true);
+        }
         contacts.forEach(service::connect);
         published.republish(service);
         AdminBackend admin = new AdminBackend(node, participation, channels, published);

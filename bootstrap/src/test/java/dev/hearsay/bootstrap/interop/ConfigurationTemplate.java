@@ -36,7 +36,8 @@ final class ConfigurationTemplate {
     return text;
   }
 
-  private static String read(String name) {
+  /** The unmodified text of the file {@code name}. */
+  static String read(String name) {
     try (InputStream file =
         Objects.requireNonNull(
             ConfigurationTemplate.class.getResourceAsStream("/fabric/" + name), name)) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hyperledger.fabric.protos.peer.ChaincodeEvent;
 import org.hyperledger.fabric.protos.peer.ChaincodeGrpc;
 import org.hyperledger.fabric.protos.peer.ChaincodeID;
 import org.hyperledger.fabric.protos.peer.ChaincodeInput;
@@ -193,7 +194,10 @@ final class SecretsChaincode extends ChaincodeGrpc.ChaincodeImplBase implements 
 
       private void complete(ChaincodeMessage message, Response.Builder response) {
         steps.remove(message.getTxid());
-        peer.onNext(reply(message, ChaincodeMessage.Type.COMPLETED, response.build()));
+        peer.onNext(
+            reply(message, ChaincodeMessage.Type.COMPLETED, response.build()).toBuilder()
+                .setChaincodeEvent(ChaincodeEvent.newBuilder().setEventName("done"))
+                .build());
       }
 
       @Override

@@ -14,10 +14,15 @@ import java.util.List;
  * @param external the endpoint at which other organizations reach the node, or {@link
  *     Endpoint#NONE} to hide the node from them
  * @param bootstrap the peers in the local organization that the node contacts at startup
+ * @param listed whether Fabric's service discovery should list the external endpoint
  */
 @InternalApi
 public record NodeEndpoints(
-    Endpoint internal, List<Endpoint> alternatives, Endpoint external, List<Endpoint> bootstrap) {
+    Endpoint internal,
+    List<Endpoint> alternatives,
+    Endpoint external,
+    List<Endpoint> bootstrap,
+    boolean listed) {
   /** Makes unmodifiable copies of the lists. */
   public NodeEndpoints {
     alternatives = List.copyOf(alternatives);

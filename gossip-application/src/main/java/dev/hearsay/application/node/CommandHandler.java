@@ -66,6 +66,10 @@ final class CommandHandler {
         components.channels.limitStoredBlocks(maxBytes);
         done(ticket);
       }
+      case Command.ListInServiceDiscovery(boolean listed) -> {
+        components.channels.listInServiceDiscovery(listed, now);
+        done(ticket);
+      }
       case Command.Gossip(var message, var link) -> gossip(ticket, message, link, now);
       case Command.SendByCriteria criteria ->
           components.acknowledgedSends.begin(ticket, criteria, now);

@@ -219,6 +219,9 @@ public sealed interface Input {
      */
     record LimitStoredBlocks(long maxBytes) implements Command {}
 
+    /** Sets whether Fabric's service discovery lists this node. */
+    record ListInServiceDiscovery(boolean listed) implements Command {}
+
     /**
      * Gossips a message from this node. The message is already encoded, and signed if its content
      * requires a signature.

@@ -22,8 +22,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The methods of Fabric's {@code gossipSvc} are inherited from {@link FabricGossipApi}. The
  * methods declared here are Hearsay's additions. A class that wraps a service must also forward the
- * default methods, because the default implementations of {@link #limitStoredBlocks} and {@link
- * #queuedMessages} fail, and that of {@link #serveBlocks} only logs a warning.
+ * default methods, because the default implementations of {@link #limitStoredBlocks}, {@link
+ * #listInServiceDiscovery} and {@link #queuedMessages} fail, and that of {@link #serveBlocks} only
+ * logs a warning.
  *
  * <p>Queries return the state after the node's last step and never block. Commands return a stage
  * that completes once their effect is visible to queries. Use {@link Await} to wait for a stage. A
@@ -68,6 +69,18 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
    */
   default CompletionStage<Void> limitStoredBlocks(long maxBytes) {
     throw new UnsupportedOperationException("limitStoredBlocks");
+  }
+
+  /**
+   * Sets whether Fabric's service discovery lists this node, in all current and future channels. By
+   * default it does not, because Fabric's SDKs wait for commit events from listed peers, and a node
+   * sends none. Fabric peers send private data only to listed nodes. A node is always listed in a
+   * channel in which it advertises chaincodes, and is never listed without an external endpoint.
+   *
+   * @throws UnsupportedOperationException if this implementation cannot hide
+   */
+  default CompletionStage<Void> listInServiceDiscovery(boolean listed) {
+    throw new UnsupportedOperationException("listInServiceDiscovery");
   }
 
   /**

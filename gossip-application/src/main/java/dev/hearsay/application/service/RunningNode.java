@@ -139,6 +139,7 @@ public final class RunningNode implements GossipService {
     RunningNode running =
         new RunningNode(heap.applyTo(settings), self, logged, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
+    running.commands.send(new Command.ListInServiceDiscovery(false));
     ports.comm().start(new Ingress(ports.codec(), running::put, logged.metrics()));
     running.thread.start();
     return running;
@@ -417,6 +418,11 @@ public final class RunningNode implements GossipService {
       throw new IllegalArgumentException("maxBytes is " + maxBytes + "; it must be 0 or more");
     }
     return commands.execute(new Command.LimitStoredBlocks(maxBytes));
+  }
+
+  @Override
+  public CompletionStage<Void> listInServiceDiscovery(boolean listed) {
+    return commands.execute(new Command.ListInServiceDiscovery(listed));
   }
 
   @Override

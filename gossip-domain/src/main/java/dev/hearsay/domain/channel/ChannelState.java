@@ -51,6 +51,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
   private final UnjoinedChannels unjoined;
   private long sessionCount;
   private boolean stopped;
+  private boolean listed = true;
   private List<ChannelView> views = List.of();
   private long viewsOf;
 
@@ -155,7 +156,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
             blockMemory,
             now);
     directory.put(channel);
-    channel.join(now);
+    channel.join(listed, now);
   }
 
   /** Leaves a channel. Does nothing if this node has not joined it. */
@@ -214,6 +215,17 @@ public final class ChannelState implements ChannelAudience.Lookup {
    */
   public void limitStoredBlocks(long maxBytes) {
     blockMemory.limit(maxBytes);
+  }
+
+  /**
+   * Sets whether Fabric's service discovery lists this node, in current and future channels.
+   * Initially, it does.
+   */
+  public void listInServiceDiscovery(boolean listed, Now now) {
+    this.listed = listed;
+    if (!stopped) {
+      directory.all().forEach(channel -> channel.listInServiceDiscovery(listed, now));
+    }
   }
 
   /** Sets which blocks a channel accepts, depending on how fast its subscribers read. */

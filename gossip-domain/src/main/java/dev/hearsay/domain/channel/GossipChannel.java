@@ -5,6 +5,7 @@ import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.ChannelBlocks;
+import dev.hearsay.domain.channel.DiscoveryListing.Visibility;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
@@ -61,7 +62,9 @@ final class GossipChannel implements ChannelAudience {
   private final StateInfoAdmission admission;
   private final StateInfoRevalidation revalidation;
   private final LeadershipMessages leadership;
+  private final DiscoveryListing listing;
 
+  private boolean alwaysListed;
   private ChannelConfig config;
   private long changes;
 
@@ -103,6 +106,7 @@ final class GossipChannel implements ChannelAudience {
     admission = new StateInfoAdmission(session, orgs, store, own, publisher, blocks);
     revalidation = new StateInfoRevalidation(session, store);
     leadership = new LeadershipMessages(session);
+    listing = new DiscoveryListing(node);
   }
 
   private ChannelBlocks newBlocks(BlockMemory memory) {
@@ -120,7 +124,9 @@ final class GossipChannel implements ChannelAudience {
 
   // ---- joining and leaving
 
-  void join(Now now) {
+  void join(boolean listed, Now now) {
+    alwaysListed = listed;
+    updateVisibility(now);
     orgs.set(config);
     // The ledger already has the genesis block, because that block is used to join the channel.
     blocks.ledgerHeight(1, now);
@@ -188,7 +194,33 @@ final class GossipChannel implements ChannelAudience {
 
   void chaincodes(List<Content.Chaincode> chaincodes, Now now) {
     own.chaincodes(chaincodes, now);
+    updateVisibility(now);
     publisher.publish(now);
+  }
+
+  void listInServiceDiscovery(boolean listed, Now now) {
+    alwaysListed = listed;
+    if (updateVisibility(now)) {
+      publisher.publish(now);
+    }
+  }
+
+  /** Returns whether the visibility changed. A node that advertises chaincodes wants clients. */
+  private boolean updateVisibility(Now now) {
+    boolean hides = !alwaysListed && !own.hasChaincodes() && !hasLeft();
+    return own.visibility(hides ? listing.visibility() : Visibility.LISTED, now);
+  }
+
+  private void reviewListing(Now now) {
+    if (!alwaysListed) {
+      listing.review(
+          node.members().roster().stream()
+              .flatMap(member -> store.get(member.pkiId()).stream())
+              .filter(entry -> !entry.properties().leftChannel())
+              .toList(),
+          own.ledgerHeight());
+      updateVisibility(now);
+    }
   }
 
   Optional<String> publish(SignedMessage block, BlockLink link, Now now) {
@@ -307,6 +339,7 @@ final class GossipChannel implements ChannelAudience {
     }
     switch (timer.kind()) {
       case PUBLISH_STATE_INFO -> {
+        reviewListing(now);
         publisher.intervalDue(now);
         revalidation.proceed(now);
       }

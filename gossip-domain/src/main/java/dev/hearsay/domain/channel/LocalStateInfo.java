@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
+import dev.hearsay.domain.channel.DiscoveryListing.Visibility;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
@@ -9,6 +10,7 @@ import dev.hearsay.domain.message.Content.Properties;
 import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.StateInfoFlag;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.List;
@@ -17,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's StateInfo for one channel: its ledger height, its chaincodes, and whether it has
- * left.
+ * This node's StateInfo for one channel: its ledger height, its chaincodes, its visibility to
+ * service discovery, and whether it has left.
  *
  * <p>Changes are numbered, and this class tracks which change was last signed and which was last
  * published. As a result, a change that is made while an older one is being signed is never
@@ -45,6 +47,7 @@ final class LocalStateInfo {
   private final PkiId self;
   private final Bytes mac;
   private Properties properties = new Properties(1, false, List.of());
+  private Visibility visibility = Visibility.LISTED;
   private PeerTime time;
   private int raises;
   private long raisedNanos;
@@ -97,8 +100,24 @@ final class LocalStateInfo {
         new Properties(properties.ledgerHeight(), properties.leftChannel(), chaincodes), now);
   }
 
+  boolean hasChaincodes() {
+    return !properties.chaincodes().isEmpty();
+  }
+
+  /** Sets the visibility to service discovery, and returns whether it changed. */
+  boolean visibility(Visibility changed, Now now) {
+    if (changed == visibility) {
+      return false;
+    }
+    visibility = changed;
+    recordChange(now);
+    return true;
+  }
+
   /** Marks this node as having left the channel. */
   void leave(Now now) {
+    // Other nodes would interpret the departure of a hidden node as part of hiding.
+    visibility = Visibility.LISTED;
     update(new Properties(properties.ledgerHeight(), true, properties.chaincodes()), now);
   }
 
@@ -107,9 +126,13 @@ final class LocalStateInfo {
       return false;
     }
     properties = changed;
+    recordChange(now);
+    return true;
+  }
+
+  private void recordChange(Now now) {
     time = new PeerTime(time.incarnation(), later(now.wallNanos(), time.sequence()));
     change++;
-    return true;
   }
 
   /**
@@ -158,7 +181,7 @@ final class LocalStateInfo {
     long drafted = change;
     session.sign(
         GossipMessage.of(
-            session.node().inTree() ? StateInfoEntry.IN_TREE : 0,
+            (session.node().inTree() ? StateInfoFlag.IN_TREE.bit() : 0) | visibility.flags,
             new StateInfo(time, self, mac, properties)),
         (message, now) -> {
           signing = false;

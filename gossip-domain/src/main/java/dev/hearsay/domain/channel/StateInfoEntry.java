@@ -10,6 +10,7 @@ import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.StateInfoFlag;
 
 /**
  * A verified StateInfo in the store. Its contents are copied out of the larger buffer in which they
@@ -19,13 +20,6 @@ import dev.hearsay.domain.message.SignedMessage;
  * @param org the author's organization
  */
 record StateInfoEntry(SignedMessage message, StateInfo info, OrgId org) {
-
-  /**
-   * The nonce that a node puts in its StateInfo to show that the node participates in the prefix
-   * tree. A StateInfo has no other use for a nonce, so all other nodes send 0, and Fabric peers
-   * ignore the value.
-   */
-  static final long IN_TREE = 1;
 
   @SuppressWarnings("ReferenceEquality") // A value that is already compact is returned as is.
   static StateInfoEntry of(SignedMessage message, StateInfo info, OrgId org) {
@@ -69,7 +63,20 @@ record StateInfoEntry(SignedMessage message, StateInfo info, OrgId org) {
    * Returns whether the author participates in the {@link dev.hearsay.domain.routing.PrefixTree}.
    */
   boolean isInTree() {
-    return message.message().nonce() == IN_TREE;
+    return StateInfoFlag.IN_TREE.isSetIn(message.message().nonce());
+  }
+
+  /**
+   * Returns whether the StateInfo has no flags. Its author is a Fabric peer, or a node that neither
+   * hides nor participates in the prefix tree.
+   */
+  boolean mayBeFromFabric() {
+    return message.message().nonce() == 0;
+  }
+
+  /** Returns whether the author is a Hearsay node that does not hide from service discovery. */
+  boolean isFromListedNode() {
+    return message.message().nonce() == StateInfoFlag.IN_TREE.bit();
   }
 
   /**

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.interop;
+
+import static dev.hearsay.bootstrap.interop.HiddenNodeInteropTest.awaitPush;
+import static dev.hearsay.bootstrap.interop.HiddenNodeInteropTest.startNode;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
+import java.io.IOException;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Nodes with the default settings do not affect an application that uses Fabric's Node SDK. */
+class NodeSdkInteropTest {
+
+  @FabricTest
+  @ExtendWith(NodeSdkApplication.Needed.class)
+  void nodeSdkWorksWhileNodesAreAddedStoppedAndRestarted(FabricNetwork network) throws IOException {
+    try (SecretsChaincode _ = SecretsChaincode.deploy(network);
+        HearsayPeer first = startNode(network, Role.FOLLOWER);
+        NodeSdkApplication application = new NodeSdkApplication(network)) {
+      awaitPush(network, first);
+      assertThat(application.exercise()).as("node present from the start").isEqualTo("ok");
+
+      try (HearsayPeer second = startNode(network, Role.FOLLOWER)) {
+        awaitPush(network, second);
+        assertThat(application.exercise()).as("node added later").isEqualTo("ok");
+
+        first.stop();
+        assertThat(application.exercise()).as("node stopped").isEqualTo("ok");
+
+        first.start();
+        awaitPush(network, first);
+        assertThat(application.exercise()).as("node restarted").isEqualTo("ok");
+      }
+    }
+  }
+}
