@@ -70,12 +70,15 @@ public final class DoctorCommand implements Callable<Integer> {
    * The outcome of the examination.
    *
    * @param node a human-readable description of the node
+   * @param listing whether Fabric's service discovery lists the node
    * @param contacts the addresses that were contacted
    */
-  private record Result(String node, List<String> contacts, List<Finding> findings) {
+  private record Result(
+      String node, Listing listing, List<String> contacts, List<Finding> findings) {
     Map<String, @Nullable Object> toJson(Optional<String> javaFaults) {
       Map<String, @Nullable Object> fields = new LinkedHashMap<>();
       fields.put("contacts", contacts);
+      fields.put("listedInServiceDiscovery", listing == Listing.LISTED);
       javaFaults.ifPresent(faults -> fields.put("javaFaults", faults));
       fields.put("findings", findings.stream().map(Finding::toJson).toList());
       return fields;
@@ -111,8 +114,9 @@ public final class DoctorCommand implements Callable<Integer> {
     }
     FileChecks files = new FileChecks(settings, clock.instant());
     files.checkCertificates();
+    Listing listing = Listing.of(settings.endpoints());
     if (hasExpiredIdentity(settings)) {
-      return new Result("a node that cannot start", List.of(), files.findings());
+      return new Result("a node that cannot start", listing, List.of(), files.findings());
     }
     try (NodePreview node = definition.preview(channels);
         PeerChecks peers = new PeerChecks(node, clock);
@@ -123,7 +127,7 @@ public final class DoctorCommand implements Callable<Integer> {
           .forEach(findings::addAll);
       List<String> contacts = new ArrayList<>(peers.contacts());
       contacts.addAll(orderers.contacts());
-      return new Result(CheckCommand.name(node.crypto()), contacts, findings);
+      return new Result(CheckCommand.name(node.crypto()), listing, contacts, findings);
     }
   }
 
@@ -138,8 +142,8 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   /**
-   * Prints the result. JDK bugs are reported but do not affect the exit code, because they are not
-   * configuration problems.
+   * Prints the result. JDK bugs and the node's listing are reported but do not affect the exit
+   * code, because they are not configuration problems.
    */
   private static void print(Result result, Optional<String> javaFaults, PrintWriter out) {
     int count = result.findings().size();
@@ -151,6 +155,7 @@ public final class DoctorCommand implements Callable<Integer> {
     out.println(
         "contacted: "
             + (result.contacts().isEmpty() ? "none" : String.join(", ", result.contacts())));
+    out.println("service discovery: " + result.listing().description());
     javaFaults.ifPresent(faults -> out.println("update Java: " + faults));
     for (Finding finding : result.findings()) {
       out.println();

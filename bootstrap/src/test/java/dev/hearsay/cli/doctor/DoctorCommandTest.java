@@ -97,6 +97,25 @@ class DoctorCommandTest {
     examineWithoutChannel().assertHealthy();
   }
 
+  @Test
+  void saysWhetherServiceDiscoveryListsTheNode() {
+    assertListing("service discovery: not listed, so that applications do not wait", false);
+
+    configuration().with("hearsay.listInServiceDiscovery", "true");
+    assertListing("Node, Java or Go SDK can hang or fail", true);
+
+    configuration().without("peer.gossip.externalEndpoint");
+    assertListing("not listed, because peer.gossip.externalEndpoint is empty", false);
+  }
+
+  private static void assertListing(String text, boolean isListed) {
+    Diagnosis diagnosis = examineWithoutChannel();
+    diagnosis.assertHealthy();
+    assertThat(diagnosis.text()).contains(text);
+    assertThat(diagnosis.json())
+        .containsIgnoringWhitespaces("\"listedInServiceDiscovery\":" + isListed);
+  }
+
   // ---- files
 
   @Test

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.cli.doctor;
+
+import dev.hearsay.application.base.NodeEndpoints;
+
+/** Whether Fabric's service discovery lists a node, and what follows from that. */
+enum Listing {
+  NO_EXTERNAL_ENDPOINT("not listed, because peer.gossip.externalEndpoint is empty"),
+  HIDDEN(
+      "not listed, so that applications do not wait for this node. Fabric peers send it no private"
+          + " data and ignore it in leader elections (see hearsay.listInServiceDiscovery)"),
+  LISTED(
+      "listed (hearsay.listInServiceDiscovery). Applications that use service discovery through"
+          + " Fabric's Node, Java or Go SDK can hang or fail; Gateway API clients are not"
+          + " affected");
+
+  private final String description;
+
+  Listing(String description) {
+    this.description = description;
+  }
+
+  static Listing of(NodeEndpoints endpoints) {
+    if (endpoints.external().isNone()) {
+      return NO_EXTERNAL_ENDPOINT;
+    }
+    return endpoints.listed() ? LISTED : HIDDEN;
+  }
+
+  String description() {
+    return description;
+  }
+}
