@@ -7,14 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -22,10 +26,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Lays out the files of the container image. The usage is {@code ImageFiles PROGRAM ROOT}, where
- * PROGRAM contains {@code hearsay.jar}, {@code lib} and {@code core.yaml}, and ROOT becomes the
- * image's root directory. The Dockerfile runs this class from source in a JDK image. That image's
- * libc is also copied into ROOT. Neither the JDK image nor the resulting image needs a shell.
+ * Lays out the files of the container image. The usage is {@code ImageFiles PROGRAM ROOT [ENV]},
+ * where PROGRAM contains {@code hearsay.jar}, {@code lib} and {@code core.yaml}, ROOT becomes the
+ * image's root directory, and ENV replaces {@code /usr/bin/env}. The Dockerfile runs this class
+ * from source in a JDK image. Neither the JDK image nor the resulting image needs a shell.
+ *
+ * <p>ROOT inherits the JDK, {@code env}, their shared libraries, and one locale from the system on
+ * which this class runs. File modes are not inherited.
  */
 public final class ImageFiles {
   /**
@@ -46,10 +53,12 @@ public final class ImageFiles {
           + "regex:.*_(de|ja|zh_CN)\\.(class|properties),"
           + "regex:/java.base/sun/security/tools/keytool/(Main|Resources).*";
 
-  /** The shared libraries that the JDK and the native libraries in the JARs link against. */
-  private static final List<String> LIBRARIES =
+  /**
+   * The shared libraries that are included even if nothing in the image links against them. The C
+   * library loads some of them on demand, and agents and PKCS #11 modules expect the others.
+   */
+  private static final List<String> STANDARD_LIBRARIES =
       List.of(
-          "libc.so.6",
           "libm.so.6",
           "libdl.so.2",
           "libpthread.so.0",
@@ -75,14 +84,22 @@ public final class ImageFiles {
       "#!/usr/bin/env -S -u JAVA_TOOL_OPTIONS -u _JAVA_OPTIONS -u JDK_JAVA_OPTIONS"
           + " java -XX:TieredStopAtLevel=1 -jar\n";
 
-  /** The locale file that allows non-ASCII characters in file names. */
-  private static final Path LOCALE = Path.of("/usr/lib/locale/C.utf8/LC_CTYPE");
+  /** The locale file that allows non-ASCII characters in file names, under both of its names. */
+  private static final List<Path> LOCALES =
+      List.of(
+          Path.of("/usr/lib/locale/C.utf8/LC_CTYPE"), Path.of("/usr/lib/locale/C.UTF-8/LC_CTYPE"));
+
+  /** A line in which the dynamic loader reports where it found a library. */
+  private static final Pattern RESOLVED = Pattern.compile("(?m)^\\t([^\\s/]+) => (/.*) \\(0x");
 
   private static final List<String> PROVIDERS =
       List.of("SUN", "SunRsaSign", "SunEC", "SunJSSE", "SunJCE");
 
   private static final int VERSION = Runtime.version().feature();
   private static final boolean ARM = System.getProperty("os.arch").equals("aarch64");
+  private static final Path LOADER =
+      Path.of(ARM ? "/lib/ld-linux-aarch64.so.1" : "/lib64/ld-linux-x86-64.so.2");
+  private static final Path JDK = Path.of(System.getProperty("java.home"));
   private static final int STICKY_AND_WRITABLE = 01777;
 
   private final Path program;
@@ -99,9 +116,10 @@ public final class ImageFiles {
     ImageFiles image = new ImageFiles(Path.of(args[0]), Path.of(args[1]));
     try {
       image.runtime();
-      image.libraries();
       image.program();
+      image.libraries(executableOf(args.length > 2 ? Path.of(args[2]) : ENV));
       image.system();
+      image.permissions();
     } catch (IOException | IllegalStateException e) {
       System.err.println("cannot create the image files: " + e);
       System.exit(1);
@@ -175,19 +193,15 @@ public final class ImageFiles {
   }
 
   /**
-   * Strips the symbols from a library. If {@code strip} is not installed, the image is simply
-   * larger.
+   * Strips the symbols from a library. If {@code strip} is not installed or fails, the image is
+   * simply larger.
    */
   private static void strip(Path library) throws InterruptedException {
     try {
-      int stripped =
-          new ProcessBuilder("strip", "--strip-unneeded", library.toString())
-              .inheritIO()
-              .start()
-              .waitFor();
-      if (stripped != 0) {
-        throw new IllegalStateException("strip exited with " + stripped);
-      }
+      new ProcessBuilder("strip", "--strip-unneeded", library.toString())
+          .inheritIO()
+          .start()
+          .waitFor();
     } catch (IOException missing) {
       System.err.println("the image will be larger: " + missing.getMessage());
     }
@@ -207,33 +221,84 @@ public final class ImageFiles {
     Files.write(file, lines);
   }
 
-  private void libraries() throws IOException {
-    String machine = ARM ? "aarch64-linux-gnu" : "x86_64-linux-gnu";
-    Path loader = Path.of(ARM ? "/lib/ld-linux-aarch64.so.1" : "/lib64/ld-linux-x86-64.so.2");
-    copy(loader, root.resolve(loader.toString().substring(1)));
-    for (String library : LIBRARIES) {
-      for (String folder : List.of("lib/" + machine, "usr/lib/" + machine, "lib64", "usr/lib")) {
-        Path file = Path.of("/", folder, library);
-        if (Files.exists(file)) {
-          copy(file, root.resolve(folder.replaceFirst("^usr/", "")).resolve(library));
-          break;
-        }
-      }
+  /**
+   * Copies {@code env}, the dynamic loader, and every shared library that a program in the image
+   * needs. All libraries go into the directory of the C library, which the loader searches without
+   * any configuration.
+   */
+  private void libraries(Path env) throws IOException, InterruptedException {
+    copy(env, inImage(ENV));
+    copy(LOADER, inImage(LOADER));
+
+    // The originals are inspected, because they may locate libraries relative to their own path.
+    Path runtime = home.resolve("runtime");
+    List<Path> binaries = new ArrayList<>(List.of(env, JDK.resolve("bin/java")));
+    for (Path file : sharedLibraries(root)) {
+      binaries.add(file.startsWith(runtime) ? JDK.resolve(runtime.relativize(file)) : file);
     }
-    environmentProgram();
-    if (Files.exists(LOCALE)) {
-      copy(LOCALE, root.resolve(LOCALE.toString().substring(1)));
+    Map<String, Path> libraries = new TreeMap<>();
+    for (Path binary : binaries) {
+      dependencies(binary).forEach(libraries::putIfAbsent);
+    }
+    if (!libraries.containsKey("libc.so.6")) {
+      throw new IllegalStateException("the JDK in " + JDK + " does not use the GNU C library");
+    }
+    Path directory = libraries.get("libc.so.6").getParent();
+    STANDARD_LIBRARIES.stream()
+        .filter(name -> Files.exists(directory.resolve(name)))
+        .forEach(name -> libraries.putIfAbsent(name, directory.resolve(name)));
+    for (Map.Entry<String, Path> library : libraries.entrySet()) {
+      if (!library.getValue().normalize().startsWith(JDK)) {
+        copy(library.getValue(), inImage(directory).resolve(library.getKey()));
+      }
     }
   }
 
-  private void environmentProgram() throws IOException {
-    try (InputStream file = Files.newInputStream(ENV)) {
-      if (file.read() == '#') {
-        throw new IllegalStateException(
-            ENV + " is a script here; choose a base such as eclipse-temurin:25-jdk");
+  /**
+   * Returns the executable that implements {@code env}. On some systems, {@code env} is a script
+   * whose interpreter is a multi-call binary. That binary acts as {@code env} if it has that name.
+   */
+  private static Path executableOf(Path env) throws IOException {
+    try (InputStream file = Files.newInputStream(env)) {
+      String start = new String(file.readNBytes(128), StandardCharsets.ISO_8859_1);
+      if (!start.startsWith("#!")) {
+        return env;
       }
+      Path interpreter = Path.of(start.substring(2).strip().split("\\s", 2)[0]);
+      if (!interpreter.endsWith("coreutils")) {
+        throw new IllegalStateException(
+            env + " is a script here; choose a base such as eclipse-temurin:25-jdk");
+      }
+      return interpreter;
     }
-    copy(ENV, root.resolve(ENV.toString().substring(1)));
+  }
+
+  private static List<Path> sharedLibraries(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files.filter(file -> file.toString().endsWith(".so")).sorted().toList();
+    }
+  }
+
+  /**
+   * Asks the dynamic loader which libraries a binary needs, directly or indirectly, as {@code ldd}
+   * does. A library that is optimized for this machine's CPU is replaced with its baseline version.
+   */
+  private static Map<String, Path> dependencies(Path binary)
+      throws IOException, InterruptedException {
+    ProcessBuilder trace =
+        new ProcessBuilder(LOADER.toString(), binary.toRealPath().toString())
+            .redirectErrorStream(true);
+    trace.environment().clear();
+    trace.environment().put("LD_TRACE_LOADED_OBJECTS", "1");
+    Process process = trace.start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    process.waitFor();
+    Map<String, Path> libraries = new TreeMap<>();
+    RESOLVED
+        .matcher(output.replaceAll("/glibc-hwcaps/[^/]+/", "/"))
+        .results()
+        .forEach(line -> libraries.put(line.group(1), Path.of(line.group(2))));
+    return libraries;
   }
 
   private void program() throws IOException, InterruptedException {
@@ -258,7 +323,7 @@ public final class ImageFiles {
       manifest.getMainAttributes().putAll(jar.getManifest().getMainAttributes());
     }
     manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, "file:/opt/hearsay/hearsay.jar");
-    Path file = root.resolve("usr/bin/hearsay");
+    Path file = Files.createDirectories(root.resolve("usr/bin")).resolve("hearsay");
     try (OutputStream out = Files.newOutputStream(file)) {
       out.write(COMMAND.getBytes(StandardCharsets.US_ASCII));
       new JarOutputStream(out, manifest).close();
@@ -322,16 +387,42 @@ public final class ImageFiles {
     return entry;
   }
 
-  /** Creates an unprivileged user, the name resolution settings, and the writable directories. */
+  /** Creates an unprivileged user, and the settings for name resolution and the locale. */
   private void system() throws IOException {
     write("etc/passwd", "root:x:0:0::/:/none\nhearsay:x:10001:10001::/var/hearsay:/none\n");
     write("etc/group", "root:x:0:\nhearsay:x:10001:\n");
     write("etc/nsswitch.conf", "hosts: files dns\n");
     copy(program.resolve("core.yaml"), root.resolve("etc/hearsay/core.yaml"));
-    for (String folder : List.of("tmp", "var/hearsay", "var/hyperledger/production")) {
-      Path shared = Files.createDirectories(root.resolve(folder));
-      Files.setAttribute(shared, "unix:mode", STICKY_AND_WRITABLE);
+    for (Path locale : LOCALES) {
+      if (Files.exists(locale)) {
+        copy(locale, inImage(locale));
+        break;
+      }
     }
+  }
+
+  /**
+   * Makes every file readable by all users, regardless of the umask and of the original file's
+   * mode. Only the data directories and {@code /tmp} are writable.
+   */
+  private void permissions() throws IOException {
+    List<Path> writable =
+        Stream.of("tmp", "var/hearsay", "var/hyperledger/production").map(root::resolve).toList();
+    for (Path directory : writable) {
+      Files.createDirectories(directory);
+    }
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.filter(each -> !Files.isSymbolicLink(each)).toList()) {
+        boolean executable =
+            Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE);
+        int mode = writable.contains(file) ? STICKY_AND_WRITABLE : executable ? 0755 : 0644;
+        Files.setAttribute(file, "unix:mode", mode);
+      }
+    }
+  }
+
+  private Path inImage(Path absolute) {
+    return root.resolve(absolute.getRoot().relativize(absolute));
   }
 
   private void write(String file, String text) throws IOException {
@@ -342,6 +433,6 @@ public final class ImageFiles {
 
   private static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.getParent());
-    Files.copy(from, to, StandardCopyOption.COPY_ATTRIBUTES);
+    Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
   }
 }

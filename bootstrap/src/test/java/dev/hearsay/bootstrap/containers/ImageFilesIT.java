@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.bootstrap.containers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Lays out the image's files as on a machine with a strict umask, whose {@code env} is a script for
+ * a multi-call binary that needs more libraries than the C library. Bash plays that binary.
+ */
+@EnabledOnOs(OS.LINUX)
+@Tag("slow")
+final class ImageFilesIT {
+  private static final Path BASH = Path.of("/bin/bash");
+
+  @TempDir private static Path directory;
+
+  @BeforeAll
+  static void layOut() throws IOException {
+    Path program = directory.resolve("program");
+    Files.createDirectories(program.resolve("lib"));
+    Files.copy(Path.of("target/hearsay.jar"), program.resolve("hearsay.jar"));
+    Files.setPosixFilePermissions(
+        Files.writeString(program.resolve("core.yaml"), ""),
+        PosixFilePermissions.fromString("rw-------"));
+    Path multiCall = Files.createSymbolicLink(directory.resolve("coreutils"), BASH);
+    Path env = Files.writeString(directory.resolve("env"), "#!" + multiCall + " --prog=env\n");
+
+    ImageUnderTest.run(
+        "sh",
+        "-c",
+        "umask 077 && exec \"$0\" -XX:TieredStopAtLevel=1 bootstrap/src/image/ImageFiles.java"
+            + " \"$@\"",
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        program.toString(),
+        root().toString(),
+        env.toString());
+  }
+
+  @Test
+  void envIsTheBinaryBehindTheScript() {
+    assertThat(root().resolve("usr/bin/env")).hasSameBinaryContentAs(BASH);
+  }
+
+  @Test
+  void everyLibraryOfEnvIsIncluded() throws IOException {
+    List<String> needed =
+        ImageUnderTest.run("ldd", BASH.toString())
+            .lines()
+            .filter(line -> line.contains(" => "))
+            .map(line -> line.substring(0, line.indexOf(" => ")).strip())
+            .toList();
+
+    assertThat(needed).hasSizeGreaterThan(1);
+    assertThat(files()).map(file -> file.getFileName().toString()).containsAll(needed);
+  }
+
+  @Test
+  void everyUserCanReadEveryFileButWriteOnlyData() throws IOException {
+    List<Path> writable =
+        Stream.of("tmp", "var/hearsay", "var/hyperledger/production").map(root()::resolve).toList();
+
+    for (Path file : files()) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+          .as(file.toString())
+          .matches(writable.contains(file) ? "rwxrwxrwx" : "rwxr-xr-x|rw-r--r--");
+    }
+  }
+
+  private static List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.walk(root())) {
+      return files.toList();
+    }
+  }
+
+  private static Path root() {
+    return directory.resolve("root");
+  }
+}
