@@ -13,15 +13,14 @@ FROM scratch
 COPY --from=files /image/ /
 ENV PATH=/opt/hearsay/runtime/bin:/usr/bin
 ENV HOME=/var/hearsay LC_CTYPE=C.UTF-8
-# The ahead-of-time cache holds every class that a running node needs, plus the compiler profiles from this training
-# run. Without the first three options, Java 25 and 26 would add machine code that runs only on this type of CPU.
-RUN ["/opt/hearsay/runtime/bin/java", \
-  "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching", "-Xlog:disable", \
-  "-XX:AOTCacheOutput=/opt/hearsay/hearsay.aot", \
-  "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", \
-  "-cp", "/opt/hearsay/hearsay.jar", "dev.hearsay.bootstrap.TrainingRun"]
+# Creates the ahead-of-time cache. The cache only speeds up startup, so the build continues without it if necessary.
+RUN ["/opt/hearsay/runtime/bin/java", "-XX:TieredStopAtLevel=1", "-cp", "/opt/hearsay/hearsay.jar", \
+  "dev.hearsay.bootstrap.ImageCache", "/opt/hearsay/hearsay.aot"]
 USER 10001:10001
 WORKDIR /var/hearsay
+# Fails the build if the image does not work for its unprivileged user.
+RUN ["/opt/hearsay/runtime/bin/java", "-XX:TieredStopAtLevel=1", "-cp", "/opt/hearsay/hearsay.jar", \
+  "dev.hearsay.bootstrap.ImageCheck", "/var/hearsay", "/var/hyperledger/production"]
 EXPOSE 7051 9443
 # The health check unsets JAVA_TOOL_OPTIONS, which is meant for the node. Otherwise, it would load any Java agent a
 # second time and exit if the agent's port is in use. The check needs few classes, so the node's cache would only slow

@@ -23,6 +23,7 @@ class JvmOptionsTest {
           "dist/archive/src/hearsay",
           "Dockerfile",
           "bootstrap/src/image/ImageFiles.java",
+          "bootstrap/src/main/java/dev/hearsay/bootstrap/ImageCache.java",
           "gossip-testkit/containers/src/main/java/dev/hearsay/testkit/containers/HearsayContainer.java",
           "docs/howto/embed.md");
 

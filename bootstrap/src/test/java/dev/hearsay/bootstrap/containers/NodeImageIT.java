@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.model.ContainerConfig;
+import dev.hearsay.bootstrap.ImageCheck;
 import dev.hearsay.bootstrap.node.NodeFolder;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import java.io.IOException;
@@ -123,6 +124,53 @@ final class NodeImageIT {
                     "members")))
         .startsWith("hearsay: no node responds")
         .hasLineCount(1);
+  }
+
+  /** These are the limits of the restricted Pod Security profile, with an arbitrary user ID. */
+  @Test
+  void commandsWorkInARestrictedContainer() {
+    assertThat(
+            ImageUnderTest.fail(
+                container(
+                    "--read-only",
+                    "--user=54321:54321",
+                    "--cap-drop=ALL",
+                    "--security-opt=no-new-privileges",
+                    "--entrypoint=hearsay",
+                    ImageUnderTest.name(),
+                    "channels")))
+        .startsWith("hearsay: no node responds")
+        .hasLineCount(1);
+  }
+
+  @Test
+  void programStartsSilentlyIfTheTrainingRunLeftNoCache() {
+    assertThat(
+            ImageUnderTest.run(
+                container(
+                    "--entrypoint=java",
+                    ImageUnderTest.name(),
+                    "-XX:AOTCache=/opt/hearsay/missing.aot",
+                    "-jar",
+                    "/opt/hearsay/hearsay.jar",
+                    "--version")))
+        .doesNotContainIgnoringCase("aot");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--read-only", "--volume=/dev/null:/usr/bin/env"})
+  void buildTimeCheckDetectsABrokenImage(String defect) {
+    assertThat(
+            ImageUnderTest.fail(
+                container(
+                    defect,
+                    "--entrypoint=java",
+                    ImageUnderTest.name(),
+                    "-cp",
+                    "/opt/hearsay/hearsay.jar",
+                    ImageCheck.class.getName(),
+                    "/var/hearsay")))
+        .startsWith("the image does not work: ");
   }
 
   /** This is how the manual of earlier versions asks it. */
