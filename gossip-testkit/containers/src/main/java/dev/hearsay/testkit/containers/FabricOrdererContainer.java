@@ -55,7 +55,7 @@ public final class FabricOrdererContainer extends NodeContainer<FabricOrdererCon
     withEnv("ORDERER_GENERAL_BOOTSTRAPMETHOD", "none");
     withEnv("ORDERER_CHANNELPARTICIPATION_ENABLED", "true");
     withEnv("ORDERER_METRICS_PROVIDER", "prometheus");
-    withEnv("ORDERER_GENERAL_LOCALMSPDIR", Membership.FOLDER + "msp");
+    withEnv("ORDERER_GENERAL_LOCALMSPDIR", Membership.MSP);
     withEnv("ORDERER_GENERAL_TLS_ENABLED", "true");
     withEnv("ORDERER_GENERAL_TLS_CERTIFICATE", Membership.FOLDER + "tls/server.crt");
     withEnv("ORDERER_GENERAL_TLS_PRIVATEKEY", Membership.FOLDER + "tls/server.key");

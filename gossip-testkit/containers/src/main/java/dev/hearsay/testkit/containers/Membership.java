@@ -38,6 +38,12 @@ record Membership(
   static final String FOLDER = "/etc/hyperledger/fabric/";
 
   /**
+   * The directory of the node's MSP. It is not Fabric's default, {@code msp}, because the official
+   * Fabric 2.5 images have a sample MSP there, and Docker would merge the two.
+   */
+  static final String MSP = FOLDER + "member/msp";
+
+  /**
    * The permissions of the files that are copied into a container. Not all programs run as root, so
    * the files must be readable by other users.
    */
@@ -94,11 +100,13 @@ record Membership(
    * environment variables that point to the keys.
    */
   void copyFiles(GenericContainer<?> container) {
+    copy(container, keys.mspFolder(), MSP);
+    // For programs that ignore CORE_PEER_MSPCONFIGPATH.
     copy(container, keys.mspFolder(), FOLDER + "msp");
     copy(container, keys.tlsFolder(), FOLDER + "tls");
     copy(container, admin.mspFolder(), FOLDER + "admin/msp");
     copy(container, channel.genesisBlock(), genesisBlockInContainer());
-    container.addEnv("CORE_PEER_MSPCONFIGPATH", FOLDER + "msp");
+    container.addEnv("CORE_PEER_MSPCONFIGPATH", MSP);
     container.addEnv("CORE_PEER_TLS_ENABLED", "true");
     container.addEnv("CORE_PEER_TLS_CERT_FILE", FOLDER + "tls/server.crt");
     container.addEnv("CORE_PEER_TLS_KEY_FILE", FOLDER + "tls/server.key");
