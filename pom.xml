@@ -40,6 +40,7 @@
     <module>dist/relocations/proto</module>
     <module>dist/relocations/bootstrap</module>
     <module>dist/archive</module>
+    <module>dist/containers</module>
     <module>dist/embedder</module>
   </modules>
 
@@ -62,6 +63,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <grpc.version>1.85.1</grpc.version>
     <fabric-protos.version>0.3.7</fabric-protos.version>
+    <fabric-gateway.version>1.10.0</fabric-gateway.version>
 
     <!-- Cryptography -->
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -298,6 +300,18 @@
         <version>${fabric-protos.version}</version>
         <exclusions>
           <!-- This artifact depends on older protobuf and gRPC versions than Hearsay does. -->
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.hyperledger.fabric</groupId>
+        <artifactId>fabric-gateway</artifactId>
+        <version>${fabric-gateway.version}</version>
+        <exclusions>
+          <!-- Hearsay's own versions of this artifact's libraries are used instead. -->
           <exclusion>
             <groupId>*</groupId>
             <artifactId>*</artifactId>

@@ -38,7 +38,7 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-testkit-containers</artifactId>
+      <artifactId>gossip-testkit-containers-core</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -145,6 +145,10 @@
     <dependency>
       <groupId>org.hyperledger.fabric</groupId>
       <artifactId>fabric-protos</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.hyperledger.fabric</groupId>
+      <artifactId>fabric-gateway</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>

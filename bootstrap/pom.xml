@@ -158,7 +158,7 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>gossip-testkit-containers</artifactId>
+      <artifactId>gossip-testkit-containers-core</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -192,6 +192,11 @@
     <dependency>
       <groupId>org.hyperledger.fabric</groupId>
       <artifactId>fabric-protos</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hyperledger.fabric</groupId>
+      <artifactId>fabric-gateway</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -258,8 +263,8 @@
                     <exclude>com.tngtech.archunit:*:*:*:runtime</exclude>
                     <exclude>dev.hearsay:gossip-testkit-contracts:*:*:compile</exclude>
                     <exclude>dev.hearsay:gossip-testkit-contracts:*:*:runtime</exclude>
-                    <exclude>dev.hearsay:gossip-testkit-containers:*:*:compile</exclude>
-                    <exclude>dev.hearsay:gossip-testkit-containers:*:*:runtime</exclude>
+                    <exclude>dev.hearsay:gossip-testkit-containers-core:*:*:compile</exclude>
+                    <exclude>dev.hearsay:gossip-testkit-containers-core:*:*:runtime</exclude>
                   </excludes>
                 </bannedDependencies>
               </rules>

@@ -11,9 +11,9 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>gossip-testkit-containers</artifactId>
-  <name>Hearsay :: gossip-testkit-containers</name>
-  <description>Networks of nodes in containers, for integration tests</description>
+  <artifactId>gossip-testkit-containers-core</artifactId>
+  <name>Hearsay :: gossip-testkit-containers-core</name>
+  <description>The classes of gossip-testkit-containers, without the Hearsay build that runs in the containers</description>
 
   <dependencies>
     <dependency>

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(EngineCondition.class)
-@interface WithEngine {
+public @interface WithEngine {
   /** Images that nobody builds here, so that the engine must have them. */
   String[] images() default {};
 }

@@ -3,8 +3,8 @@
 package dev.hearsay.testkit.containers;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Image;
 import com.github.dockerjava.api.model.PruneType;
@@ -19,19 +19,20 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
-import java.util.zip.ZipFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.testcontainers.images.builder.ImageFromDockerfile;
+import org.testcontainers.images.RemoteDockerImage;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
 import org.testcontainers.utility.PathUtils;
 
 /**
- * Builds the node image from the Hearsay JARs on the test's class path, so the project's sources
- * are not needed. On Linux with glibc, the image contains the JDK that runs the test, and no
- * registry is needed. On other platforms, Docker pulls a JDK image.
+ * Builds the node image from the copy of Hearsay that is bundled with the test kit. The image does
+ * not depend on the library versions on the test's class path. On Linux with glibc, the image
+ * contains the JDK that runs the test, and no registry is needed. On other platforms, Docker pulls
+ * a JDK image.
  */
 public final class HearsayImage {
   private static final Logger LOG = LoggerFactory.getLogger(HearsayImage.class);
@@ -47,9 +48,8 @@ public final class HearsayImage {
   /** The first Java version that supports all the JVM options in the Dockerfile. */
   private static final int NEWEST_OPTIONS = 25;
 
-  private static final String TRAINING =
-      "\"-cp\", \"/opt/hearsay/hearsay.jar\", \"dev.hearsay.bootstrap.TrainingRun\"";
-  private static final String VERSION = "\"-jar\", \"/opt/hearsay/hearsay.jar\", \"--version\"";
+  /** The prefix of the lines in which a step of the Dockerfile reports a nonfatal problem. */
+  private static final String WARNING = "warning: ";
 
   private final HearsayJars program;
 
@@ -63,13 +63,13 @@ public final class HearsayImage {
    * image that the same project built earlier. If Testcontainers substitutes image names, for
    * example for a private registry, the image is also tagged with the substituted name.
    *
-   * @throws IllegalStateException if no container runtime is available, Hearsay is not on the class
-   *     path, or the image cannot be built; the message gives the reason
+   * @throws IllegalStateException if no container runtime is available or the image cannot be
+   *     built; the message gives the reason, including the build output
    */
   public static synchronized String local() {
     DockerClient engine = ContainerEngine.client();
-    HearsayImage image = new HearsayImage(HearsayJars.find(HearsayImage.class.getClassLoader()));
     try {
+      HearsayImage image = new HearsayImage(HearsayJars.find(HearsayImage.class.getClassLoader()));
       String name = REPOSITORY + ":" + image.tag();
       if (!exists(engine, name)) {
         LOG.info("building the image {}, which takes about a minute", name);
@@ -97,17 +97,14 @@ public final class HearsayImage {
 
   /**
    * Returns a string that identifies the project for which the image is built. Other projects may
-   * need their own images, with different libraries or a different JDK.
+   * need their own images, with a different Hearsay version or a different JDK.
    */
   private String project() {
     return String.join(
-        " ",
-        System.getProperty("user.dir"),
-        System.getProperty("java.home"),
-        program.main().toString());
+        " ", System.getProperty("user.dir"), System.getProperty("java.home"), program.main());
   }
 
-  /** Returns a tag that depends only on the image's content, not on when the JARs were built. */
+  /** Returns a tag that changes whenever Hearsay or the JDK changes. */
   private String tag() throws IOException {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -115,19 +112,10 @@ public final class HearsayImage {
       for (String resource : List.of(DOCKERFILE, ASSEMBLER, CONFIGURATION)) {
         add(digest, resource(resource));
       }
-      add(digest, program.main());
-      for (Path library : program.libraries().values()) {
-        add(digest, library);
-      }
+      add(digest, program.checksums());
       return HexFormat.of().formatHex(digest.digest(), 0, TAG_BYTES);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);
-    }
-  }
-
-  private static void add(MessageDigest digest, Path jar) throws IOException {
-    try (ZipFile file = new ZipFile(jar.toFile())) {
-      file.stream().forEach(entry -> add(digest, entry.getName() + " " + entry.getCrc()));
     }
   }
 
@@ -147,37 +135,38 @@ public final class HearsayImage {
   private void build(String name) throws IOException {
     Path folder = Files.createTempDirectory("hearsay-image");
     try {
-      Path source = folder.resolve("program");
-      copyProgram(source);
-      ImageFromDockerfile image =
-          new ImageFromDockerfile(name, false)
-              .withBuildImageCmdModifier(
-                  build -> build.withForcerm(true).withLabels(Map.of(PROJECT_LABEL, project())));
+      Path context = Files.createDirectory(folder.resolve("context"));
+      Map<String, String> arguments;
       if (hasGlibc()) {
-        Path files = folder.resolve("files");
-        assemble(source, files);
-        image.withFileFromString(DOCKERFILE, lastStage()).withFileFromPath("files", files);
+        Path source = folder.resolve("program");
+        copyProgram(source, source);
+        assemble(source, context.resolve("files"));
+        Files.writeString(context.resolve(DOCKERFILE), lastStage());
+        arguments = Map.of();
       } else {
-        image
-            .withFileFromString(DOCKERFILE, resource(DOCKERFILE))
-            .withBuildArg("JDK", jdkImage())
-            .withFileFromPath("bootstrap/src/image/" + ASSEMBLER, source.resolve(ASSEMBLER))
-            .withFileFromPath("bootstrap/src/image/" + CONFIGURATION, source.resolve(CONFIGURATION))
-            .withFileFromPath("bootstrap/target/hearsay.jar", source.resolve("hearsay.jar"))
-            .withFileFromPath("bootstrap/target/lib", source.resolve("lib"));
+        copyProgram(context.resolve("bootstrap/target"), context.resolve("bootstrap/src/image"));
+        Files.writeString(context.resolve(DOCKERFILE), resource(DOCKERFILE));
+        arguments = Map.of("JDK", pullJdkImage());
       }
-      var ignored = image.get();
-    } catch (DockerClientException e) {
-      throw new IllegalStateException("cannot build the node image: " + e.getMessage(), e);
+      DockerBuild.run(context, command -> configure(command, name, arguments)).stream()
+          .filter(line -> line.startsWith(WARNING))
+          .forEach(line -> LOG.warn("{}: {}", name, line.substring(WARNING.length())));
     } finally {
       PathUtils.recursiveDeleteDir(folder);
     }
   }
 
+  private BuildImageCmd configure(
+      BuildImageCmd command, String name, Map<String, String> arguments) {
+    arguments.forEach(command::withBuildArg);
+    return command.withTags(Set.of(name)).withLabels(Map.of(PROJECT_LABEL, project()));
+  }
+
   /**
-   * Returns the JDK image name from the Dockerfile, with Testcontainers' name substitution applied.
+   * Pulls the JDK image that the Dockerfile specifies, and returns its name after Testcontainers'
+   * name substitution.
    */
-  private static String jdkImage() throws IOException {
+  private static String pullJdkImage() throws IOException {
     String argument = "ARG JDK=";
     String named =
         resource(DOCKERFILE)
@@ -186,9 +175,7 @@ public final class HearsayImage {
             .map(line -> line.substring(argument.length()).strip())
             .findFirst()
             .orElseThrow();
-    return ImageNameSubstitutor.instance()
-        .apply(DockerImageName.parse(named))
-        .asCanonicalNameString();
+    return new RemoteDockerImage(DockerImageName.parse(named)).get();
   }
 
   /**
@@ -200,27 +187,26 @@ public final class HearsayImage {
         .anyMatch(loader -> Files.exists(Path.of(loader)));
   }
 
-  private void copyProgram(Path target) throws IOException {
-    Files.createDirectories(target.resolve("lib"));
-    Files.copy(program.main(), target.resolve("hearsay.jar"));
-    for (Map.Entry<String, Path> library : program.libraries().entrySet()) {
-      Files.copy(library.getValue(), target.resolve("lib").resolve(library.getKey()));
-    }
+  private void copyProgram(Path jars, Path sources) throws IOException {
+    program.copyTo(jars);
+    Files.createDirectories(sources);
     for (String resource : List.of(ASSEMBLER, CONFIGURATION)) {
-      Files.writeString(target.resolve(resource), resource(resource));
+      Files.writeString(sources.resolve(resource), resource(resource));
     }
   }
 
   /** Lays out the files of the image, as the first stage of the Dockerfile does. */
   private static void assemble(Path source, Path target) throws IOException {
-    Process process =
+    ProcessBuilder command =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                source.resolve(ASSEMBLER).toString(),
-                source.toString(),
-                target.toString())
-            .redirectErrorStream(true)
-            .start();
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            source.resolve(ASSEMBLER).toString(),
+            source.toString(),
+            target.toString());
+    // These variables may load an agent or a debugger that is meant for the test.
+    List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+        .forEach(command.environment()::remove);
+    Process process = command.redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
       if (process.waitFor() != 0) {
@@ -233,9 +219,8 @@ public final class HearsayImage {
   }
 
   /**
-   * Returns the last stage of the project's Dockerfile, which copies in the prepared files. Older
-   * Java versions cannot create an ahead-of-time cache, so for those versions the training run that
-   * fills the cache is left out.
+   * Returns the last stage of the project's Dockerfile, which copies in the prepared files. For
+   * older Java versions, the options that they do not support are removed or ignored.
    */
   private static String lastStage() throws IOException {
     String dockerfile = resource(DOCKERFILE);
@@ -247,7 +232,6 @@ public final class HearsayImage {
         ? stage
             .replace("\"--sun-misc-unsafe-memory-access=allow\", ", "")
             .replace("java\", ", "java\", \"-XX:+IgnoreUnrecognizedVMOptions\", ")
-            .replace(TRAINING, VERSION)
         : stage;
   }
 

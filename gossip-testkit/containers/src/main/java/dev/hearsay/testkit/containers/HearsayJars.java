@@ -2,110 +2,105 @@
 
 package dev.hearsay.testkit.containers;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.jar.Attributes;
-import java.util.jar.JarFile;
-import java.util.jar.Manifest;
-import java.util.stream.Stream;
+import java.util.jar.JarInputStream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 
 /**
- * The Hearsay JAR and its dependencies, as found by a class loader. The dependencies are listed in
- * the Hearsay JAR's manifest.
+ * The Hearsay JAR and exactly the libraries that it was built with. Libraries never come from the
+ * test's class path, where a build tool may have selected other versions.
  *
- * @param main the JAR that contains the main class
- * @param libraries the dependencies, in whichever versions are on the class path, keyed by their
- *     file names in the manifest
+ * @param main the location of the JAR that contains the main class; its manifest lists the
+ *     libraries, relative to this location
  */
-record HearsayJars(Path main, Map<String, Path> libraries) {
+record HearsayJars(String main) {
+  /** Where the artifact {@code gossip-testkit-containers} keeps its copy of Hearsay. */
+  private static final String BUNDLED = "META-INF/hearsay/hearsay.jar";
+
   private static final String MAIN_CLASS = "dev/hearsay/bootstrap/Main.class";
+  private static final String FIX =
+      "add the artifact dev.hearsay:gossip-testkit-containers to your test dependencies";
 
   /**
-   * Finds the JARs.
+   * Finds the bundled copy of Hearsay. Hearsay's own tests run before that copy exists, so they get
+   * the packaged JAR that is under test.
    *
-   * @throws IllegalStateException if Hearsay is not on the class path or is not packaged as a JAR
+   * @throws IllegalStateException if neither is on the class path
    */
-  static HearsayJars find(ClassLoader loader) {
-    URL program = loader.getResource(MAIN_CLASS);
-    if (program == null) {
-      throw new IllegalStateException(
-          "the node image is built from the Hearsay JAR, which is not on the class path: add its"
-              + " artifact to your test dependencies");
+  static HearsayJars find(ClassLoader loader) throws IOException {
+    URL bundled = loader.getResource(BUNDLED);
+    if (bundled != null) {
+      return new HearsayJars(bundled.toString());
     }
-    if (!program.getProtocol().equals("jar")) {
-      throw new IllegalStateException(
-          "Hearsay must be packaged as a JAR, but was loaded from " + program);
+    URL mainClass = loader.getResource(MAIN_CLASS);
+    if (mainClass != null && mainClass.openConnection() instanceof JarURLConnection packaged) {
+      return new HearsayJars(packaged.getJarFileURL().toString());
     }
+    throw new IllegalStateException(
+        "the JARs for the node image are not on the class path: " + FIX);
+  }
+
+  /** Returns a string that changes whenever the content of a JAR changes. */
+  String checksums() throws IOException {
+    List<Long> checksums = new ArrayList<>(List.of(checksum(main)));
+    for (String library : libraries()) {
+      checksums.add(checksum(locate(library)));
+    }
+    return checksums.toString();
+  }
+
+  /** Copies {@code hearsay.jar} and {@code lib} into a directory. */
+  void copyTo(Path directory) throws IOException {
+    copy(main, directory.resolve("hearsay.jar"));
+    for (String library : libraries()) {
+      copy(locate(library), directory.resolve(library));
+    }
+  }
+
+  private List<String> libraries() throws IOException {
+    try (JarInputStream jar = new JarInputStream(open(main), false)) {
+      return List.of(
+          jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH).split(" "));
+    }
+  }
+
+  private String locate(String library) {
+    return main.substring(0, main.lastIndexOf('/') + 1) + library;
+  }
+
+  private static long checksum(String location) throws IOException {
+    try (CheckedInputStream in = new CheckedInputStream(open(location), new CRC32())) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return in.getChecksum().getValue();
+    }
+  }
+
+  private static void copy(String location, Path target) throws IOException {
+    Files.createDirectories(Objects.requireNonNull(target.getParent()));
+    try (InputStream in = open(location)) {
+      Files.copy(in, target);
+    }
+  }
+
+  private static InputStream open(String location) throws IOException {
     try {
-      Path main = jar(program);
-      return new HearsayJars(main, libraries(main, jarsWithManifest(loader)));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the class path", e);
+      return URI.create(location).toURL().openStream();
+    } catch (FileNotFoundException missing) {
+      throw new IllegalStateException(
+          "the node image needs %s, which does not exist: %s".formatted(location, FIX), missing);
     }
-  }
-
-  /**
-   * Finds all JARs on the class path, including those referenced only from another JAR's manifest.
-   * Build tools often set up the class path that way.
-   */
-  private static Map<String, Path> jarsWithManifest(ClassLoader loader) throws IOException {
-    Map<String, Path> jars = new LinkedHashMap<>();
-    for (URL manifest : Collections.list(loader.getResources(JarFile.MANIFEST_NAME))) {
-      if (manifest.getProtocol().equals("jar")) {
-        Path jar = jar(manifest);
-        jars.putIfAbsent(jar.getFileName().toString(), jar);
-      }
-    }
-    return jars;
-  }
-
-  private static Path jar(URL entry) throws IOException {
-    JarURLConnection connection = (JarURLConnection) entry.openConnection();
-    return Path.of(URI.create(connection.getJarFileURL().toString()));
-  }
-
-  /**
-   * Finds the dependencies. Missing ones are skipped, because the Hearsay artifact does not pull in
-   * every library it can use.
-   */
-  private static Map<String, Path> libraries(Path main, Map<String, Path> jars) throws IOException {
-    Map<String, Path> libraries = new LinkedHashMap<>();
-    for (String wanted : classPath(main)) {
-      String file = wanted.substring(wanted.lastIndexOf('/') + 1);
-      Stream.concat(
-              Stream.of(file),
-              jars.keySet().stream().filter(jar -> artifact(jar).equals(artifact(file))))
-          .filter(jars::containsKey)
-          .findFirst()
-          .ifPresent(jar -> libraries.put(file, jars.get(jar)));
-    }
-    return libraries;
-  }
-
-  private static List<String> classPath(Path main) throws IOException {
-    try (JarFile jar = new JarFile(main.toFile())) {
-      Manifest manifest = jar.getManifest();
-      String value =
-          manifest == null
-              ? null
-              : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-      return value == null ? List.of() : List.of(value.split(" "));
-    }
-  }
-
-  /**
-   * Returns a JAR's name without its version, because the project under test may use a different
-   * version of the library.
-   */
-  private static String artifact(String file) {
-    return file.replaceFirst("-\\d.*", "");
   }
 }

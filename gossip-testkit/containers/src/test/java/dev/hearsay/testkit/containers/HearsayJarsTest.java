@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,16 +25,37 @@ final class HearsayJarsTest {
   @TempDir private Path folder;
 
   @Test
-  void librariesAreThoseThatTheManifestNames() throws IOException {
-    Path program = jar("program.jar", "lib/same-1.0.jar lib/other-1.0-jre.jar lib/missing-1.jar");
-    Path same = jar("same-1.0.jar", "");
-    Path other = jar("other-2.0-jre.jar", "");
-    Path foreign = jar("foreign-1.0.jar", "");
+  void bundledLibrariesWinOverThoseOnTheClassPath() throws IOException {
+    Path program = jar("hearsay.jar", Map.of(MAIN_CLASS, text("")));
+    Path otherVersion = jar("grpc-1.0.jar", Map.of());
+    Path kit = kit("kit.jar", "as built");
 
-    try (URLClassLoader loader = loader(foreign, other, program, same)) {
-      assertThat(HearsayJars.find(loader))
-          .isEqualTo(
-              new HearsayJars(program, Map.of("same-1.0.jar", same, "other-1.0-jre.jar", other)));
+    try (URLClassLoader loader = loader(program, otherVersion, kit)) {
+      HearsayJars.find(loader).copyTo(folder.resolve("image"));
+    }
+
+    assertThat(folder.resolve("image/hearsay.jar")).isNotEmptyFile();
+    assertThat(folder.resolve("image/lib").toFile().list()).containsExactly("grpc-2.0.jar");
+    assertThat(folder.resolve("image/lib/grpc-2.0.jar")).hasContent("as built");
+  }
+
+  @Test
+  void checksumsDependOnTheContentOfLibraries() throws IOException {
+    try (URLClassLoader one = loader(kit("one.jar", "old"));
+        URLClassLoader other = loader(kit("other.jar", "new"))) {
+      assertThat(HearsayJars.find(one).checksums())
+          .isNotEqualTo(HearsayJars.find(other).checksums());
+    }
+  }
+
+  @Test
+  void packagedProgramNeedsItsLibrariesNextToIt() throws IOException {
+    Path program = jar("hearsay.jar", Map.of(MAIN_CLASS, text("")));
+
+    try (URLClassLoader loader = loader(program, jar("grpc-2.0.jar", Map.of()))) {
+      assertThatThrownBy(HearsayJars.find(loader)::checksums)
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContainingAll("lib/grpc-2.0.jar", "gossip-testkit-containers");
     }
   }
 
@@ -54,21 +76,40 @@ final class HearsayJarsTest {
     try (URLClassLoader loader = loader(folder)) {
       assertThatThrownBy(() -> HearsayJars.find(loader))
           .isInstanceOf(IllegalStateException.class)
-          .hasMessageContaining("must be packaged as a JAR");
+          .hasMessageContaining("gossip-testkit-containers");
     }
   }
 
-  private Path jar(String name, String classPath) throws IOException {
+  /** Creates a test kit that bundles Hearsay and one library with the given content. */
+  private Path kit(String name, String library) throws IOException {
+    Path bundled = folder.resolve("bundled.jar");
+    if (!Files.exists(bundled)) {
+      jar("bundled.jar", Map.of());
+    }
+    return jar(
+        name,
+        Map.of(
+            "META-INF/hearsay/hearsay.jar", Files.readAllBytes(bundled),
+            "META-INF/hearsay/lib/grpc-2.0.jar", text(library)));
+  }
+
+  /** Creates a JAR whose manifest refers to {@code lib/grpc-2.0.jar}. */
+  private Path jar(String name, Map<String, byte[]> entries) throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
+    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, "lib/grpc-2.0.jar");
     Path jar = folder.resolve(name);
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
-      if (name.equals("program.jar")) {
-        out.putNextEntry(new JarEntry(MAIN_CLASS));
+      for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
+        out.putNextEntry(new JarEntry(entry.getKey()));
+        out.write(entry.getValue());
       }
     }
     return jar;
+  }
+
+  private static byte[] text(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   private static URLClassLoader loader(Path... classPath) throws IOException {
