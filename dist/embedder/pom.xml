@@ -77,6 +77,7 @@
             <pomInclude>embedder/program/pom.xml</pomInclude>
             <pomInclude>course/pom.xml</pomInclude>
             <pomInclude>example/pom.xml</pomInclude>
+            <pomInclude>fabric-client/pom.xml</pomInclude>
             <pomInclude>plugin/pom.xml</pomInclude>
           </pomIncludes>
           <cloneProjectsTo>${project.build.directory}/programs</cloneProjectsTo>

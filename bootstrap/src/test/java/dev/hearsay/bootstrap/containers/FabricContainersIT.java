@@ -3,6 +3,7 @@
 package dev.hearsay.bootstrap.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
@@ -11,6 +12,9 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.testkit.containers.FabricOrdererContainer;
 import dev.hearsay.testkit.containers.FabricPeerContainer;
 import dev.hearsay.testkit.containers.HearsayNetwork;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,6 +28,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.hyperledger.fabric.client.Gateway;
+import org.hyperledger.fabric.client.GatewayRuntimeException;
+import org.hyperledger.fabric.client.identity.Identities;
+import org.hyperledger.fabric.client.identity.Signers;
+import org.hyperledger.fabric.client.identity.X509Identity;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,11 +40,18 @@ import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
 /** A network with containers of Hyperledger Fabric, as the manual shows it. */
-@WithEngine(images = {"hyperledger/fabric-orderer:3.1.5", "hyperledger/fabric-peer:3.1.5"})
+@WithEngine(
+    images = {
+      "hyperledger/fabric-orderer:3.1.5",
+      "hyperledger/fabric-peer:3.1.5",
+      "hyperledger/fabric-peer:2.5.16"
+    })
 @Timeout(900)
 @Testcontainers
 @Tag("slow")
 final class FabricContainersIT {
+  private static final Duration AMPLE = Duration.ofMinutes(2);
+
   static FabricPeerContainer peer = new FabricPeerContainer("hyperledger/fabric-peer:3.1.5");
 
   @Container
@@ -43,7 +59,7 @@ final class FabricContainersIT {
       new HearsayNetwork()
           .withOrderer(new FabricOrdererContainer("hyperledger/fabric-orderer:3.1.5"))
           .withPeer("Org1MSP", peer)
-          .withPeer("Org2MSP", new FabricPeerContainer("hyperledger/fabric-peer:3.1.5"))
+          .withPeer("Org2MSP", new FabricPeerContainer("hyperledger/fabric-peer:2.5.16"))
           .withOrganization("Org1MSP", 1)
           .withOrganization("Org2MSP", 1);
 
@@ -59,14 +75,89 @@ final class FabricContainersIT {
   }
 
   @Test
-  void killedPeerCatchesUp() throws IOException {
-    long before = peer.height("mychannel");
-    peer.kill();
-    network.publish(2);
+  void killedPeerCatchesUpAndItsClientReconnects() throws Exception {
+    try (Client client = Client.of(peer)) {
+      client.readGenesisBlock(AMPLE);
+      long before = peer.height("mychannel");
+      peer.kill();
+      network.publish(2);
 
-    network.recover();
+      assertThatThrownBy(() -> client.readGenesisBlock(AMPLE))
+          .isInstanceOf(GatewayRuntimeException.class)
+          .hasMessageContaining("UNAVAILABLE");
+      network.recover();
 
-    assertThat(peer.height("mychannel")).isGreaterThanOrEqualTo(before + 2);
+      assertThat(peer.height("mychannel")).isGreaterThanOrEqualTo(before + 2);
+      await().atMost(AMPLE).ignoreExceptions().untilAsserted(() -> client.readGenesisBlock(AMPLE));
+    }
+  }
+
+  @Test
+  void isolatedPeerDoesNotAnswerItsClient() throws Exception {
+    try (Client client = Client.of(peer)) {
+      client.readGenesisBlock(AMPLE);
+
+      network.isolate(peer.getAddress());
+      assertThatThrownBy(() -> client.readGenesisBlock(Duration.ofSeconds(1)))
+          .hasMessageContaining("DEADLINE_EXCEEDED");
+
+      network.heal();
+      client.readGenesisBlock(AMPLE);
+    } finally {
+      network.heal();
+    }
+  }
+
+  @Test
+  void slowPeerMissesItsClientsDeadline() throws Exception {
+    try (Client client = Client.of(peer)) {
+      client.readGenesisBlock(AMPLE);
+
+      network.slow(Duration.ofMillis(600), 0, peer.getNodeName());
+
+      assertThatThrownBy(() -> client.readGenesisBlock(Duration.ofSeconds(1)))
+          .hasMessageContaining("DEADLINE_EXCEEDED");
+      client.readGenesisBlock(AMPLE);
+    } finally {
+      network.heal();
+    }
+  }
+
+  @Test
+  void clientIdentityIsNotAnAdministrator() throws Exception {
+    var certificate = Identities.readX509Certificate(Files.readString(peer.getClientCertificate()));
+
+    assertThat(certificate.getSubjectX500Principal().getName()).contains("OU=client");
+  }
+
+  /** A client application that connects as the manual shows. */
+  private record Client(ManagedChannel connection, Gateway gateway) implements AutoCloseable {
+    static Client of(FabricPeerContainer peer) throws IOException, GeneralSecurityException {
+      var tls = TlsChannelCredentials.newBuilder().trustManager(peer.getTlsAuthority().toFile());
+      var connection = Grpc.newChannelBuilder(peer.getAddress(), tls.build()).build();
+      var certificate =
+          Identities.readX509Certificate(Files.readString(peer.getClientCertificate()));
+      var key = Identities.readPrivateKey(Files.readString(peer.getClientKey()));
+      var gateway =
+          Gateway.newInstance()
+              .identity(new X509Identity(peer.getMspId(), certificate))
+              .signer(Signers.newPrivateKeySigner(key))
+              .connection(connection)
+              .connect();
+      return new Client(connection, gateway);
+    }
+
+    void readGenesisBlock(Duration deadline) {
+      var request = gateway.getNetwork("mychannel").newBlockEventsRequest().startBlock(0).build();
+      try (var blocks = request.getEvents(call -> call.withDeadlineAfter(deadline))) {
+        assertThat(blocks.next().getHeader().getNumber()).isZero();
+      }
+    }
+
+    @Override
+    public void close() {
+      connection.shutdownNow();
+    }
   }
 
   @Test

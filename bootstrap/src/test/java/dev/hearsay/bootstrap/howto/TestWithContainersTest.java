@@ -12,9 +12,9 @@ class TestWithContainersTest {
   private static final HowToPage PAGE = HowToPage.of("test-with-containers.md");
 
   @Test
-  void allJavaCodeIsInItsSource() {
+  void allCodeIsInItsSource() {
     assertThat(PAGE.excerpts())
-        .hasSameSizeAs(PAGE.fences("java"))
+        .hasSize(PAGE.fences("java").size() + PAGE.fences("xml").size())
         .isNotEmpty()
         .allMatch(Excerpt::isInSource);
   }

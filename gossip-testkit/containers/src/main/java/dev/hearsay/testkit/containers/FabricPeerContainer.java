@@ -3,10 +3,12 @@
 package dev.hearsay.testkit.containers;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.utility.DockerImageName;
 
@@ -15,11 +17,17 @@ import org.testcontainers.utility.DockerImageName;
  * channel during startup. Configure it with environment variables such as {@code
  * FABRIC_LOGGING_SPEC}. The peer does not run any chaincode, so it marks the test's transactions as
  * invalid, but it still stores the blocks that contain them.
+ *
+ * <p>A client application in the test process connects to {@link #getAddress}, trusts {@link
+ * #getTlsAuthority}, and identifies itself with {@link #getMspId}, {@link #getClientCertificate}
+ * and {@link #getClientKey}. These methods throw an {@link IllegalStateException} until the peer's
+ * network has started.
  */
 public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer> {
   private static final String SERVING = "Started peer with ID";
 
   private String genesisBlock = "";
+  private @Nullable ClientAccess access;
 
   /**
    * Creates a peer without starting it.
@@ -37,6 +45,7 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
     withEnv("CORE_PEER_LISTENADDRESS", "0.0.0.0:" + HearsayContainer.PEER_PORT);
     withEnv("CORE_OPERATIONS_LISTENADDRESS", "0.0.0.0:" + METRICS_PORT);
     withEnv("CORE_METRICS_PROVIDER", "prometheus");
+    withEnv("CORE_PEER_GATEWAY_ENABLED", "true");
     // State transfer is the only way for a non-leader peer to get the blocks it missed.
     withEnv("CORE_PEER_GOSSIP_STATE_ENABLED", "true");
     withEnv("CORE_PEER_GOSSIP_STATE_CHECKINTERVAL", "2s");
@@ -64,6 +73,54 @@ public final class FabricPeerContainer extends NodeContainer<FabricPeerContainer
     if (result.getExitCode() != 0) {
       throw new ContainerLaunchException("cannot join the channel: " + result.getStderr().strip());
     }
+  }
+
+  void setClientAccess(ClientAccess access) {
+    this.access = access;
+  }
+
+  private ClientAccess access() {
+    if (access == null) {
+      throw new IllegalStateException(
+          "this peer has no address or keys yet: pass it to HearsayNetwork.withPeer, and start the"
+              + " network");
+    }
+    return access;
+  }
+
+  /**
+   * Returns the peer's address, as {@code host:port}, for clients on the test host. The address
+   * stays the same when the peer restarts. {@link HearsayNetwork#isolate} and {@code
+   * HearsayNetwork.slow} affect its connections.
+   */
+  public String getAddress() {
+    return access().address();
+  }
+
+  /**
+   * Returns a PEM file with the certificate of the peer's TLS CA. The peer's certificate is valid
+   * for {@link #getAddress}, so clients do not need to override the host name.
+   */
+  public Path getTlsAuthority() {
+    return access().tlsAuthority();
+  }
+
+  /** Returns the MSP ID of the peer's organization. */
+  public String getMspId() {
+    return access().identity().mspId();
+  }
+
+  /**
+   * Returns a PEM file with the certificate of a user in the peer's organization. The user has the
+   * role {@code client} and is not an administrator.
+   */
+  public Path getClientCertificate() {
+    return access().identity().certificate();
+  }
+
+  /** Returns a PEM file with the PKCS #8 private key for {@link #getClientCertificate}. */
+  public Path getClientKey() {
+    return access().identity().key();
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.testkit.containers.relay.ClientTunnel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -48,7 +49,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   private @Nullable RunningNetwork running;
 
   /**
-   * Creates a network whose nodes run the Hearsay version on the class path. See {@link
+   * Creates a network whose nodes run the same Hearsay version as this test kit. See {@link
    * HearsayImage#local}.
    */
   public HearsayNetwork() {}
@@ -331,7 +332,7 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
 
   /**
    * Returns the orderer's address, as {@code host:port}, for clients in this process. Clients in
-   * containers use {@code orderer0.orderer:7050}.
+   * containers use {@code orderer0.orderer:7050}. Partitions and delays affect neither address.
    *
    * @throws IllegalStateException if the network has no orderer
    */
@@ -446,10 +447,12 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
   }
 
   /**
-   * Blocks all connections between a group of members and the rest of the network.
+   * Blocks all connections between a group of members and the rest of the network. An isolated
+   * Fabric peer is also cut off from its clients.
    *
    * @param group the members' names or endpoints, such as {@code peer0.org1}, {@code
-   *     orderer0.orderer} or the result of {@link EmbeddedNode#endpoint()}
+   *     orderer0.orderer}, {@link EmbeddedNode#endpoint()} or {@link
+   *     FabricPeerContainer#getAddress()}
    */
   public void isolate(String... group) {
     List<String> inside = find(Stream.of(group));
@@ -483,11 +486,15 @@ public final class HearsayNetwork implements Startable, AutoCloseable {
     return nodes.stream().map(NodeContainer::getNodeName).toList();
   }
 
+  /** Returns the names of all members, plus the name that stands for the Fabric peers' clients. */
   private List<String> allNames() {
-    return running().names().all().stream().map(RelayedNode::name).toList();
+    return Stream.concat(
+            running().names().all().stream().map(RelayedNode::name),
+            Stream.of(ClientTunnel.CLIENTS))
+        .toList();
   }
 
   private List<String> find(Stream<String> namesOrEndpoints) {
-    return namesOrEndpoints.map(running().names()::find).toList();
+    return namesOrEndpoints.map(running()::find).toList();
   }
 }

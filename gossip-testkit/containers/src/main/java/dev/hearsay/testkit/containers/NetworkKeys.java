@@ -2,18 +2,27 @@
 
 package dev.hearsay.testkit.containers;
 
+import dev.hearsay.crypto.generate.CertificateAuthority;
+import dev.hearsay.crypto.generate.CertificateRequest;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
 import dev.hearsay.crypto.generate.GeneratorSettings;
 import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.generate.KeyPairs;
 import dev.hearsay.crypto.generate.OrganizationPlan;
+import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
 
 /**
  * The keys and certificates for all of a network's {@link NodeNames}.
@@ -75,6 +84,36 @@ record NetworkKeys(GeneratedNetwork all) {
         .filter(member -> member.name().equals(node.name()))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** The PEM files of a user with the role {@code client}. */
+  record Client(String mspId, Path certificate, Path key) {}
+
+  /**
+   * Returns a client of the node's organization, and enrolls the client on first use. The client
+   * has a P-256 key, which every Fabric SDK supports.
+   */
+  Client clientOf(RelayedNode node) throws IOException {
+    Organization organization = organizationOf(node);
+    String name = "User1@" + organization.plan().domain();
+    Path folder = all.folder().resolveSibling("clients").resolve(name);
+    Client client = new Client(node.mspId(), folder.resolve("cert.pem"), folder.resolve("key.pem"));
+    if (!Files.exists(client.certificate())) {
+      KeyPair keys =
+          new KeyPairs(new BouncyCastleProvider(), new SecureRandom()).generate(KeyAlgorithm.P256);
+      CertificateAuthority authority = organization.authorities().identities();
+      CertificateRequest request =
+          CertificateRequest.member(
+              name,
+              Role.CLIENT,
+              KeyPairs.publicKey(keys),
+              authority.certificate().notBefore(),
+              authority.certificate().notAfter());
+      Files.createDirectories(folder);
+      Files.write(client.key(), KeyPairs.privatePem(keys).toArray());
+      Files.write(client.certificate(), authority.issue(request).pem().toArray());
+    }
+    return client;
   }
 
   Organization organizationOf(RelayedNode node) {

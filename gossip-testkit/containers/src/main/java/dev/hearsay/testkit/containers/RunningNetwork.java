@@ -4,7 +4,12 @@ package dev.hearsay.testkit.containers;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.crypto.signature.Scheme;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.testkit.containers.relay.ClientTunnel;
 import dev.hearsay.testkit.containers.relay.RelayControl;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -46,6 +51,9 @@ final class RunningNetwork implements AutoCloseable {
   /** The members that run on the test host. */
   private final Map<RelayedNode, MemberSettings> outside = new HashMap<>();
 
+  /** The names of the Fabric peers, keyed by the address at which clients reach each peer. */
+  private final Map<String, String> clientAddresses = new HashMap<>();
+
   /** Starts the relay. It must start first, because nodes connect as soon as they start. */
   private RunningNetwork(
       NetworkSettings settings, DockerImageName image, NetworkResources resources, Closer closer) {
@@ -74,6 +82,7 @@ final class RunningNetwork implements AutoCloseable {
   /** Starts all containers. If any of them fails to start, all are removed. */
   static RunningNetwork start(NetworkSettings settings) {
     NodeNames names = settings.names();
+    ProtobufRuntime.requireSupported();
     DockerImageName image =
         settings.image == null ? DockerImageName.parse(HearsayImage.local()) : settings.image;
     ContainerEngine.requireImage(image);
@@ -144,6 +153,16 @@ final class RunningNetwork implements AutoCloseable {
 
   NodeNames names() {
     return names;
+  }
+
+  /**
+   * Returns the name of a member.
+   *
+   * @param text the member's name, one of its endpoints, or its address for clients
+   * @throws IllegalArgumentException if no member matches
+   */
+  String find(String text) {
+    return names.find(clientAddresses.getOrDefault(text, text));
   }
 
   NetworkKeys keys() {
@@ -226,7 +245,23 @@ final class RunningNetwork implements AutoCloseable {
   <C extends GenericContainer<?>> C add(RelayedNode node, C container) {
     containers.put(node, container);
     membershipOf(node).setVariables(container);
+    if (container instanceof FabricPeerContainer peer) {
+      peer.setClientAccess(openToClients(node));
+    }
     return prepare(node, container);
+  }
+
+  private ClientAccess openToClients(RelayedNode node) {
+    try {
+      InetSocketAddress local =
+          closer.register(ClientTunnel.open(control.address(), node.name())).address();
+      String address = Endpoint.of(local.getAddress().getHostAddress(), local.getPort()).text();
+      clientAddresses.put(address, node.name());
+      return new ClientAccess(
+          address, keys.of(node).tlsFolder().resolve("ca.crt"), keys.clientOf(node));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot prepare " + node.name() + " for clients", e);
+    }
   }
 
   private <C extends GenericContainer<?>> C prepare(RelayedNode node, C container) {

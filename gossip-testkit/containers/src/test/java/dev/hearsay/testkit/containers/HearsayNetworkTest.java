@@ -2,6 +2,7 @@
 
 package dev.hearsay.testkit.containers;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
@@ -35,6 +36,20 @@ final class HearsayNetworkTest {
         .hasMessageContaining("is not a valid channel name");
     assertThatThrownBy(() -> network.withAliveInterval(Duration.ZERO))
         .hasMessageContaining("must be positive");
+  }
+
+  @Test
+  void peerHasNoAddressBeforeItsNetworkStarts() {
+    assertThatThrownBy(new FabricPeerContainer("fabric-peer:any")::getAddress)
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContaining("start the network");
+  }
+
+  /** The official Fabric 2.5 images have a sample MSP in the default directory. */
+  @Test
+  void ordererDoesNotUseTheDefaultMspDirectory() {
+    assertThat(new FabricOrdererContainer("fabric-orderer:any").getEnvMap())
+        .containsEntry("ORDERER_GENERAL_LOCALMSPDIR", "/etc/hyperledger/fabric/member/msp");
   }
 
   @Test

@@ -26,13 +26,14 @@ import java.util.concurrent.ConcurrentHashMap;
  * Connections from unknown containers are forwarded without faults. If a connection cannot be
  * forwarded, the relay prints the reason.
  *
- * <p>The test process uses {@link #OUTER_PORT}, which accepts three kinds of requests:
+ * <p>The test process uses {@link #OUTER_PORT}, which accepts four kinds of requests:
  *
  * <ul>
  *   <li>{@link RelayControl} requests, which register the location of each node and set the faults
  *       on its traffic;
  *   <li>{@code CONNECT HOST:PORT}, as in an HTTP proxy, for connections from a node outside Docker
  *       to another node. The connecting node sends its name as the proxy user;
+ *   <li>{@code CLIENT NAME} from a {@link ClientTunnel}, for a client's connection to a node;
  *   <li>{@code ACCEPT NAME} from a {@link ReverseTunnel}, for connections to a node outside Docker.
  * </ul>
  */
@@ -47,6 +48,7 @@ public final class Relay {
   static final String IMPAIR = "IMPAIR";
   static final String HEAL = "HEAL";
   static final String ACCEPT = "ACCEPT";
+  static final String CLIENT = "CLIENT";
 
   /** Marks the end of a batch of requests. The relay echoes it as an acknowledgment. */
   static final String DONE = "DONE";
@@ -192,6 +194,10 @@ public final class Relay {
         }
         case ACCEPT -> {
           tunnelOf(words[1]).offer(client);
+          return;
+        }
+        case CLIENT -> {
+          forward(ClientTunnel.CLIENTS, client, words[1]);
           return;
         }
         case "CONNECT" -> {
