@@ -12,6 +12,7 @@ import dev.hearsay.domain.port.CommListener;
 import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.socket.tls.TlsFileReader;
+import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.ServerCall;
@@ -186,7 +187,10 @@ public final class GrpcComm implements Comm, TlsTrust {
             new OutboundLink(
                 connector.newChannel(endpoint),
                 connector,
-                attributes -> tlsBinding.outbound(attributes, endpoint),
+                attributes -> {
+                  requireTrustInServer(link, attributes);
+                  return tlsBinding.outbound(attributes, endpoint);
+                },
                 events,
                 settings.limits().sizes().send());
         links.put(link, outbound);
@@ -266,6 +270,7 @@ public final class GrpcComm implements Comm, TlsTrust {
       links.put(id, link);
       ServerCall.Listener<StreamMessage> callListener =
           link.accept(tlsBinding.inbound(call.getAttributes()));
+      requireTrustInClient(link, call.getAttributes());
       if (!listener.isOpen()) { // A concurrent close() may have missed this link.
         link.abort("the node is stopping");
       }
@@ -309,11 +314,30 @@ public final class GrpcComm implements Comm, TlsTrust {
 
   // ---- trusted CAs
 
+  /** {@inheritDoc} Links whose TLS certificates depend on a removed CA are closed. */
   @Override
   public void replaceTrusted(List<Bytes> certificates) {
     List<X509Certificate> parsed = TlsFileReader.authorities(certificates);
+    if (tls != null && tls.replaceTrusted(parsed)) {
+      links.values().forEach(GrpcLink::closeIfUntrusted);
+    }
+  }
+
+  private void requireTrustInServer(LinkId link, Attributes connection) {
     if (tls != null) {
-      tls.replaceTrusted(parsed);
+      X509Certificate[] chain = TlsBinding.remoteChain(connection);
+      ifOpen(link, open -> open.requireTrust(() -> tls.trustInServers().stillTrustsServer(chain)));
+    }
+  }
+
+  /** Applies only if the node's own server has verified the client's certificate. */
+  private void requireTrustInClient(GrpcLink link, Attributes connection) {
+    if (tls != null
+        && settings.listen() instanceof Listen.OwnServer
+        && settings.security() instanceof TransportSecurity.MutualTls mutual
+        && mutual.clientAuth() instanceof TransportSecurity.ClientAuth.Required) {
+      X509Certificate[] chain = TlsBinding.remoteChain(connection);
+      link.requireTrust(() -> tls.trustInClients().stillTrustsClient(chain));
     }
   }
 

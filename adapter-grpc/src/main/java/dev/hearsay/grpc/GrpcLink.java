@@ -6,6 +6,7 @@ import dev.hearsay.domain.port.LinkEnd;
 import dev.hearsay.wire.EnvelopeCodec;
 import io.grpc.SynchronizationContext;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * A gossip stream. The node loop calls {@link #request}, {@link #write}, {@link #finish} and {@link
@@ -35,6 +36,7 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
   private final AtomicBoolean awaitingWritable = new AtomicBoolean();
   private final int maxSendBytes;
   private volatile boolean closing;
+  private volatile BooleanSupplier isTrusted = () -> true;
 
   GrpcLink(LinkEvents events, int maxSendBytes) {
     this.events = events;
@@ -118,6 +120,25 @@ abstract sealed class GrpcLink permits InboundLink, OutboundLink {
   /** See {@link dev.hearsay.domain.port.Comm#abort}. */
   final void abort(String reason) {
     closeAndReport(LinkEnd.CLOSED_HERE, reason);
+  }
+
+  /**
+   * Sets the check of the remote side's TLS certificate, and runs it. A CA may have been removed
+   * since the TLS handshake, which can be much older than the stream.
+   */
+  final void requireTrust(BooleanSupplier check) {
+    isTrusted = check;
+    closeIfUntrusted();
+  }
+
+  /** Closes the link if the remote side's TLS certificate is no longer trusted. */
+  final void closeIfUntrusted() {
+    if (!closing && !isTrusted.getAsBoolean()) {
+      String reason = "the TLS certificate is no longer trusted";
+      closing = true;
+      events.downOrDialFailed(LinkEnd.FAILED, reason);
+      sends.execute(() -> closeNow(reason));
+    }
   }
 
   private void closeAndReport(LinkEnd cause, String reason) {

@@ -14,6 +14,8 @@ import java.security.cert.PKIXReason;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -27,7 +29,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplaceableTrustManager extends X509ExtendedTrustManager {
 
+  /** The authentication type that the JDK itself uses for TLS 1.3. */
+  private static final String ANY_KEY_EXCHANGE = "UNKNOWN";
+
   private final List<X509Certificate> fixed;
+  private final AtomicReference<Set<X509Certificate>> replaceable;
+  private volatile boolean hasRemoved;
   private volatile @Nullable X509ExtendedTrustManager current;
 
   /**
@@ -36,12 +43,44 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
    */
   ReplaceableTrustManager(Collection<X509Certificate> fixed, Collection<X509Certificate> initial) {
     this.fixed = List.copyOf(fixed);
+    this.replaceable = new AtomicReference<>(Set.copyOf(initial));
     this.current = together(initial);
   }
 
-  /** Replaces the previously trusted CAs with {@code authorities}. */
-  void replace(Collection<X509Certificate> authorities) {
+  /**
+   * Replaces the previously trusted CAs with {@code authorities}.
+   *
+   * @return whether a CA was removed
+   */
+  boolean replace(Collection<X509Certificate> authorities) {
+    Set<X509Certificate> next = Set.copyOf(authorities);
     current = together(authorities);
+    boolean removes = !next.containsAll(replaceable.getAndSet(next));
+    if (removes) {
+      hasRemoved = true;
+    }
+    return removes;
+  }
+
+  /** Returns whether a server's chain, which passed a TLS handshake earlier, is still trusted. */
+  boolean stillTrustsServer(X509Certificate[] chain) {
+    return stillPasses(() -> checkServerTrusted(chain, ANY_KEY_EXCHANGE));
+  }
+
+  /** Returns whether a client's chain, which passed a TLS handshake earlier, is still trusted. */
+  boolean stillTrustsClient(X509Certificate[] chain) {
+    return stillPasses(() -> checkClientTrusted(chain, ANY_KEY_EXCHANGE));
+  }
+
+  private boolean stillPasses(Verification verification) {
+    try {
+      if (hasRemoved) {
+        verification.run();
+      }
+      return true;
+    } catch (CertificateException untrusted) {
+      return false;
+    }
   }
 
   private @Nullable X509ExtendedTrustManager together(Collection<X509Certificate> authorities) {

@@ -11,6 +11,8 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -51,18 +53,22 @@ final class TlsBinding {
     if (tls == null) {
       return new LinkInfo(false, Bytes.EMPTY, Bytes.EMPTY, address);
     }
-    Bytes remoteHash = remoteHash(attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-    return new LinkInfo(true, ownHash.apply(tls), remoteHash, address);
+    return new LinkInfo(true, ownHash.apply(tls), remoteHash(attributes), address);
   }
 
-  private static Bytes remoteHash(@Nullable SSLSession session) {
-    if (session == null) {
-      return Bytes.EMPTY;
-    }
+  private static Bytes remoteHash(Attributes attributes) {
+    X509Certificate[] chain = remoteChain(attributes);
+    return chain.length == 0 ? Bytes.EMPTY : hash(chain[0]);
+  }
+
+  /** Returns the remote side's certificates, which are missing if it did not present any. */
+  static X509Certificate[] remoteChain(Attributes attributes) {
+    SSLSession session = attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     try {
-      return hash(session.getPeerCertificates()[0]);
+      Certificate[] chain = session == null ? new Certificate[0] : session.getPeerCertificates();
+      return Arrays.copyOf(chain, chain.length, X509Certificate[].class);
     } catch (SSLPeerUnverifiedException noCertificate) {
-      return Bytes.EMPTY;
+      return new X509Certificate[0];
     }
   }
 

@@ -39,7 +39,8 @@ import javax.net.ssl.SSLException;
  *     the node's certificate
  * @param serverHash the hash of the certificate that the server presents
  * @param clientHash the hash of the certificate that the client presents
- * @param trustManagers the trust managers of the server and client contexts
+ * @param trustInServers the trust manager of the client context
+ * @param trustInClients the trust manager of the server contexts, if they verify clients
  */
 record TlsContexts(
     TlsLibrary library,
@@ -48,7 +49,8 @@ record TlsContexts(
     ClientTlsContext client,
     Bytes serverHash,
     Bytes clientHash,
-    List<ReplaceableTrustManager> trustManagers) {
+    ReplaceableTrustManager trustInServers,
+    ReplaceableTrustManager trustInClients) {
 
   /** The TLS 1.3 cipher suites, plus the forward-secret suites that Fabric servers support. */
   private static final List<String> CIPHERS =
@@ -100,7 +102,8 @@ record TlsContexts(
         new ClientTlsContext(library, clients.preferred(), clients.jdk()),
         TlsBinding.hash(server.chain().getFirst()),
         TlsBinding.hash(client.chain().getFirst()),
-        List.of(trustInServers, trustInClients));
+        trustInServers,
+        trustInClients);
   }
 
   /**
@@ -121,10 +124,15 @@ record TlsContexts(
     }
   }
 
-  /** Replaces the configured or previously trusted CAs with {@code authorities}. */
-  void replaceTrusted(List<X509Certificate> authorities) {
+  /**
+   * Replaces the configured or previously trusted CAs with {@code authorities}.
+   *
+   * @return whether a CA was removed
+   */
+  boolean replaceTrusted(List<X509Certificate> authorities) {
     library.onAuthorities(authorities);
-    trustManagers.forEach(manager -> manager.replace(authorities));
+    trustInClients.replace(authorities);
+    return trustInServers.replace(authorities);
   }
 
   private static List<X509Certificate> certificates(List<Path> files) {

@@ -16,6 +16,7 @@ import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -185,19 +186,63 @@ class MutualTlsTest {
   }
 
   @Test
-  void replacedAuthoritiesApplyToNewLinksOnly() {
+  void removedAuthorityIsNotTrustedForOpenOrNewLinksUntilItIsAddedAgain() {
     CommStation node = started(ours, ours);
     CommStation client = started(ours, ours);
     client.connect(1, node);
 
     trust(client, theirs);
+    CommReport.Down down = client.recorder().awaitDown(LINK);
+    assertThat(down.cause()).isEqualTo(LinkEnd.FAILED);
+    assertThat(down.detail()).isEqualTo("the TLS certificate is no longer trusted");
     client.comm().dial(LinkId.outbound(2), node.endpoint());
     assertThat(client.recorder().awaitDown(LinkId.outbound(2)).cause())
         .isEqualTo(LinkEnd.DIAL_FAILED);
 
     trust(client, ours);
     client.connect(3, node);
+    assertThat(client.recorder().reports(CommReport.Down.class)).hasSize(2);
+  }
+
+  @Test
+  void removingAnAuthorityClosesOnlyTheLinksThatDependOnIt() {
+    CommStation client = started(ours, ours);
+    trust(client, ours, theirs);
+    client.connect(1, started(ours, ours));
+    client.connect(2, started(theirs, ours));
+
+    trust(client, ours);
+
+    client.recorder().awaitDown(LinkId.outbound(2));
     assertThat(client.recorder().reports(CommReport.Down.class)).hasSize(1);
+  }
+
+  @Test
+  void verifiedClientOfARemovedAuthorityIsDisconnected() {
+    CommStation node = nodes.started(TestNodes.settings(verifyingClients(List.of())));
+    CommStation staying = started(ours, ours);
+    CommStation removed = started(theirs, ours);
+    trust(node, ours, theirs);
+    staying.connect(1, node);
+    removed.connect(1, node);
+
+    trust(node, ours);
+
+    assertThat(removed.recorder().awaitDown(LINK).detail()).contains("no longer trusted");
+    assertThat(staying.recorder().reports(CommReport.Down.class)).isEmpty();
+    assertThat(node.recorder().reports(CommReport.Down.class)).hasSize(1);
+  }
+
+  @Test
+  void clientWhoseHashIsUsedStaysConnectedWhenAnAuthorityIsRemoved() {
+    CommStation node = started(ours, ours);
+    trust(node, ours, theirs);
+    started(theirs, ours).connect(1, node);
+    node.recorder().awaitInbound();
+
+    trust(node, ours);
+
+    assertThat(node.recorder().reports(CommReport.Down.class)).isEmpty();
   }
 
   @Test
@@ -241,8 +286,9 @@ class MutualTlsTest {
         TestNodes.settings(TestNodes.tls(issuer.issue("node", TestNodes.HOST), trusted.root())));
   }
 
-  private static void trust(CommStation station, TestAuthority authority) {
-    TestNodes.grpc(station).replaceTrusted(List.of(Bytes.utf8(authority.rootPem())));
+  private static void trust(CommStation station, TestAuthority... authorities) {
+    TestNodes.grpc(station)
+        .replaceTrusted(Stream.of(authorities).map(each -> Bytes.utf8(each.rootPem())).toList());
   }
 
   private static TransportSecurity verifyingClients(List<Path> clientRoots) {

@@ -8,7 +8,8 @@ import java.util.List;
  * The TLS root certificates that a transport trusts. They can be replaced without a restart.
  * Implementations are thread-safe.
  *
- * <p>Not promised: that a change affects links that are already open.
+ * <p>Not promised: that a change affects links that are already open. A transport should close the
+ * links that depend on a removed certificate, as the gRPC transport does.
  */
 public interface TlsTrust {
 
