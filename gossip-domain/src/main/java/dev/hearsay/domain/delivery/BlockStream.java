@@ -217,22 +217,20 @@ public final class BlockStream {
   }
 
   /**
-   * Refreshes the orderer list, and disconnects from the current orderer if it is no longer in the
-   * configuration.
+   * Refreshes the orderer list. Disconnects from the current orderer if it is no longer in the
+   * configuration, or if its TLS roots have changed, because the connection was authenticated with
+   * the previous roots.
    */
   private void readOrderers() {
     OrderingService newest = owner.orderers();
     if (!newest.equals(orderers)) {
       orderers = newest;
       selector.replace(newest.orderers());
-      if (source != null && !isListed(source.orderer.endpoint())) {
+      headers.stop();
+      if (source != null && !newest.orderers().contains(source.orderer)) {
         disconnect();
       }
     }
-  }
-
-  private boolean isListed(Endpoint endpoint) {
-    return orderers.orderers().stream().anyMatch(orderer -> orderer.endpoint().equals(endpoint));
   }
 
   private Duration giveUpTimeout() {

@@ -6,6 +6,7 @@ import static dev.hearsay.domain.delivery.DeliveryFixture.GOOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.DeliveryFixture.Request;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -390,6 +391,48 @@ class BlockStreamTest {
     assertThat(names(delivery)).containsExactly("one", "two");
     assertThat(delivery.last().first()).isEqualTo(3);
     assertThat(delivery.stream.view().ends()).isEmpty();
+  }
+
+  @Test
+  void ordererIsAuthenticatedAgainWhenItsTlsRootsChange() {
+    DeliveryFixture delivery = DeliveryFixture.staticLeader("one");
+    Endpoint endpoint = delivery.orderers.orderers().getFirst().endpoint();
+
+    delivery.orderers =
+        new OrderingService(
+            delivery.orderers.consensusType(),
+            List.of(new Orderer(endpoint, List.of(Bytes.utf8("another root")))));
+    delivery.receive(GOOD);
+
+    assertThat(delivery.cancelled).containsExactly(1L);
+    assertThat(names(delivery)).containsExactly("one", "one");
+    assertThat(delivery.stream.view().ends()).isEmpty();
+  }
+
+  @Test
+  void removedOrderersAreNoLongerAskedForHeaders() {
+    DeliveryFixture delivery = byzantine();
+
+    delivery.orderers = DeliveryFixture.orderers(delivery.last().orderer());
+    delivery.time.advance(Duration.ofSeconds(1));
+
+    assertThat(delivery.cancelled)
+        .hasSize(2)
+        .containsExactlyElementsOf(
+            delivery.headerRequests.stream().map(Request::delivery).toList());
+  }
+
+  @Test
+  void ordererThatIsRemovedAndAddedAgainHasNoFailureHistory() {
+    DeliveryFixture delivery = DeliveryFixture.staticLeader("one");
+    delivery.end(DeliveryEnd.FORBIDDEN);
+
+    delivery.orderers = OrderingService.NONE;
+    delivery.time.advance(Duration.ofSeconds(1));
+    delivery.orderers = DeliveryFixture.orderers("one");
+    delivery.time.advance(Duration.ofSeconds(1));
+
+    assertThat(names(delivery)).containsExactly("one", "one");
   }
 
   @Test
