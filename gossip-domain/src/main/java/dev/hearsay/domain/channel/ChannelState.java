@@ -342,9 +342,16 @@ public final class ChannelState implements ChannelAudience.Lookup {
     return directory.find(channel).map(found -> found);
   }
 
+  /**
+   * {@inheritDoc} This node no longer follows the configuration of a released channel, so it does
+   * not know which organizations may see the StateInfos of other peers.
+   */
   @Override
   public Optional<ChannelAudience> audience(StateInfo info) {
-    return directory.find(info.pkiId(), info.channelMac()).map(found -> found);
+    return directory
+        .find(info.pkiId(), info.channelMac())
+        .filter(channel -> !channel.isReleased() || node.isSelf(info.pkiId()))
+        .map(found -> found);
   }
 
   /** Returns the current state of a channel, or empty if this node never joined it. */

@@ -93,6 +93,16 @@ final class ReleasedChannelTest {
   }
 
   @Test
+  void formerOrganizationsOfAReleasedChannelAreTheAudienceOfTheLocalStateInfoOnly() {
+    assertThat(fixture.state.audience(info(peer0, 2, 6))).isPresent();
+
+    fixture.advance(FAREWELL);
+
+    assertThat(fixture.state.audience(info(peer0, 2, 6))).isEmpty();
+    assertThat(fixture.state.audience(info(fixture.self, 2, 6))).isPresent();
+  }
+
+  @Test
   void stateInfoInVerificationIsNotStoredAfterTheRelease() {
     fixture.advance(FAREWELL.minusMillis(20));
     fixture.checkDuration = Duration.ofMillis(50);
