@@ -117,6 +117,8 @@ class OperatorsManualTest {
       log.on(event);
       if (event instanceof GossipEvent.SeedUnavailable seed) {
         log.seedReached(seed.endpoint(), seed.kind(), GossipEvents.peer(1));
+        log.on(seed);
+        log.seedRemoved(seed.endpoint(), seed.kind());
       }
       return lines.lines();
     }

@@ -233,7 +233,7 @@ final class NodeFactory implements AutoCloseable {
         if (settings.endpoints().listed()) {
           var ignored = service.listInServiceDiscovery(true);
         }
-        contacts.forEach(service::connect);
+        contacts.forEach(service::contact);
         published.republish(service);
         AdminBackend admin = new AdminBackend(node, participation, channels, published);
         int port = transport.port().getAsInt();

@@ -286,6 +286,13 @@ public final class EventLog implements GossipMetrics {
   }
 
   @Override
+  public void seedRemoved(Endpoint endpoint, SeedKind kind) {
+    if (unavailableSeeds.remove(endpoint)) {
+      log(INFO, "%s: no longer configured; stopped trying".formatted(seed(kind, endpoint)));
+    }
+  }
+
+  @Override
   public boolean replacesLog() {
     return true;
   }

@@ -45,6 +45,10 @@ final class CommandHandler {
         components.discovery.connect(seed, now);
         done(ticket);
       }
+      case Command.Contact(var peer) -> {
+        components.discovery.contact(peer, now);
+        done(ticket);
+      }
       case Command.UpdateMetadata(var metadata) -> {
         components.discovery.updateMetadata(metadata, now);
         done(ticket);
@@ -165,6 +169,7 @@ final class CommandHandler {
   void configsSettled(long ticket, ChannelId channel, Now now) {
     boolean wasJoined = isJoined(channel);
     components.channels.leave(channel, now);
+    components.discovery.replaceAnchors(channel, List.of(), now);
     doneIf(wasJoined, ticket, channel);
   }
 

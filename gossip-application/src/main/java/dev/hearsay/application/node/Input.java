@@ -176,6 +176,9 @@ public sealed interface Input {
     /** Connects to a bootstrap or anchor peer, retrying until it responds. */
     record Connect(Seed seed) implements Command {}
 
+    /** Introduces the node to a peer without making that peer a seed. */
+    record Contact(Seed peer) implements Command {}
+
     /** Changes the metadata in future heartbeats. */
     record UpdateMetadata(Bytes metadata) implements Command {}
 

@@ -13,6 +13,8 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.identity.IdentityListener;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedMessage;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Dispatches discovery, identity, channel and subscriber events to the affected components. */
 final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelListener {
@@ -69,14 +71,16 @@ final class NodeEvents implements DiscoveryListener, IdentityListener, ChannelLi
     components.subscribers.onBlocks(channel, event, now);
   }
 
-  /** Connects to the anchor peers listed in the configuration. */
+  /** Replaces the channel's anchor peers with those listed in the configuration. */
   @Override
   public void configured(ChannelConfig config, Now now) {
+    List<Seed.Anchor> anchors = new ArrayList<>();
     for (ChannelConfig.Organization organization : config.applicationOrgs()) {
       for (Endpoint anchor : organization.anchors()) {
-        components.discovery.connect(new Seed.Anchor(anchor, organization.org()), now);
+        anchors.add(new Seed.Anchor(anchor, organization.org()));
       }
     }
+    components.discovery.replaceAnchors(config.channel(), anchors, now);
   }
 
   @Override

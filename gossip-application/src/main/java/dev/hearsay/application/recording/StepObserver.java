@@ -275,5 +275,11 @@ final class StepObserver {
       effect("seed reached", seed, kind, peer);
       metrics.seedReached(seed, kind, peer);
     }
+
+    @Override
+    public void seedRemoved(Endpoint seed, SeedKind kind) {
+      effect("seed removed", seed, kind);
+      metrics.seedRemoved(seed, kind);
+    }
   }
 }

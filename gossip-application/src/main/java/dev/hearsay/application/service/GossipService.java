@@ -145,6 +145,16 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   CompletionStage<Void> connect(Seed seed);
 
   /**
+   * Introduces this node to a peer that is not configured as a bootstrap or anchor peer, such as a
+   * member that an earlier run of the node knew. In contrast to {@link #connect}, failures are not
+   * reported, and the node gives up after a few minutes unless it is alone. The default
+   * implementation calls {@link #connect}.
+   */
+  default CompletionStage<Void> contact(Seed peer) {
+    return connect(peer);
+  }
+
+  /**
    * Returns the listener for this node's events. Components built on top of gossip report their own
    * events to this listener, so events such as commits and private data handling also appear under
    * Fabric's metric names.

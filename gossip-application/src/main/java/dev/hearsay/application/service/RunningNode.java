@@ -502,6 +502,11 @@ public final class RunningNode implements GossipService {
   }
 
   @Override
+  public CompletionStage<Void> contact(Seed peer) {
+    return commands.execute(new Command.Contact(peer));
+  }
+
+  @Override
   public GossipMetrics metrics() {
     return ports.metrics();
   }

@@ -87,6 +87,19 @@ class EventLogTest {
   }
 
   @Test
+  void removalOfASeedIsLoggedOnlyIfTheSeedWasUnavailable() {
+    log.seedRemoved(ENDPOINT, SeedKind.ANCHOR);
+    log.on(new GossipEvent.SeedUnavailable(ENDPOINT, SeedKind.ANCHOR, "connection refused"));
+    log.seedRemoved(ENDPOINT, SeedKind.ANCHOR);
+    log.seedRemoved(ENDPOINT, SeedKind.ANCHOR);
+
+    assertThat(lines.texts())
+        .containsExactly(
+            "WARN anchor peer " + ENDPOINT + ": connection refused; still trying",
+            "INFO anchor peer " + ENDPOINT + ": no longer configured; stopped trying");
+  }
+
+  @Test
   void seedThatWasUnavailableIsLoggedWhenItIsReached() {
     GossipEvent unavailable =
         new GossipEvent.SeedUnavailable(ENDPOINT, SeedKind.ANCHOR, "connection refused");

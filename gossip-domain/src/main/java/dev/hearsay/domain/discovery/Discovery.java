@@ -5,6 +5,7 @@ import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.ResourceUsage;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -117,7 +118,30 @@ public final class Discovery implements MembershipView {
       throw new IllegalStateException("start discovery before connecting to " + seed.endpoint());
     }
     if (isRunning()) {
-      seeds.connect(seed, now);
+      seeds.add(seed, now);
+    }
+  }
+
+  /**
+   * Replaces the anchor peers of a channel, and connects to them as {@link #connect} does. The node
+   * stops calling an endpoint that is no longer listed, unless the endpoint is also an anchor peer
+   * of another channel or was passed to {@link #connect}.
+   *
+   * @param anchors the anchor peers; empty if this node has left the channel
+   */
+  public void replaceAnchors(ChannelId channel, List<Seed.Anchor> anchors, Now now) {
+    if (isRunning()) {
+      seeds.replaceAnchors(channel, anchors, now);
+    }
+  }
+
+  /**
+   * Introduces this node to a peer without making that peer a seed. Failures are not reported. The
+   * node gives up after a few minutes, unless it is alone.
+   */
+  public void contact(Seed peer, Now now) {
+    if (isRunning()) {
+      seeds.connect(peer, now);
     }
   }
 
@@ -190,6 +214,7 @@ public final class Discovery implements MembershipView {
       case DiscoveryTimer.SweepDue due -> {
         scheduleSweep();
         lifecycle.forgetExpiredMembers(now);
+        seeds.reconnectForgotten(now);
       }
     }
   }

@@ -340,6 +340,11 @@ final class MembershipTable {
     seedEndpoints.add(endpoint);
   }
 
+  /** Lets the members at this endpoint expire again. */
+  void removeSeedEndpoint(Endpoint endpoint) {
+    seedEndpoints.remove(endpoint);
+  }
+
   boolean isAtSeedEndpoint(MemberEntry entry) {
     return seedEndpoints.contains(entry.member().externalEndpoint())
         || seedEndpoints.contains(entry.member().internalEndpoint());

@@ -4,6 +4,7 @@ package dev.hearsay.domain.discovery;
 import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.event.GossipEvent.SeedKind;
 import dev.hearsay.domain.event.GossipEvent.SeedUnavailable;
+import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
@@ -21,9 +22,12 @@ import java.util.Optional;
  * The component that connects to bootstrap and anchor peers, for which only an endpoint is known.
  *
  * <p>Each attempt identifies the peer at the endpoint, sends it a membership request, and waits for
- * the response. Failed attempts are retried indefinitely, because a node that has been disconnected
- * for a long time can rejoin the network only through its seeds. {@link SeedBackOff} determines the
- * delays.
+ * the response. Failed attempts are retried for as long as the seed is configured, because a node
+ * that has been disconnected for a long time can rejoin the network only through its seeds. {@link
+ * SeedBackOff} determines the delays.
+ *
+ * <p>A <i>contact</i> is a peer that is called in the same way but is not configured. The node
+ * needs a contact only to find the network once.
  */
 final class SeedConnector {
 
@@ -60,6 +64,7 @@ final class SeedConnector {
   private final MembershipSync sync;
   private final SeedBackOff backOff;
   private final List<Endpoint> ownEndpoints;
+  private final ConfiguredSeeds configured = new ConfiguredSeeds();
   private final Map<Endpoint, State> states = new LinkedHashMap<>();
 
   SeedConnector(
@@ -82,19 +87,61 @@ final class SeedConnector {
             Endpoint.of("::1", port));
   }
 
+  // ---- Adding and removing seeds ----
+
+  /** Adds a seed for the lifetime of the node, and connects to it. */
+  void add(Seed seed, Now now) {
+    configured.add(seed);
+    connect(seed, now);
+  }
+
+  /** Replaces the anchor peers of a channel, and connects to all that are listed. */
+  void replaceAnchors(ChannelId channel, List<Seed.Anchor> anchors, Now now) {
+    configured.replaceAnchors(channel, anchors).forEach(removed -> remove(removed, now));
+    anchors.forEach(anchor -> connect(anchor, now));
+  }
+
   /**
-   * Connects to a seed. Does nothing if the seed is this node, is not allowed to learn about this
-   * node, is already being contacted, or is already alive.
+   * Stops calling an anchor peer that a channel no longer lists, unless its endpoint is configured
+   * elsewhere too. A member at that endpoint becomes an ordinary member, which expires if it stays
+   * dead.
+   */
+  private void remove(Seed.Anchor anchor, Now now) {
+    Endpoint endpoint = anchor.endpoint();
+    List<Seed> remaining = configured.at(endpoint);
+    if (remaining.isEmpty()) {
+      table.removeSeedEndpoint(endpoint);
+    }
+    State state = states.get(endpoint);
+    if (state != null && !remaining.contains(state.seed())) {
+      states.remove(endpoint);
+      // Another entry for the same endpoint may expect a different organization.
+      remaining.forEach(other -> connect(other, now));
+      if (!states.containsKey(endpoint)) {
+        node.services().metrics().seedRemoved(endpoint, kind(state.seed()));
+      }
+    }
+  }
+
+  /**
+   * Connects to a seed or a contact. Does nothing if the peer is this node, is not allowed to learn
+   * about this node, is already being called, or is already alive.
    */
   void connect(Seed seed, Now now) {
     Endpoint endpoint = seed.endpoint();
     if (!endpoint.isDialable() || ownEndpoints.contains(endpoint)) {
       return;
     }
-    table.addSeedEndpoint(endpoint);
+    if (isConfigured(seed)) {
+      table.addSeedEndpoint(endpoint);
+    }
     if (mayConnect(seed) && !isConnecting(endpoint) && !isDone(endpoint)) {
       identify(seed, 1, now);
     }
+  }
+
+  private boolean isConfigured(Seed seed) {
+    return !configured.at(seed.endpoint()).isEmpty();
   }
 
   private boolean mayConnect(Seed seed) {
@@ -241,8 +288,12 @@ final class SeedConnector {
   }
 
   private void reached(Seed seed, int attempt, PkiId peer) {
-    enter(new State.Done(seed, attempt, peer));
-    node.services().metrics().seedReached(seed.endpoint(), kind(seed), peer);
+    if (isConfigured(seed)) {
+      enter(new State.Done(seed, attempt, peer));
+      node.services().metrics().seedReached(seed.endpoint(), kind(seed), peer);
+    } else {
+      states.remove(seed.endpoint());
+    }
   }
 
   private void failWithoutResponse(State state) {
@@ -264,12 +315,31 @@ final class SeedConnector {
     }
   }
 
+  /**
+   * Reconnects to seeds that are no longer in the membership table. A dead seed expires from the
+   * table if the endpoints that it advertises differ from its configured endpoint.
+   */
+  void reconnectForgotten(Now now) {
+    for (State state : List.copyOf(states.values())) {
+      if (state instanceof State.Done done
+          && !node.isSelf(done.peer())
+          && table.find(done.peer()).isEmpty()) {
+        connect(done.seed(), now);
+      }
+    }
+  }
+
   // ---- Failures ----
 
   private void fail(Seed seed, int attempt, String cause) {
-    boolean many = attempt >= node.settings().maxConnectionAttempts();
-    String outcome = many ? cause + "; %s attempts failed".formatted(attempt) : cause;
-    node.services().metrics().on(new SeedUnavailable(seed.endpoint(), kind(seed), outcome));
+    if (isConfigured(seed)) {
+      boolean many = attempt >= node.settings().maxConnectionAttempts();
+      String outcome = many ? cause + "; %s attempts failed".formatted(attempt) : cause;
+      node.services().metrics().on(new SeedUnavailable(seed.endpoint(), kind(seed), outcome));
+    } else if (attempt >= SeedBackOff.LAST_EARLY_ATTEMPT && !table.isAlone()) {
+      states.remove(seed.endpoint());
+      return;
+    }
     enter(new State.Pausing(seed, attempt));
     schedule(backOff.after(attempt), new DiscoveryTimer.SeedRetryDue(seed.endpoint(), attempt));
   }

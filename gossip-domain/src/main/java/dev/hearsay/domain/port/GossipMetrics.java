@@ -34,6 +34,12 @@ public interface GossipMetrics {
   default void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {}
 
   /**
+   * Reports that the node has stopped calling a seed, because no channel configuration lists the
+   * seed anymore. The default implementation does nothing.
+   */
+  default void seedRemoved(Endpoint seed, SeedKind kind) {}
+
+  /**
    * Reports which orderer, if any, is delivering a channel's blocks. Called every second while the
    * node is fetching blocks, and when it stops fetching. The default implementation does nothing.
    *
@@ -69,6 +75,11 @@ public interface GossipMetrics {
       @Override
       public void seedReached(Endpoint seed, SeedKind kind, PkiId peer) {
         each.forEach(listener -> listener.seedReached(seed, kind, peer));
+      }
+
+      @Override
+      public void seedRemoved(Endpoint seed, SeedKind kind) {
+        each.forEach(listener -> listener.seedRemoved(seed, kind));
       }
 
       @Override

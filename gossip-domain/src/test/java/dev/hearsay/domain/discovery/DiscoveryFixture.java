@@ -68,6 +68,7 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
   final List<PkiId> disconnected = new ArrayList<>();
   final RecordedEvents events = new RecordedEvents();
   final Map<Endpoint, PkiId> reachedSeeds = new LinkedHashMap<>();
+  final List<Endpoint> removedSeeds = new ArrayList<>();
   final List<PkiId> identitiesUsed = new ArrayList<>();
   final List<PkiId> forgotten = new ArrayList<>();
   final List<PkiId> unknownAuthors = new ArrayList<>();
@@ -114,6 +115,11 @@ final class DiscoveryFixture extends PartialMessenger implements IdentityStore, 
     @Override
     public void seedReached(Endpoint seed, GossipEvent.SeedKind kind, PkiId peer) {
       reachedSeeds.put(seed, peer);
+    }
+
+    @Override
+    public void seedRemoved(Endpoint seed, GossipEvent.SeedKind kind) {
+      removedSeeds.add(seed);
     }
   }
 
