@@ -238,6 +238,11 @@ final class HearsayPeer implements AutoCloseable {
                 .isPresent());
   }
 
+  /** Returns the node's events of one type, including those before a restart. */
+  <E extends GossipEvent> List<E> events(Class<E> type) {
+    return events.events(type);
+  }
+
   /** How it got each block that a peer has sent. */
   Map<Long, BlockRoute> routes() {
     return events.events(GossipEvent.BlockDelivered.class).stream()

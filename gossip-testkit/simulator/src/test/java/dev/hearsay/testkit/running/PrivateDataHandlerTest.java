@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.application.node.AckReport;
+import dev.hearsay.application.node.GossipNode;
+import dev.hearsay.application.node.ServiceSettings;
 import dev.hearsay.application.privatedata.InMemoryTransientStore;
 import dev.hearsay.application.privatedata.PrivateDataFormat;
 import dev.hearsay.application.privatedata.PrivateDataHandler;
@@ -20,10 +22,12 @@ import dev.hearsay.application.service.RunningNode;
 import dev.hearsay.application.service.SendCriteria;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.domain.config.CollectionConfig;
+import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.PrivateDataStep;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
@@ -186,7 +190,9 @@ class PrivateDataHandlerTest {
         from.acceptPassThrough(
             MessageFilter.<IncomingMessage>everything().saying(RemotePrivateDataResponse.class))) {
       Content request = new Content.RemotePrivateDataRequest(List.of(digests));
-      done(from.send(new GossipMessage(7, CHANNEL, Tag.CHAN_ONLY, request), addressOf(keeper)));
+      PeerAddress target =
+          new PeerAddress(addressOf(keeper).peer(), RunningNodes.internal("keeper"));
+      done(from.send(new GossipMessage(7, CHANNEL, Tag.CHAN_ONLY, request), target));
       GossipMessage response = responses.poll(TIMEOUT).orElseThrow().received().signed().message();
       assertThat(response.nonce()).isEqualTo(7);
       assertThat(response.channel()).isEqualTo(CHANNEL);
@@ -386,6 +392,25 @@ class PrivateDataHandlerTest {
       assertThat(request(outsider, digest("tx1", 9, 3))).isEmpty();
       assertThat(rejections()).containsExactly(Rejection.COLLECTION_RULE_NOT_MET);
       assertThat(request(endorser, digest("tx1", 9, 3))).hasSize(1);
+    }
+  }
+
+  @Test
+  void removedOrganizationGetsNoDataEvenIfItSharesAnotherChannel() throws InterruptedException {
+    OrgId org = new OrgId("GuestMSP");
+    RunningNode guest = nodes.start("guest", org, ServiceSettings.defaults(), GossipNode::new);
+    for (RunningNode node : List.of(keeper, guest)) {
+      done(node.joinChan(RunningNodes.config(CHANNEL, 2, org)));
+      done(node.joinChan(RunningNodes.config(ChannelId.of("other"), 1, org)));
+    }
+    Bytes admitted = nodes.cryptoOf(guest).self().identity().serialized();
+    try (PrivateDataHandler _ = handle(store)) {
+      done(push(CHANNEL, data(SECRETS, "tx1", Bytes.utf8("one"), admitted)));
+      assertThat(request(guest, digest("tx1", 9, 3))).hasSize(1);
+
+      done(keeper.joinChan(RunningNodes.config(3)));
+
+      assertThat(request(guest, digest("tx1", 9, 3))).isEmpty();
     }
   }
 

@@ -68,7 +68,11 @@ final class RunningNodes implements AutoCloseable {
   }
 
   RunningNode start(String name, ServiceSettings service, NodeMaker maker) {
-    ValidatedIdentity identity = authority.newIdentity(ORG, name, Instant.MAX);
+    return start(name, ORG, service, maker);
+  }
+
+  RunningNode start(String name, OrgId org, ServiceSettings service, NodeMaker maker) {
+    ValidatedIdentity identity = authority.newIdentity(org, name, Instant.MAX);
     KeylessCrypto crypto = new KeylessCrypto(authority, identity, List.of());
     RecordingMetrics metrics = new RecordingMetrics();
     RunningNode node =
@@ -138,6 +142,12 @@ final class RunningNodes implements AutoCloseable {
 
   static ChannelConfig config(long sequence) {
     return new ChannelConfig(CHANNEL, sequence, List.of(bare(ORG)), List.of(bare(ORDERERS)));
+  }
+
+  /** A configuration that also contains {@code guest}. */
+  static ChannelConfig config(ChannelId channel, long sequence, OrgId guest) {
+    return new ChannelConfig(
+        channel, sequence, List.of(bare(ORG), bare(guest)), List.of(bare(ORDERERS)));
   }
 
   private static Organization bare(OrgId org) {
