@@ -28,6 +28,9 @@ final class AdminBackend implements AdminServer.Backend {
   private final ChannelManager channels;
   private final PublishedBlocks published;
 
+  /** Runs whenever the node may have joined a channel. */
+  private final Runnable afterJoin;
+
   /**
    * Publishing holds the read lock, and leaving holds the write lock, so that no block is being
    * added to a ledger while it is closed.
@@ -38,12 +41,14 @@ final class AdminBackend implements AdminServer.Backend {
       FullNode node,
       ChannelParticipation participation,
       ChannelManager channels,
-      PublishedBlocks published) {
+      PublishedBlocks published,
+      Runnable afterJoin) {
     this.node = node;
     this.service = node.service();
     this.participation = participation;
     this.channels = channels;
     this.published = published;
+    this.afterJoin = afterJoin;
   }
 
   @Override
@@ -91,7 +96,9 @@ final class AdminBackend implements AdminServer.Backend {
           "the join block belongs to channel '%s', not to '%s'"
               .formatted(start.channel(), channel));
     }
-    return participation.join(node.channels(), start);
+    boolean changed = participation.join(node.channels(), start);
+    afterJoin.run();
+    return changed;
   }
 
   @Override
@@ -106,6 +113,8 @@ final class AdminBackend implements AdminServer.Backend {
 
   /** Joins the channels whose blocks have appeared, and returns the problems that remain. */
   List<String> joinAvailable() {
-    return participation.joinAvailable(node.channels());
+    List<String> problems = participation.joinAvailable(node.channels());
+    afterJoin.run();
+    return problems;
   }
 }

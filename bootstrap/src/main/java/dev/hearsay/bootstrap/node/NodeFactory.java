@@ -49,6 +49,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,6 +83,9 @@ final class NodeFactory implements AutoCloseable {
   private final NodeObserver observer = new NodeObserver(events, Clock.systemUTC());
   private final SigningHealth signing = closer.register(new SigningHealth(Duration.ofSeconds(1)));
   private boolean hasStarted;
+
+  /** The channels that {@link #reportUnusedOrderers} has reported. */
+  private final Set<ChannelId> withUnusedOrderers = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates the resources that the nodes share.
@@ -235,7 +240,9 @@ final class NodeFactory implements AutoCloseable {
         }
         contacts.forEach(service::contact);
         published.republish(service);
-        AdminBackend admin = new AdminBackend(node, participation, channels, published);
+        AdminBackend admin =
+            new AdminBackend(
+                node, participation, channels, published, NodeFactory.this::reportUnusedOrderers);
         int port = transport.port().getAsInt();
         ChannelStatuses statuses =
             new ChannelStatuses(
@@ -279,12 +286,13 @@ final class NodeFactory implements AutoCloseable {
     }
   }
 
-  /** Tells the operator if the channels have orderers that the node never contacts. */
+  /** Tells the operator if newly joined channels have orderers that the node never contacts. */
   private void reportUnusedOrderers() {
     List<ChannelId> ordered =
         channels.all().stream()
             .filter(channel -> !channel.committer().orderers().orderers().isEmpty())
             .map(channel -> channel.follower().channel())
+            .filter(withUnusedOrderers::add)
             .toList();
     if (settings.delivery().leadership() == Leadership.NONE && !ordered.isEmpty()) {
       LOG.info(

@@ -8,6 +8,7 @@ import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
 import dev.hearsay.http.admin.AdminToken;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -83,7 +84,9 @@ class AdminAccessTest {
     try (CommandInThread _ = node();
         HttpClient client = HttpClient.newHttpClient()) {
       String forAnotherAddress =
-          AdminToken.proofFrom(token().toString(), new InetSocketAddress("127.0.0.1", port + 1))
+          AdminToken.proofFrom(
+                  token().toString(),
+                  new InetSocketAddress(InetAddress.getLoopbackAddress(), port + 1))
               .orElseThrow();
       for (String proof : List.of("Bearer", forAnotherAddress)) {
         for (String request :
@@ -122,7 +125,9 @@ class AdminAccessTest {
   void clientReadsNoFileButAToken() throws IOException {
     Path key = Files.write(temporary.resolve("key"), new byte[32]);
 
-    assertThat(AdminToken.proofFrom(key.toString(), new InetSocketAddress("127.0.0.1", port)))
+    assertThat(
+            AdminToken.proofFrom(
+                key.toString(), new InetSocketAddress(InetAddress.getLoopbackAddress(), port)))
         .isEmpty();
   }
 

@@ -6,6 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.participation.ChannelHost;
+import dev.hearsay.application.participation.ChannelParticipation;
+import dev.hearsay.application.participation.JoinBlockSource;
 import dev.hearsay.application.service.Await;
 import dev.hearsay.bootstrap.CommandResult;
 import dev.hearsay.bootstrap.TestPorts;
@@ -23,13 +29,16 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.ParticipationFiles;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.common.ConfigGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -353,6 +362,9 @@ class JoinAndLeaveTest {
       awaitChannels(node, "mychannel", "other");
 
       assertThat(publish(1)).contains("next block number 2");
+      assertThat(log.lines())
+          .filteredOn(line -> line.contains("[mychannel] come from other peers only"))
+          .hasSize(1);
       assertThat(log.lines()).filteredOn(line -> line.startsWith("WARN not joining")).hasSize(1);
     }
     try (NodeProcess node = start()) {
@@ -372,6 +384,69 @@ class JoinAndLeaveTest {
       assertThat(sequenceOf(node)).isEqualTo(genesis.config().sequence() + 1);
       assertThat(log.lines()).noneMatch(line -> line.contains("not joining"));
     }
+  }
+
+  @Test
+  void stoppedChannelIsJoinedAgainWhenANewerBlockAppears() throws Exception {
+    folder.with("hearsay.channelDirectory", "blocks");
+    Files.copy(genesis.file(), Files.createDirectory(directory).resolve("a"));
+    ChannelFile removal = after(genesis, JoinAndLeaveTest::withoutFirstOrg);
+    ChannelFile addition = after(removal, NewConfigurations.withMembersOf(genesis.file()));
+    try (NodeProcess node = start();
+        AdminClient client = new AdminClient(admin)) {
+      client.publish(CHANNEL, removal.block());
+      awaitChannels(node);
+
+      Files.copy(addition.file(), directory.resolve("b"));
+
+      awaitChannels(node, "mychannel");
+      assertThat(sequenceOf(node)).isEqualTo(addition.config().sequence());
+    }
+  }
+
+  @Test
+  void blockThatTheNodeRefusesIsTriedOnceAndGivesWayToAnOlderOne() throws IOException {
+    ChannelFile newer = after(genesis, NewConfigurations::addPolicy);
+    List<JoinBlock> attempts = new ArrayList<>();
+    ChannelHost refusing =
+        new ChannelHost() {
+          @Override
+          public Optional<ChannelInfo> find(ChannelId channel) {
+            return Optional.empty();
+          }
+
+          @Override
+          public void join(JoinBlock start) {
+            attempts.add(start);
+            throw new SetupException(start.source() + ": refused");
+          }
+
+          @Override
+          public void leave(ChannelId channel) {}
+        };
+    ChannelParticipation participation =
+        new ChannelParticipation(
+            new ParticipationFiles(temporary.resolve("commands")),
+            () -> new JoinBlockSource.Contents(List.of(genesis, newer), List.of()),
+            channel -> {});
+
+    try (LogCapture log = new LogCapture("hearsay.node")) {
+      assertThat(participation.joinAvailable(refusing)).hasSize(2);
+      assertThat(participation.joinAvailable(refusing)).hasSize(2);
+
+      assertThat(attempts).containsExactly(newer, genesis);
+      assertThat(log.lines()).filteredOn(line -> line.endsWith("refused")).hasSize(2);
+    }
+  }
+
+  @Test
+  void fileAsChannelDirectoryIsAConfigurationError() {
+    folder.with("hearsay.channelDirectory", "mychannel.block");
+
+    assertRefused(
+        CommandResult.of("check", "--config", folder.write("core.yaml").toString()),
+        2,
+        "a file, not a directory");
   }
 
   @Test
