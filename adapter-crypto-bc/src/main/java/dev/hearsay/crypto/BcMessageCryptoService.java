@@ -151,6 +151,13 @@ public final class BcMessageCryptoService implements MessageCryptoService {
         .orElseGet(() -> new BlockVerdict.Refused("channel " + channel + " is not known"));
   }
 
+  @Override
+  public BlockVerdict verifyContent(ChannelId channel, long claimedNumber, Bytes block) {
+    return atBlock(channel, claimedNumber)
+        .map(msps -> msps.verifyContent(claimedNumber, block))
+        .orElseGet(() -> new BlockVerdict.Refused("channel " + channel + " is not known"));
+  }
+
   /** Returns the channel configuration to use for verifying the given block. */
   private Optional<ChannelMspManager> atBlock(ChannelId channel, long number) {
     return Optional.ofNullable(past.get(channel))

@@ -151,6 +151,10 @@ final class ChannelMspManager {
     return blocks.verifyHeader(claimedNumber, header);
   }
 
+  BlockVerdict verifyContent(long claimedNumber, Bytes block) {
+    return blocks.verifyContent(claimedNumber, block);
+  }
+
   private final class BlockSigningPolicy implements FabricBlockVerifier.SigningPolicy {
     @Override
     public MspValidation validate(PeerIdentity identity) {

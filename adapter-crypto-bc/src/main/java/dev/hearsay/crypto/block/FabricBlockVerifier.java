@@ -125,6 +125,12 @@ public final class FabricBlockVerifier {
     }
   }
 
+  /** Verifies everything about a block except who signed it. */
+  public BlockVerdict verifyContent(long claimedNumber, Bytes serialized) {
+    return verdict(
+        serialized, block -> problemWithContent(claimedNumber, block, this::problemWithData));
+  }
+
   /** Verifies a block that was sent without its transactions. */
   public BlockVerdict verifyHeader(long claimedNumber, Bytes serialized) {
     return verify(claimedNumber, serialized, block -> Optional.empty());
@@ -132,9 +138,19 @@ public final class FabricBlockVerifier {
 
   private BlockVerdict verify(
       long claimedNumber, Bytes serialized, Function<Block, Optional<String>> checkOfData) {
+    return verdict(serialized, block -> problem(claimedNumber, block, checkOfData));
+  }
+
+  /** A check that returns a block's problem, or empty if there is none. */
+  @FunctionalInterface
+  private interface Check {
+    Optional<String> problemWith(Block block) throws InvalidProtocolBufferException;
+  }
+
+  private static BlockVerdict verdict(Bytes serialized, Check check) {
     try {
-      Block block = SerializedBlocks.parse(serialized);
-      return problem(claimedNumber, block, checkOfData)
+      return check
+          .problemWith(SerializedBlocks.parse(serialized))
           .<BlockVerdict>map(BlockVerdict.Refused::new)
           .orElseGet(BlockVerdict.Valid::new);
     } catch (BoundedParser.TooManyFieldsException tooMany) {

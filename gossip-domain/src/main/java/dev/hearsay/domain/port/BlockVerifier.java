@@ -29,6 +29,19 @@ public interface BlockVerifier {
   }
 
   /**
+   * Verifies a block whose header is already trusted, because a later block contains the header's
+   * hash. This method checks that the block belongs to {@code channel}, has the claimed number, and
+   * contains the data that its header describes. It does not check the signatures, so it accepts a
+   * genesis block, and blocks from orderers that the channel has since removed.
+   *
+   * <p>The default implementation calls {@link #verifyBlock}. That is safe, but a node can then
+   * backfill only the blocks that its current configuration accepts.
+   */
+  default BlockVerdict verifyContent(ChannelId channel, long claimedNumber, Bytes block) {
+    return verifyBlock(channel, claimedNumber, block);
+  }
+
+  /**
    * Returns the height that the ledger must reach to contain the configuration that a block claims
    * to depend on. A block that is rejected while the ledger is below this height is reported as
    * having arrived early rather than as invalid. The block is rejected either way, so the default

@@ -349,6 +349,18 @@ public abstract class MessageCryptoServiceContract {
   }
 
   @Test
+  public void theContentOfABlockMustMatchItsHeader() {
+    Bytes block = world().block();
+    MessageCryptoService own = world().own();
+    assertThat(own.verifyContent(CHANNEL, BLOCK_NUMBER, block)).isEqualTo(new BlockVerdict.Valid());
+    assertRefused(own.verifyContent(CHANNEL, BLOCK_NUMBER + 1, block));
+    assertRefused(own.verifyContent(NOWHERE, BLOCK_NUMBER, block));
+    assertRefused(own.verifyContent(CHANNEL, BLOCK_NUMBER, block.slice(0, block.length() / 2)));
+    blockWithoutData()
+        .ifPresent(header -> assertRefused(own.verifyContent(CHANNEL, BLOCK_NUMBER, header)));
+  }
+
+  @Test
   public void aBlockContainsTheHashOfThePreviousOne() {
     MessageCryptoService own = world().own();
     BlockLink link = own.linkOf(world().block());

@@ -227,6 +227,12 @@ public final class KeylessAuthority {
     return block.slice(0, SIGNATURE_LENGTH).equals(signature(signer, body));
   }
 
+  /** Returns whether a block is exactly as this instance created it, regardless of its signer. */
+  boolean isIntact(ChannelId channel, long number, Bytes block) {
+    PeerIdentity signer = headers.get(headerOf(block));
+    return signer != null && isBlock(signer, channel, number, block);
+  }
+
   /**
    * Performs the same check as {@link #isBlock}, given only the header of a block that this
    * instance signed.

@@ -225,6 +225,14 @@ public final class KeylessCrypto
         channel, claimedNumber, signer -> authority.isBlock(signer, channel, claimedNumber, block));
   }
 
+  /** A keyless block's hash is its signature, so this checks the signature of whoever signed it. */
+  @Override
+  public BlockVerdict verifyContent(ChannelId channel, long claimedNumber, Bytes block) {
+    return authority.isIntact(channel, claimedNumber, block)
+        ? new BlockVerdict.Valid()
+        : new BlockVerdict.Refused("its hash does not match its content");
+  }
+
   @Override
   public BlockVerdict verifyHeader(ChannelId channel, long claimedNumber, Bytes header) {
     return verifyOrderer(

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 
 /**
  * The cryptography of one node. It validates identities, signatures and blocks, and signs with the
@@ -192,6 +193,19 @@ public final class Ed25519Crypto
 
   @Override
   public BlockVerdict verifyBlock(ChannelId channel, long claimedNumber, Bytes block) {
+    return verify(channel, claimedNumber, block, parsed -> verifySignatures(channel, parsed));
+  }
+
+  @Override
+  public BlockVerdict verifyContent(ChannelId channel, long claimedNumber, Bytes block) {
+    return verify(channel, claimedNumber, block, parsed -> new BlockVerdict.Valid());
+  }
+
+  private static BlockVerdict verify(
+      ChannelId channel,
+      long claimedNumber,
+      Bytes block,
+      Function<Ed25519Block, BlockVerdict> signatures) {
     Optional<Ed25519Block> parsed = Ed25519Block.parse(block);
     if (parsed.isEmpty()) {
       return new BlockVerdict.Refused("it cannot be decoded");
@@ -203,7 +217,7 @@ public final class Ed25519Crypto
     if (!parsed.get().hasValidData()) {
       return new BlockVerdict.Refused("its data hash does not match its transactions");
     }
-    return verifySignatures(channel, parsed.get());
+    return signatures.apply(parsed.get());
   }
 
   @Override
@@ -245,7 +259,6 @@ public final class Ed25519Crypto
   @Override
   public void forget(ChannelId channel) {
     channels.remove(channel);
-    past.remove(channel);
   }
 
   @Override
