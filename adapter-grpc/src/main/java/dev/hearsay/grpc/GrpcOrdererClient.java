@@ -2,6 +2,7 @@
 package dev.hearsay.grpc;
 
 import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.port.DeliveryEnd;
@@ -99,9 +100,19 @@ public final class GrpcOrdererClient implements OrdererClient {
    */
   @Override
   public void deliver(long number, Orderer orderer, DeliverRequest request) {
+    deliverThrough(number, orderer, request, BlockNumbers.HIGHEST);
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * @throws IllegalArgumentException if a delivery with this number is already running
+   */
+  @Override
+  public void deliverThrough(long number, Orderer orderer, DeliverRequest request, long last) {
     DeliverCall delivery =
         new DeliverCall(
-            channels, tls, orderer, request, () -> signed(request), new Reports(number));
+            channels, tls, orderer, request, () -> signed(request, last), new Reports(number));
     if (deliveries.putIfAbsent(number, delivery) != null) {
       throw new IllegalArgumentException("delivery " + number + " is not new");
     }
@@ -111,10 +122,10 @@ public final class GrpcOrdererClient implements OrdererClient {
     }
   }
 
-  private Bytes signed(DeliverRequest request) {
+  private Bytes signed(DeliverRequest request, long last) {
     byte[] nonce = new byte[NONCE_BYTES];
     random.nextBytes(nonce);
-    return DeliverCodec.encode(request, sender, clock.instant(), Bytes.wrap(nonce));
+    return DeliverCodec.encode(request, last, sender, clock.instant(), Bytes.wrap(nonce));
   }
 
   @Override

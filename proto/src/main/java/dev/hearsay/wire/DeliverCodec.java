@@ -76,6 +76,16 @@ public final class DeliverCodec {
    * @param nonce random bytes
    */
   public static Bytes encode(DeliverRequest request, Sender sender, Instant now, Bytes nonce) {
+    return encode(request, NO_END, sender, now, nonce);
+  }
+
+  /**
+   * Encodes and signs a request that ends with a given block.
+   *
+   * @param last the number of the last block, unsigned
+   */
+  public static Bytes encode(
+      DeliverRequest request, long last, Sender sender, Instant now, Bytes nonce) {
     ChannelHeader channel =
         ChannelHeader.newBuilder()
             .setType(DELIVER_SEEK_INFO)
@@ -85,14 +95,15 @@ public final class DeliverCodec {
             .build();
     ByteString signer = SignedEnvelopes.signatureHeader(sender.identity(), nonce);
     return ZeroCopy.toBytes(
-        SignedEnvelopes.create(channel, signer, seekInfo(request), sender.sign()).toByteString());
+        SignedEnvelopes.create(channel, signer, seekInfo(request, last), sender.sign())
+            .toByteString());
   }
 
-  private static ByteString seekInfo(DeliverRequest request) {
+  private static ByteString seekInfo(DeliverRequest request, long last) {
     UnknownFieldSet.Builder seekInfo =
         UnknownFieldSet.newBuilder()
             .addField(START, message(position(request.first())))
-            .addField(STOP, message(position(NO_END)));
+            .addField(STOP, message(position(last)));
     if (request.content() == Content.HEADERS) {
       seekInfo.addField(CONTENT_TYPE, number(HEADER_WITH_SIG));
     }

@@ -16,7 +16,7 @@ public enum DeliveryEnd {
   CONNECTION_LOST,
   /** The orderer sent a block that exceeds the size limit. */
   BLOCK_TOO_LARGE,
-  /** The orderer reported the request as complete, even though the request is open-ended. */
+  /** The orderer reported the request as complete. For an open-ended request, this is a failure. */
   SUCCESS,
   /** The orderer rejected the request as invalid, for example because of clock skew. */
   BAD_REQUEST,

@@ -28,6 +28,18 @@ public interface OrdererClient extends AutoCloseable {
   void deliver(long delivery, Orderer orderer, DeliverRequest request);
 
   /**
+   * Starts a delivery like {@link #deliver}, for a caller that needs no blocks after {@code last}.
+   * The delivery may end with {@link DeliveryEnd#SUCCESS} after that block. The default
+   * implementation ignores {@code last}, which wastes the blocks that are already in transit when
+   * the caller cancels the delivery.
+   *
+   * @param last the number of the last block that is needed, unsigned
+   */
+  default void deliverThrough(long delivery, Orderer orderer, DeliverRequest request, long last) {
+    deliver(delivery, orderer, request);
+  }
+
+  /**
    * Allows a delivery to report the given number of additional blocks. A new delivery may not
    * report any blocks until this method is called, and blocks beyond the allowed number wait at the
    * orderer. The end of a delivery is reported even if no more blocks are allowed. The call is
