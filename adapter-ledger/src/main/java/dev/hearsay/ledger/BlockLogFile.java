@@ -23,6 +23,16 @@ import java.nio.file.Path;
 public record BlockLogFile(Path file, String option, CryptoAdapter crypto, BlockFormat format)
     implements LedgerStore {
 
+  /**
+   * Deletes a closed block log together with its backfilled blocks.
+   *
+   * @throws java.io.UncheckedIOException if a file cannot be deleted
+   */
+  public static void delete(Path file) {
+    BlockLog.delete(HistoryLog.fileOf(file));
+    BlockLog.delete(file);
+  }
+
   @Override
   public Ledger open(JoinBlock channel) {
     BlockLogOrigin origin = new BlockLogOrigin(option, file, channel, crypto, format);

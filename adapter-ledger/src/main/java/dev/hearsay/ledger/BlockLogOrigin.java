@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,7 +77,7 @@ final class BlockLogOrigin {
   }
 
   /**
-   * Opens the log and checks it.
+   * Opens the log together with its backfilled history, and checks both.
    *
    * @param log a function that opens the log. Its argument is the predicate that {@link
    *     BlockLog#openLedger} needs in order to recognize configuration blocks
@@ -92,7 +93,7 @@ final class BlockLogOrigin {
           });
       try {
         check(ledger);
-        return ledger;
+        return withHistory(ledger);
       } catch (RuntimeException unusable) {
         ledger.close();
         throw unusable;
@@ -100,6 +101,19 @@ final class BlockLogOrigin {
     } catch (UncheckedIOException e) {
       throw new SetupException(setting + ": " + e.getMessage(), e);
     }
+  }
+
+  private Ledger withHistory(Ledger log) {
+    long first = log.first();
+    Predicate<Bytes> precedesLog = block -> precedes(linkOf(block).hash(), log, first);
+    return new LedgerWithHistory(
+        log, new HistoryLog(blockLog, first, precedesLog, DiskReserve.DEFAULT));
+  }
+
+  /** Returns whether the block with this hash precedes the first block of a log. */
+  private boolean precedes(Bytes hash, Ledger log, long first) {
+    return (first == next() && hash.equals(start))
+        || log.read(first).filter(block -> linkOf(block).previousHash().equals(hash)).isPresent();
   }
 
   /**

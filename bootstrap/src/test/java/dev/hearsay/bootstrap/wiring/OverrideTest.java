@@ -39,6 +39,7 @@ import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.domain.port.ChannelConfigurations;
@@ -103,6 +104,7 @@ class OverrideTest {
           Binding.of(PrivateDataFormat.class),
           Binding.of(Randomness.class),
           new Binding(Ledger.class, LedgerStore.class),
+          new Binding(BackfillableLedger.class, LedgerStore.class),
           new Binding(BlockReader.class, LedgerStore.class),
           new Binding(Offload.class, OffloadFactory.class),
           new Binding(Scheduler.class, SchedulerFactory.class));

@@ -27,18 +27,18 @@ public abstract class LedgerContract {
    */
   protected abstract Ledger open();
 
-  private static Bytes block(long number) {
+  static Bytes block(long number) {
     return Bytes.utf8("block ".repeat(50) + number);
   }
 
-  private static void append(Ledger ledger, long... numbers) {
+  static void append(Ledger ledger, long... numbers) {
     for (long number : numbers) {
       ledger.append(number, block(number), false);
     }
     ledger.force();
   }
 
-  private static void assertHas(Ledger ledger, long first, long height) {
+  static void assertHas(Ledger ledger, long first, long height) {
     assertThat(ledger.first()).isEqualTo(first);
     assertThat(ledger.height()).isEqualTo(height);
     assertThat(LongStream.range(first, height))

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.ledger;
+
+import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.application.ledger.FileNames;
+import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.Bytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The backfilled blocks of one ledger, in a file next to the ledger's block log. The history has no
+ * gaps, and ends directly below the first block of that log.
+ *
+ * <p>Blocks are backfilled from newest to oldest, but a {@link BlockLog} requires ascending
+ * numbers. The file is therefore a block log that stores block <i>n</i> under the number
+ * 2<sup>64</sup> - 2 - <i>n</i>.
+ *
+ * <p>The blocks can be fetched again, so a file that is damaged or does not fit the ledger is moved
+ * aside, and the history starts over. Thread-safe.
+ */
+final class HistoryLog implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  private static final String SUFFIX = ".history";
+
+  /** The number of bytes between two flushes, and between two checks of the free space. */
+  private static final long FLUSH_BYTES = 8 << 20;
+
+  private final Path file;
+  private final DiskReserve reserve;
+  private final Lock writing = new ReentrantLock();
+
+  /** The open file, or null if there are no blocks yet. */
+  private volatile @Nullable Run run;
+
+  private long unflushedBytes;
+  private boolean closed;
+
+  /** An open file whose blocks end at {@code end}, exclusive. */
+  private record Run(BlockLog log, long end) {
+
+    long first() {
+      return end - log.size();
+    }
+  }
+
+  /**
+   * Opens the history of a block log that this process has locked.
+   *
+   * @param end the number of the first block in the block log
+   * @param precedesLog returns whether a block is the predecessor of that first block
+   */
+  HistoryLog(Path blockLog, long end, Predicate<Bytes> precedesLog, DiskReserve reserve) {
+    this.file = fileOf(blockLog);
+    this.reserve = reserve;
+    if (Files.exists(file)) {
+      resume(end, precedesLog);
+    }
+  }
+
+  static Path fileOf(Path blockLog) {
+    return FileNames.sibling(blockLog, SUFFIX);
+  }
+
+  private void resume(long end, Predicate<Bytes> precedesLog) {
+    try {
+      BlockLog log = open(end).log();
+      boolean fits =
+          log.first() == keyOf(end - 1)
+              && (log.size() == 0 || log.read(keyOf(end - 1)).filter(precedesLog).isPresent());
+      if (!fits) {
+        startOver("they do not lead up to the ledger's first block");
+      }
+    } catch (UncheckedIOException unreadable) {
+      startOver(String.valueOf(unreadable.getMessage()));
+    }
+  }
+
+  private Run open(long end) {
+    Run opened = new Run(BlockLog.openLedger(file, keyOf(end - 1), (before, block) -> false), end);
+    run = opened;
+    return opened;
+  }
+
+  private static long keyOf(long number) {
+    return BlockNumbers.HIGHEST - 1 - number;
+  }
+
+  /** Closes the file and moves it aside. If that fails, the next block tries again. */
+  private void startOver(String reason) {
+    try {
+      closeFile();
+      LOG.warn(
+          "the backfilled blocks in {} were moved to {} and will be fetched again: {}",
+          file,
+          GaplessLedger.putAside(file),
+          reason);
+    } catch (UncheckedIOException failure) {
+      LOG.warn("the backfilled blocks in {} cannot be used: {}", file, failure.getMessage());
+    }
+  }
+
+  /** Returns the first block of a ledger whose block log starts at {@code end}. */
+  long firstBelow(long end) {
+    Run current = run;
+    return current != null && current.end() == end ? current.first() : end;
+  }
+
+  Optional<Bytes> read(long number) {
+    Run current = run;
+    return current == null ? Optional.empty() : current.log().read(keyOf(number));
+  }
+
+  /**
+   * Stores a block as described in {@link dev.hearsay.domain.port.BackfillableLedger#prepend}.
+   *
+   * @param end the number of the first block in the block log
+   */
+  boolean prepend(long end, long number, Bytes block) {
+    writing.lock();
+    try {
+      long first = firstBelow(end);
+      if (closed || first == 0 || number != first - 1) {
+        return false;
+      }
+      if (unflushedBytes == 0 && number != 0) {
+        reserve.require(file);
+      }
+      BlockLog log = runEndingAt(end).log();
+      log.appendLater(keyOf(number), block);
+      unflushedBytes += block.length();
+      if (number == 0 || unflushedBytes >= FLUSH_BYTES) {
+        unflushedBytes = 0;
+        log.force();
+      }
+      return true;
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  private Run runEndingAt(long end) {
+    Run current = run;
+    if (current != null && current.end() == end) {
+      return current;
+    }
+    if (Files.exists(file)) {
+      startOver("they do not lead up to the ledger's first block");
+    }
+    if (Files.exists(file)) {
+      throw new UncheckedIOException(new IOException(file + " cannot be moved aside"));
+    }
+    return open(end);
+  }
+
+  private void closeFile() {
+    Run current = run;
+    run = null;
+    unflushedBytes = 0;
+    if (current != null) {
+      try (BlockLog log = current.log()) {
+        log.force();
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    writing.lock();
+    try {
+      closed = true;
+      closeFile();
+    } catch (UncheckedIOException failure) {
+      LOG.warn("some backfilled blocks will be fetched again: {}", failure.getMessage());
+    } finally {
+      writing.unlock();
+    }
+  }
+}

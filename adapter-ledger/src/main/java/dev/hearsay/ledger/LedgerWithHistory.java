@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.ledger;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.domain.port.Ledger;
+import java.util.Optional;
+
+/**
+ * Makes a ledger backfillable by keeping its older blocks in a {@link HistoryLog}. The two files
+ * are independent, so backfilling never delays an append, and versions of Hearsay that do not
+ * backfill can still open the ledger.
+ */
+final class LedgerWithHistory implements BackfillableLedger {
+
+  private final Ledger recent;
+  private final HistoryLog history;
+
+  LedgerWithHistory(Ledger recent, HistoryLog history) {
+    this.recent = recent;
+    this.history = history;
+  }
+
+  @Override
+  public long first() {
+    return history.firstBelow(recent.first());
+  }
+
+  @Override
+  public boolean prepend(long number, Bytes block) {
+    return history.prepend(recent.first(), number, block);
+  }
+
+  @Override
+  public Optional<Bytes> read(long number) {
+    return recent.read(number).or(() -> history.read(number));
+  }
+
+  @Override
+  public long height() {
+    return recent.height();
+  }
+
+  @Override
+  public Optional<Bytes> configuration() {
+    return recent.configuration();
+  }
+
+  @Override
+  public void append(long number, Bytes block, boolean configures) {
+    recent.append(number, block, configures);
+  }
+
+  @Override
+  public void appendInvalidConfiguration(long number, Bytes block) {
+    recent.appendInvalidConfiguration(number, block);
+  }
+
+  @Override
+  public void force() {
+    recent.force();
+  }
+
+  @Override
+  public void close() {
+    try (recent) {
+      history.close();
+    }
+  }
+}

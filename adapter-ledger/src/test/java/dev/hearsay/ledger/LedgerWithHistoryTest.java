@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.testkit.contracts.BackfillableLedgerContract;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the backfilled blocks of a block log, and what happens to them at the next start. */
+final class LedgerWithHistoryTest extends BackfillableLedgerContract {
+
+  private static final Bytes BLOCK = Bytes.utf8("an old block ".repeat(20));
+
+  @TempDir private Path directory;
+  private boolean isDiskLow;
+  private boolean precedesLog = true;
+
+  private Path log() {
+    return directory.resolve("blocks");
+  }
+
+  private Path history() {
+    return directory.resolve("blocks.history");
+  }
+
+  @Override
+  protected BackfillableLedger open() {
+    BlockLog recent = BlockLog.openLedger(log(), 0, (_, _) -> false);
+    DiskReserve reserve = _ -> DiskReserve.require(isDiskLow ? 1 : 100, 100);
+    return new LedgerWithHistory(
+        recent, new HistoryLog(log(), recent.first(), _ -> precedesLog, reserve));
+  }
+
+  /** Stores block 10, and backfills blocks 9 to 5. */
+  private void backfillHalfway() {
+    try (BackfillableLedger ledger = open()) {
+      ledger.append(10, BLOCK, true);
+      ledger.force();
+      for (long number = 9; number >= 5; number--) {
+        ledger.prepend(number, BLOCK);
+      }
+    }
+  }
+
+  private long firstAfterRestart() {
+    try (BackfillableLedger ledger = open()) {
+      return ledger.first();
+    }
+  }
+
+  @Test
+  void earlierVersionsCanStillOpenTheBlockLog() {
+    backfillHalfway();
+
+    try (BlockLog alone = BlockLog.open(log(), 0)) {
+      assertThat(alone.first()).isEqualTo(10);
+      assertThat(alone.height()).isEqualTo(11);
+    }
+  }
+
+  @Test
+  void blockThatACrashCutShortIsFetchedAgain() throws IOException {
+    backfillHalfway();
+    byte[] bytes = Files.readAllBytes(history());
+    Files.write(history(), Arrays.copyOf(bytes, bytes.length - 30));
+
+    assertThat(firstAfterRestart()).isEqualTo(6);
+  }
+
+  @Test
+  void historyOpensWithoutItsIndex() throws IOException {
+    backfillHalfway();
+    Files.delete(directory.resolve("blocks.history.index"));
+
+    assertThat(firstAfterRestart()).isEqualTo(5);
+  }
+
+  @Test
+  void unreadableHistoryIsMovedAside() throws IOException {
+    backfillHalfway();
+    Files.writeString(history(), "something else");
+
+    assertStartsOver();
+    assertThat(directory.resolve("blocks.history.old-1")).hasContent("something else");
+  }
+
+  @Test
+  void historyOfAnotherChainIsMovedAside() {
+    backfillHalfway();
+    precedesLog = false;
+
+    assertStartsOver();
+    assertThat(directory.resolve("blocks.history.old-1")).exists();
+  }
+
+  private void assertStartsOver() {
+    try (BackfillableLedger ledger = open()) {
+      assertThat(ledger.first()).isEqualTo(10);
+      assertThat(ledger.read(5)).isEmpty();
+      assertThat(ledger.prepend(9, BLOCK)).isTrue();
+    }
+  }
+
+  @Test
+  void oldBlocksLeaveTheReserveToNewBlocks() {
+    backfillHalfway();
+    isDiskLow = true;
+
+    try (BackfillableLedger ledger = open()) {
+      assertThatThrownBy(() -> ledger.prepend(4, BLOCK))
+          .isInstanceOf(UncheckedIOException.class)
+          .hasMessageContaining("reserved for new blocks");
+      ledger.append(11, BLOCK, false);
+      isDiskLow = false;
+      assertThat(ledger.prepend(4, BLOCK)).isTrue();
+    }
+  }
+
+  @Test
+  void closedHistoryStoresNothing() {
+    HistoryLog history = new HistoryLog(log(), 1, _ -> true, _ -> {});
+    history.close();
+
+    assertThat(history.prepend(1, 0, BLOCK)).isFalse();
+    assertThat(history()).doesNotExist();
+  }
+}
