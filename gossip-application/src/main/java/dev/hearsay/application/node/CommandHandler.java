@@ -106,6 +106,7 @@ final class CommandHandler {
       case Command.CountQueued ignored ->
           components.outputs.reply(
               ticket, new Reply.Queued(components.connections.queuedMessages()));
+      case Command.FetchBlocks fetch -> components.blockFetches.send(ticket, fetch, now);
       case Command.Stop end -> {
         stop.run();
         done(ticket);

@@ -310,6 +310,13 @@ public sealed interface Input {
     /** Counts the messages that are queued for each peer. */
     record CountQueued() implements Command {}
 
+    /**
+     * Requests a range of blocks from a peer, and replies with the unverified blocks if the peer
+     * responds. The node does not have to be in the channel.
+     */
+    record FetchBlocks(ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range)
+        implements Command {}
+
     /** Stops the node and closes its links. */
     record Stop() implements Command {}
   }

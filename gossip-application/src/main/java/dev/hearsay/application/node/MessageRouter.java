@@ -63,8 +63,11 @@ final class MessageRouter implements ConnectionListener {
       case Content.LeadershipMessage ignored -> components.channels.receive(message, now);
       case Content.RemoteStateRequest ignored ->
           receiveStateTransfer(wasPassedThrough, message, now);
-      case Content.RemoteStateResponse ignored ->
+      case Content.RemoteStateResponse response -> {
+        if (!components.blockFetches.receive(message, response)) {
           receiveStateTransfer(wasPassedThrough, message, now);
+        }
+      }
       case Content.PrivateDataMessage ignored -> requireSubscriber(wasPassedThrough, message, now);
       case Content.RemotePrivateDataRequest ignored ->
           requireSubscriber(wasPassedThrough, message, now);

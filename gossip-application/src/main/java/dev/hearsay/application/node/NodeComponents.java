@@ -58,6 +58,7 @@ final class NodeComponents {
   final OutputBuffer outputs;
   final Subscribers subscribers;
   final AcknowledgedSends acknowledgedSends;
+  final BlockFetches blockFetches;
   final PublishBackpressure backpressure;
 
   private final NodeEvents events = new NodeEvents();
@@ -132,6 +133,7 @@ final class NodeComponents {
             connections::isWithinReach,
             connections::send);
     Messenger messenger = new GossipMessenger(connections, push);
+    blockFetches = new BlockFetches(messenger, randomness.fork("block-fetches"), outputs);
     NodeServices<Input.TimerDue> services =
         new NodeServices<>(
             messenger, ports.codec(), environment.timers(), randomness, ports.metrics());

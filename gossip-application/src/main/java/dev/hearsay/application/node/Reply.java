@@ -4,8 +4,10 @@ package dev.hearsay.application.node;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content.Payload;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The result of a command. */
@@ -25,6 +27,9 @@ public sealed interface Reply {
       messages = Collections.unmodifiableMap(new LinkedHashMap<>(messages));
     }
   }
+
+  /** The unverified blocks that a peer returned. */
+  record Fetched(List<Payload> blocks) implements Reply {}
 
   /** The command was rejected. */
   sealed interface Refused extends Reply {}

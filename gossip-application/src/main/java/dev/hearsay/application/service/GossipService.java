@@ -2,6 +2,8 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.NodeView;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.connection.PeerAddress;
 import dev.hearsay.domain.discovery.Seed;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -139,6 +141,19 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
    */
   default CompletionStage<Map<PkiId, Integer>> queuedMessages() {
     return CompletableFuture.failedStage(new UnsupportedOperationException("queuedMessages"));
+  }
+
+  /**
+   * Requests a range of blocks from a peer, outside of the channel's own state transfer. The node
+   * does not have to be in the channel, and neither verifies nor delivers the blocks.
+   *
+   * @return a stage with the blocks that the peer returned; it has no timeout, and fails with
+   *     {@link UnsupportedOperationException} if this implementation cannot fetch blocks
+   */
+  @InternalApi
+  default CompletionStage<List<Content.Payload>> fetchBlocks(
+      ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range) {
+    return CompletableFuture.failedStage(new UnsupportedOperationException("fetchBlocks"));
   }
 
   /** Connects to a bootstrap or anchor peer, retrying until it responds. */

@@ -52,6 +52,7 @@ final class PendingCommands {
       case Reply.Done done -> done;
       case Reply.Acked acked -> acked;
       case Reply.Queued queued -> queued;
+      case Reply.Fetched fetched -> fetched;
       case Reply.UnknownChannel(var channel) -> throw new UnknownChannelException(channel);
       case Reply.UnusableConfig(var channel, String detail) ->
           throw new IllegalArgumentException(

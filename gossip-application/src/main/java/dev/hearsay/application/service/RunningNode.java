@@ -19,6 +19,7 @@ import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
@@ -487,6 +488,15 @@ public final class RunningNode implements GossipService {
   @Override
   public Subscription<IncomingMessage> acceptPassThrough(MessageFilter<IncomingMessage> filter) {
     return subscriptions.acceptPassThrough(filter);
+  }
+
+  @InternalApi
+  @Override
+  public CompletionStage<List<Content.Payload>> fetchBlocks(
+      ChannelId channel, PeerAddress peer, Content.RemoteStateRequest range) {
+    return commands
+        .request(new Command.FetchBlocks(channel, peer, range))
+        .thenApply(reply -> reply instanceof Reply.Fetched(var blocks) ? blocks : List.of());
   }
 
   @Override

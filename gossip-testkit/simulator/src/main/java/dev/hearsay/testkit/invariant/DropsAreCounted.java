@@ -2,6 +2,8 @@
 package dev.hearsay.testkit.invariant;
 
 import dev.hearsay.application.node.Input;
+import dev.hearsay.application.node.Output;
+import dev.hearsay.application.node.Reply;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.event.GossipEvent.BlockDelivered;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
@@ -30,12 +32,12 @@ import java.util.TreeSet;
  * Checks that whenever a node drops something, it counts the drop and records a reason.
  *
  * <p>Anything dropped from a queue must be reported as a rejection in the same step. Each copy of a
- * block that a node receives must be delivered, be rejected with a reason, or still be awaiting
- * verification. Once the network is idle, no copy may be awaiting verification. The first message
- * on a link is never counted as a block, because the node treats that message as a handshake
- * regardless of its content and rejects it if it is not a valid handshake. The parts of a large
- * block do not count as blocks either, but the parts listed in one manifest may be assembled into
- * one block.
+ * block that a node receives must be delivered, be handed to the application that fetched it, be
+ * rejected with a reason, or still be awaiting verification. Once the network is idle, no copy may
+ * be awaiting verification. The first message on a link is never counted as a block, because the
+ * node treats that message as a handshake regardless of its content and rejects it if it is not a
+ * valid handshake. The parts of a large block do not count as blocks either, but the parts listed
+ * in one manifest may be assembled into one block.
  */
 final class DropsAreCounted implements Invariant {
 
@@ -66,6 +68,9 @@ final class DropsAreCounted implements Invariant {
     private final List<Rejection> dropped = new ArrayList<>();
     private int delivered;
 
+    /** The blocks that were passed unverified to the application, which had requested them. */
+    private int fetched;
+
     /** The links on which nothing has been received yet. */
     private final Set<LinkId> fresh = new HashSet<>();
 
@@ -85,13 +90,14 @@ final class DropsAreCounted implements Invariant {
      * they are reported as rejections, they do not refer to a received block.
      */
     int decided() {
-      return delivered + rejected.size() - dropped.size();
+      return delivered + fetched + rejected.size() - dropped.size();
     }
 
     void endStep() {
       rejected.clear();
       dropped.clear();
       delivered = 0;
+      fetched = 0;
     }
   }
 
@@ -122,6 +128,13 @@ final class DropsAreCounted implements Invariant {
     } else if (event instanceof BlockDelivered delivered
         && delivered.route() != BlockRoute.PUBLISHED) {
       account(node).delivered++;
+    }
+  }
+
+  @Override
+  public void told(SimulatedNode node, Output output) {
+    if (output instanceof Output.Replied(long ignored, Reply.Fetched(var blocks))) {
+      account(node).fetched += blocks.size();
     }
   }
 
