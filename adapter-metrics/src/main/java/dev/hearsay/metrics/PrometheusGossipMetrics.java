@@ -161,6 +161,11 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
       gauge("gossip_state_height", "number of blocks in the ledger", CHANNEL);
   private final Gauge waitingBlocks =
       gauge("gossip_payload_buffer_size", "blocks waiting for an earlier block", CHANNEL);
+  private final Gauge backfillRemaining =
+      gauge(
+          "gossip_state_backfill_remaining",
+          "old blocks that the ledger still has to backfill",
+          CHANNEL);
   private final Gauge leader =
       gauge(
           "gossip_leader_election_leader",
@@ -395,6 +400,11 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     ifConfigured(id, channel -> ordererFailures.labelValues(channel, cause.name()).inc());
   }
 
+  @Override
+  public void backfilling(ChannelId id, long remaining) {
+    ifConfigured(id, channel -> backfillRemaining.labelValues(channel).set(unsigned(remaining)));
+  }
+
   /** The message types that can arrive as duplicates, used as values of the {@code type} label. */
   private enum Duplicate {
     ALIVE,
@@ -424,6 +434,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
           channelPeers.initLabelValues(channel);
           ledgerHeight.initLabelValues(channel);
           waitingBlocks.initLabelValues(channel);
+          backfillRemaining.initLabelValues(channel);
           leader.initLabelValues(channel);
           commitDuration.initLabelValues(channel);
           blockCopiesPushed.initLabelValues(channel);

@@ -34,6 +34,25 @@ public final class ChannelsCommand extends StateCommand {
         table.add(name, peer.text("name"), peer.shortId(), peer.text("height"), role);
       }
       add(sentences, "%s is stored starting at block %s", name, channel.text("firstBlock"));
+      String remaining = channel.text("backfillRemaining");
+      add(
+          sentences,
+          "%s is being backfilled: %s to go",
+          name,
+          remaining.equals("0") ? "" : remaining);
+      add(
+          sentences,
+          "%s cannot be backfilled right now: %s",
+          name,
+          channel.text("backfillProblem"));
+      if (channel.text("member").equals("false")) {
+        add(
+            sentences,
+            "%s does not include this node's organization at height %s; the node is waiting for a"
+                + " block that adds it",
+            name,
+            channel.text("height"));
+      }
       add(
           sentences,
           "%s has its latest configuration in block %s",

@@ -91,6 +91,7 @@ public final class NodeBuilder {
   private String proxy = "";
   private Leadership leadership = Leadership.NONE;
   private ElectionSettings election = ElectionSettings.defaults();
+  private boolean backfills = true;
   private boolean started;
 
   /** A transport that the application supplied, or that runs on the application's server. */
@@ -226,7 +227,8 @@ public final class NodeBuilder {
   /**
    * Joins a channel like {@link #channel(Path, Consumer)}, but resumes where it left off after a
    * restart. Each block is appended to a block log after {@code blocks} returns, and the node
-   * serves old blocks to other peers from that log.
+   * serves old blocks to other peers from that log. The node also backfills the blocks that precede
+   * the log, but does not pass them to {@code blocks}; see {@link #withoutBackfill}.
    *
    * @param blockLog the block log file, which is created if it does not exist
    * @param blocks the block consumer, which may receive the last few blocks again after a crash
@@ -247,6 +249,15 @@ public final class NodeBuilder {
    */
   public NodeBuilder channel(Path file, Ledger ledger, Consumer<LedgerBlock> blocks) {
     channels.add(new Channel(file, crypto -> channel -> ledger, blocks));
+    return this;
+  }
+
+  /**
+   * Keeps the node from fetching the blocks that precede its block logs. By default, a node
+   * backfills each block log to block 0, so that it can serve the whole chain to other peers.
+   */
+  public NodeBuilder withoutBackfill() {
+    backfills = false;
     return this;
   }
 
@@ -479,7 +490,7 @@ public final class NodeBuilder {
         new NodeStartup(
             new StartupPlan(bootstrap, joined, delivery()),
             nodes -> RunningNode.start(settings, self, ports, runtime, nodes),
-            new CommitPorts(own.service(), FORMAT, store),
+            new CommitPorts(own.service(), FORMAT, backfills ? store : store.withoutBackfill()),
             service -> ordererClient(own.service(), service.metrics()),
             (service, resources) -> List.of(blocks));
     FullNode node = closer.register(startup.start(maker));

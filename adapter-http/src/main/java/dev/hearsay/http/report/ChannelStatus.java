@@ -2,6 +2,7 @@
 
 package dev.hearsay.http.report;
 
+import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param firstBlock the number of the first stored block, or empty if no blocks are stored
  * @param lastConfig the number of the newest configuration block
  * @param stopped the reason why the ledger has stopped accepting blocks, or empty if it has not
+ * @param backfill the progress of fetching the blocks before the first stored block
+ * @param outside the ledger's state if the node's organization is not a member, or null if it is
  */
 public record ChannelStatus(
     ChannelId channel,
@@ -25,7 +28,17 @@ public record ChannelStatus(
     @Nullable DeliveryView fetched,
     OptionalLong firstBlock,
     long lastConfig,
-    String stopped) {
+    String stopped,
+    BackfillStatus backfill,
+    @Nullable Outside outside) {
+
+  /**
+   * The state of a ledger whose configuration does not list the node's organization. The node is
+   * not in the channel, so the node's view does not have these values.
+   *
+   * @param configuration the sequence number of the configuration
+   */
+  public record Outside(long height, long configuration) {}
 
   /** Returns the status of delivery from orderers, or empty if this node does not fetch blocks. */
   Optional<DeliveryView> delivery() {

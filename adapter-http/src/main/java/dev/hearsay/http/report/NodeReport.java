@@ -16,6 +16,7 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.EnumText;
 import dev.hearsay.http.report.MemberHistory.Decision;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -152,12 +153,16 @@ public final class NodeReport {
     return view.channels().stream().filter(channel -> !channel.left()).toList();
   }
 
-  /** Returns the channels that the node is in, as well as channels whose ledgers have stopped. */
+  /**
+   * Returns the channels that the node is in, the channels whose ledgers have stopped, and the
+   * channels in which the node waits for its organization to be added.
+   */
   public Map<String, Object> channels() {
     List<Map<String, Object>> channels = new ArrayList<>();
     for (ChannelView channel : view.channels()) {
       ChannelStatus ledger = ledgers.get(channel.channel());
-      if (channel.left() && (ledger == null || ledger.stopped().isEmpty())) {
+      boolean isOutside = ledger != null && ledger.outside() != null;
+      if (isOutside || (channel.left() && (ledger == null || ledger.stopped().isEmpty()))) {
         continue;
       }
       Map<String, Object> json = new LinkedHashMap<>();
@@ -170,7 +175,23 @@ public final class NodeReport {
       }
       channels.add(json);
     }
+    ledgers.values().stream()
+        .sorted(Comparator.comparing(ChannelStatus::channel))
+        .forEach(status -> outside(status).ifPresent(channels::add));
     return Map.of("channels", channels);
+  }
+
+  private Optional<Map<String, Object>> outside(ChannelStatus status) {
+    return Optional.ofNullable(status.outside())
+        .map(outside -> {
+          Map<String, Object> json = new LinkedHashMap<>();
+          json.put("name", status.channel().toString());
+          json.put("height", outside.height());
+          json.put("configuration", outside.configuration());
+          json.put("peers", List.of());
+          addStatus(status, json);
+          return json;
+        });
   }
 
   private void addStatus(ChannelStatus status, Map<String, Object> json) {
@@ -187,6 +208,9 @@ public final class NodeReport {
     status.firstBlock().ifPresent(first -> json.put("firstBlock", first));
     json.put("lastConfig", status.lastConfig());
     json.put("stopped", status.stopped());
+    json.put("member", status.outside() == null);
+    json.put("backfillRemaining", status.backfill().remaining());
+    json.put("backfillProblem", status.backfill().describeProblem());
   }
 
   private Map<String, Object> channelPeer(ChannelPeer peer) {

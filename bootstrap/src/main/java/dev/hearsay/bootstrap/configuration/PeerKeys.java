@@ -124,6 +124,9 @@ final class PeerKeys {
   /** Whether blocks are stored even if no block log file is specified on the command line. */
   static final Key<String> LEDGER = text("hearsay.ledger", "on");
 
+  /** Whether the stored blocks are backfilled to block 0. */
+  static final Key<String> BACKFILL = text("hearsay.backfill", "on");
+
   /** The directory whose join blocks the node uses as they appear. */
   static final Key<String> CHANNEL_DIRECTORY = text("hearsay.channelDirectory", "");
 

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param privateData the location and limits of the private data store
  * @param keepsLedgers whether channel blocks are stored, in the same directory as private data
  * @param channelDirectory the directory that is watched for join blocks, or null if there is none
+ * @param backfills whether the stored blocks are backfilled to block 0
  * @param operations the settings of the server for monitoring and log levels
  * @param admin the address and access settings of the admin API
  * @param adapters the names of the replaceable adapters
@@ -51,6 +52,7 @@ public record PeerSettings(
     GrpcOrdererSettings ordererTransport,
     PrivateData privateData,
     boolean keepsLedgers,
+    boolean backfills,
     @Nullable Path channelDirectory,
     OperationsSettings operations,
     AdminSettings admin,

@@ -70,7 +70,8 @@ public final class PeerSettingsReader {
         new DeliverySection(values).read(),
         new DeliverySection(values).transport(transport.security()),
         privateData(values, listen, msp),
-        keepsLedgers(values),
+        isOn(values, PeerKeys.LEDGER),
+        isOn(values, PeerKeys.BACKFILL),
         channelDirectory(values),
         operations.read(),
         operations.admin(),
@@ -98,11 +99,11 @@ public final class PeerSettingsReader {
         values.get(PeerKeys.DISSEMINATION));
   }
 
-  private static boolean keepsLedgers(ConfigValues values) {
-    return switch (values.get(PeerKeys.LEDGER)) {
+  private static boolean isOn(ConfigValues values, Key<String> key) {
+    return switch (values.get(key)) {
       case "on" -> true;
       case "off" -> false;
-      default -> throw values.invalid(PeerKeys.LEDGER, "neither on nor off", "use on or off");
+      default -> throw values.invalid(key, "neither on nor off", "use on or off");
     };
   }
 

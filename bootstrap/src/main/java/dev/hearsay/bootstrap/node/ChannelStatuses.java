@@ -4,6 +4,8 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
+import dev.hearsay.application.commit.Committer;
+import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
@@ -17,28 +19,18 @@ final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
   private final PkiId self;
   private final ChannelManager channels;
   private final DeclaredLeaders leaders;
-  private final Supplier<List<DeliveryView>> deliveries;
+  private final FullNode node;
 
-  /**
-   * Creates a supplier for one node.
-   *
-   * @param deliveries supplies the delivery status of the channels for which this node is the
-   *     leader
-   */
-  ChannelStatuses(
-      PkiId self,
-      ChannelManager channels,
-      DeclaredLeaders leaders,
-      Supplier<List<DeliveryView>> deliveries) {
+  ChannelStatuses(PkiId self, ChannelManager channels, DeclaredLeaders leaders, FullNode node) {
     this.self = self;
     this.channels = channels;
     this.leaders = leaders;
-    this.deliveries = deliveries;
+    this.node = node;
   }
 
   @Override
   public List<ChannelStatus> get() {
-    List<DeliveryView> fetched = deliveries.get();
+    List<DeliveryView> fetched = node.deliveries();
     return channels.all().stream().map(channel -> status(channel, fetched)).toList();
   }
 
@@ -52,6 +44,12 @@ final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
         delivery.orElse(null),
         joined.committer().firstStored(),
         joined.committer().position().lastConfig(),
-        joined.failure().map(reason -> String.valueOf(reason.getMessage())).orElse(""));
+        joined.failure().map(reason -> String.valueOf(reason.getMessage())).orElse(""),
+        node.backfill(channel),
+        joined.committer().isMember() ? null : outside(joined.committer()));
+  }
+
+  private static ChannelStatus.Outside outside(Committer committer) {
+    return new ChannelStatus.Outside(committer.position().height(), committer.config().sequence());
   }
 }

@@ -115,7 +115,8 @@ final class NodeFactory implements AutoCloseable {
       throw e;
     }
     shared.add(new ListenerModule(adapters.metrics()));
-    shared.add(ledgers(keepsLedgers));
+    LedgerModule ledgers = ledgers(keepsLedgers);
+    shared.add(settings.backfills() ? ledgers : ledgers.withoutBackfill());
     shared.add(adapters.orderers());
     shared.add(adapters.privateData());
     Path directory = settings.channelDirectory();
@@ -128,7 +129,7 @@ final class NodeFactory implements AutoCloseable {
     this.channels = closer.register(new ChannelManager(initialChannels));
   }
 
-  private Module ledgers(boolean keepsLedgers) {
+  private LedgerModule ledgers(boolean keepsLedgers) {
     if (options.blockLog() != null) {
       return LedgerModule.inFile(options.blockLog(), "--block-log");
     }
@@ -245,8 +246,7 @@ final class NodeFactory implements AutoCloseable {
                 node, participation, channels, published, NodeFactory.this::reportUnusedOrderers);
         int port = transport.port().getAsInt();
         ChannelStatuses statuses =
-            new ChannelStatuses(
-                assembled.self().pkiId(), channels, leaders(service, own), node::deliveries);
+            new ChannelStatuses(assembled.self().pkiId(), channels, leaders(service, own), node);
         return new ActiveNode(service, assembled.self(), port, admin, statuses, own);
       } catch (RuntimeException | Error e) {
         own.close();

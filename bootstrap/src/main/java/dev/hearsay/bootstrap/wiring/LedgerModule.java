@@ -45,6 +45,11 @@ public final class LedgerModule extends AbstractModule {
     return new LedgerModule((crypto, format) -> LedgerStore.none());
   }
 
+  /** Returns a module with the same ledgers, which the node does not backfill to block 0. */
+  public LedgerModule withoutBackfill() {
+    return new LedgerModule(store.andThen(LedgerStore::withoutBackfill));
+  }
+
   @Provides
   @Singleton
   LedgerStore ledgers(

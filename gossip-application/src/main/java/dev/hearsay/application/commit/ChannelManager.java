@@ -56,6 +56,9 @@ public final class ChannelManager implements AutoCloseable {
 
   private volatile boolean closed;
 
+  /** Whether the node has a source of blocks for a channel that it cannot join yet. */
+  private volatile boolean canFetchFromOutside = true;
+
   private record CurrentNode(
       GossipService service,
       MessageCryptoService crypto,
@@ -63,11 +66,7 @@ public final class ChannelManager implements AutoCloseable {
       Consumer<JoinedChannel> whenJoined) {}
 
   /** A channel whose ledger is open. For {@code isOptional}, see {@link LedgerStore#isOptional}. */
-  private record OpenChannel(JoinBlock start, Committer committer, boolean isOptional) {
-    boolean admitsNode() {
-      return committer.isMember(committer.config());
-    }
-  }
+  private record OpenChannel(JoinBlock start, Committer committer, boolean isOptional) {}
 
   /** A channel that a node has joined, with the thread that passes its blocks to the committer. */
   @InternalApi
@@ -81,6 +80,11 @@ public final class ChannelManager implements AutoCloseable {
           : Optional.empty();
     }
 
+    /** Has a node apply the configurations that it skipped and has since backfilled. */
+    public void adoptMissedConfigurations(GossipService node) {
+      follower.betweenBlocks(new CommitterSink(committer, node)::adoptMissedConfigurations);
+    }
+
     private boolean isStalled() {
       return failure().filter(LedgerWriteException.class::isInstance).isPresent();
     }
@@ -91,7 +95,7 @@ public final class ChannelManager implements AutoCloseable {
    *
    * @param start the block with which the channel was joined
    * @param config the newest known configuration
-   * @param isActive false if the organization is no longer a member, or a block was rejected
+   * @param isActive false if the organization is not a member, or a block was rejected
    */
   @InternalApi
   public record ChannelInfo(JoinBlock start, ChannelConfig config, boolean isActive) {}
@@ -109,6 +113,15 @@ public final class ChannelManager implements AutoCloseable {
   ChannelManager(List<? extends JoinBlock> channels, Executor attempts) {
     this.joinBlocks = new CopyOnWriteArrayList<>(channels);
     this.attempts = attempts;
+  }
+
+  /**
+   * Declares that the node neither contacts orderers nor has a bootstrap peer. Such a node cannot
+   * fetch the block that adds its organization to a channel, so it must be a member from the start.
+   */
+  @InternalApi
+  public void requireMembership() {
+    canFetchFromOutside = false;
   }
 
   /**
@@ -135,8 +148,7 @@ public final class ChannelManager implements AutoCloseable {
       node = new CurrentNode(service, ports.crypto(), listeners, whenJoined);
       for (JoinBlock start : joinBlocks) {
         OpenChannel channel = opened.computeIfAbsent(start.channel(), name -> open(start, ports));
-        if (channel.admitsNode()
-            && find(start.channel()).filter(JoinedChannel::isStalled).isEmpty()) {
+        if (find(start.channel()).filter(JoinedChannel::isStalled).isEmpty()) {
           join(channel, node);
         }
       }
@@ -151,21 +163,27 @@ public final class ChannelManager implements AutoCloseable {
 
   private OpenChannel open(JoinBlock start, CommitPorts ports) {
     Committer committer = Committer.open(start, ports);
-    OpenChannel channel = new OpenChannel(start, committer, ports.ledgers().isOptional());
-    OrgId org = ports.crypto().self().org();
-    if (!channel.admitsNode() && channel.isOptional() && committer.isMember(start.config())) {
+    boolean isOptional = ports.ledgers().isOptional();
+    if (!committer.isMember()) {
+      OrgId org = ports.crypto().self().org();
+      boolean wasRemoved = isOptional && committer.isMember(start.config());
+      // A channel without orderers never adds an organization.
+      boolean mayBeAdded = canFetchFromOutside && !committer.orderers().orderers().isEmpty();
+      if (!mayBeAdded && !wasRemoved) {
+        committer.close();
+        throw new SetupException(
+            "%s: %s is not a member of channel '%s'; start the node without this channel, or with a newer configuration block"
+                .formatted(start.source(), org, start.channel()));
+      }
       LOG.warn(
-          "{} was removed from channel '{}', so the node does not join it: start it without this"
-              + " channel from now on, or with a newer configuration block",
+          "{} {} channel '{}' as of block {}: the node asks for later blocks, and joins the channel"
+              + " when one of them adds the organization",
           org,
-          start.channel());
-    } else if (!channel.admitsNode()) {
-      committer.close();
-      throw new SetupException(
-          "%s: %s is not a member of channel '%s'; start the node without this channel, or with a newer configuration block"
-              .formatted(start.source(), org, start.channel()));
+          wasRemoved ? "was removed from" : "is not a member of",
+          start.channel(),
+          Long.toUnsignedString(committer.position().height() - 1));
     }
-    return channel;
+    return new OpenChannel(start, committer, isOptional);
   }
 
   private void join(OpenChannel channel, CurrentNode by) {
@@ -189,10 +207,10 @@ public final class ChannelManager implements AutoCloseable {
     Committer committer = channel.committer();
     try {
       committer.attach(by.crypto(), by.listeners());
-      return LedgerFollower.join(
-              by.service(), committer.config(), new CommitterSink(committer, by.service()))
-          .toCompletableFuture()
-          .join();
+      CommitterSink sink = new CommitterSink(committer, by.service());
+      return committer.isMember()
+          ? LedgerFollower.join(by.service(), committer.config(), sink).toCompletableFuture().join()
+          : LedgerFollower.withoutJoining(by.service(), channel.start().channel(), sink);
     } catch (CompletionException | IllegalArgumentException e) {
       Throwable reason = e.getCause() == null ? e : e.getCause();
       throw unusable(channel.start(), String.valueOf(reason.getMessage()), e);
@@ -246,10 +264,8 @@ public final class ChannelManager implements AutoCloseable {
         return;
       }
       channel.committer().recover();
-      if (channel.admitsNode()) {
-        join(channel, node);
-        LOG.info("channel '{}' has resumed: its blocks are being stored again", name);
-      }
+      join(channel, node);
+      LOG.info("channel '{}' has resumed: its blocks are being stored again", name);
     } catch (LedgerWriteException notYet) {
       resumeLater(channel, reported);
     } catch (RuntimeException | Error failed) {
@@ -306,11 +322,6 @@ public final class ChannelManager implements AutoCloseable {
         requireMemory();
         OpenChannel channel = open(start, ports);
         opened.put(start.channel(), channel);
-        if (!channel.admitsNode()) {
-          throw new SetupException(
-              "%s: %s was later removed from channel '%s'; use a newer configuration block"
-                  .formatted(start.source(), ports.crypto().self().org(), start.channel()));
-        }
         join(channel, node);
       } catch (RuntimeException | Error failed) {
         remove(start.channel(), () -> {});
@@ -361,7 +372,7 @@ public final class ChannelManager implements AutoCloseable {
             new ChannelInfo(
                 channel.start(),
                 channel.committer().config(),
-                channel.admitsNode() && !hasStopped));
+                channel.committer().isMember() && !hasStopped));
   }
 
   // ---- State and shutdown

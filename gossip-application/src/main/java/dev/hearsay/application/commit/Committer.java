@@ -10,8 +10,7 @@ import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.OrgId;
-import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
@@ -38,10 +37,6 @@ import org.slf4j.LoggerFactory;
  *   <li>calls {@link #commit}, which appends the block to the ledger.
  * </ol>
  *
- * <p>The join block may be newer than the last block in the ledger. In that case, the join block
- * determines the channel's members, but until the ledger has caught up, blocks are verified against
- * the configurations stored in the ledger.
- *
  * <p>A process may replace its gossip node while the committer stays open, so successive nodes
  * {@link #attach} to the same committer, one at a time. Unless noted otherwise, the committer's
  * methods must not be called concurrently.
@@ -50,23 +45,18 @@ import org.slf4j.LoggerFactory;
 public final class Committer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
-  private final OrgId org;
   private final ChannelId channel;
-  private final BlockFormat format;
   private final StoredBlocks blocks;
   private final Ledger ledger;
+  private final boolean backfills;
+  private final JoinBlock joinBlock;
+  private final long joinNumber;
+  private final ConfigurationTracker configurations;
   private final Consumer<CommitWarning> warnings;
   private MessageCryptoService crypto;
   private List<CommitListener> listeners = List.of();
 
-  /** The newest known configuration. Nodes join the channel with this configuration. */
-  private final ActiveConfiguration newest;
-
-  /**
-   * The configuration in effect after the ledger's last block. This is the same object as {@link
-   * #newest} unless the ledger has not yet reached the join block.
-   */
-  private ActiveConfiguration active;
+  private volatile Runnable watcher = () -> {};
 
   /** The action that retries the last failed append, or null if no append needs to be retried. */
   private @Nullable Runnable unstored;
@@ -78,6 +68,9 @@ public final class Committer implements AutoCloseable {
    * The number of the last configuration block that was reported missing, or 0 if there is none.
    */
   private long reportedMissing;
+
+  /** The number of the configuration block that the last block refers to. */
+  private volatile long referencedConfig;
 
   private volatile Position position;
 
@@ -133,7 +126,7 @@ public final class Committer implements AutoCloseable {
    * @throws SetupException if the ledger, or a configuration in it, cannot be used
    */
   public static Committer open(JoinBlock start, CommitPorts ports) {
-    return open(start, ports, warning -> log(start.channel(), warning));
+    return open(start, ports, warning -> LOG.warn("{}", warning.describe(start.channel())));
   }
 
   /**
@@ -157,7 +150,7 @@ public final class Committer implements AutoCloseable {
       Ledger ledger,
       Consumer<CommitWarning> warnings) {
     try {
-      return new Committer(start.config(), block, ports, ledger, warnings);
+      return new Committer(start, block, ports, ledger, warnings);
     } catch (RuntimeException unusable) {
       ledger.close();
       throw unusable;
@@ -165,22 +158,25 @@ public final class Committer implements AutoCloseable {
   }
 
   private Committer(
-      ChannelConfig config,
-      Bytes start,
+      JoinBlock start,
+      Bytes block,
       CommitPorts ports,
       Ledger ledger,
       Consumer<CommitWarning> warnings) {
     this.crypto = ports.crypto();
-    this.org = crypto.self().org();
-    this.channel = config.channel();
-    this.format = ports.format();
-    this.blocks = new StoredBlocks(format);
+    this.channel = start.channel();
+    this.blocks = new StoredBlocks(ports.format());
     this.ledger = ledger;
+    this.backfills = ports.ledgers().backfills();
     this.warnings = warnings;
-    long number = blocks.summary(start).number();
-    this.newest = new ActiveConfiguration(format, number, start, config);
-    this.active = newest;
-    this.position = after(start, number);
+    this.joinBlock = start;
+    this.joinNumber = blocks.summary(block).number();
+    this.configurations =
+        new ConfigurationTracker(
+            ports.format(),
+            crypto,
+            new ActiveConfiguration(ports.format(), joinNumber, block, start.config()));
+    this.position = after(block, joinNumber);
     continueFromLedger();
   }
 
@@ -198,10 +194,11 @@ public final class Committer implements AutoCloseable {
     BlockLink link = crypto.linkOf(block);
     ValidatedBlock next = new ValidatedBlock(number, block, blocks.summary(block), link.hash());
     requireContinuation(next.summary.number(), link);
-    if (isBehind() && !BlockNumbers.isBelow(number, newest.number())) {
-      catchUp();
+    if (configurations.catchUp(number)) {
+      position =
+          new Position(position.height(), position.lastHash(), configurations.activeNumber());
     }
-    Optional<ConfigDecision> decision = active.validate(number, block, crypto);
+    Optional<ConfigDecision> decision = configurations.validate(number, block);
     next.isConfigBlock = decision.isPresent();
     decision
         .flatMap(found -> accepted(next, found))
@@ -220,25 +217,25 @@ public final class Committer implements AutoCloseable {
    */
   public void commit(ValidatedBlock next) {
     long number = next.number;
-    if (next.config == null) {
-      active.passed(number);
-    } else {
-      active.replace(number, next.block, next.config);
-    }
+    boolean isNews = next.config != null || number != position.height();
+    configurations.committed(number, next.block, next.config);
     long stated = next.summary.number();
     position =
         new Position(stated + 1, next.hash, next.isConfigBlock ? stated : position.lastConfig());
     warnOfRemoval(next);
     warnOfMissingConfiguration(next.summary);
     listeners.forEach(listener -> listener.committing(channel, number, next.block));
-    boolean configures = active.number() == number;
-    boolean isOutdated = BlockNumbers.isBelow(number, active.number());
+    boolean configures = configurations.activeNumber() == number;
+    boolean isOutdated = BlockNumbers.isBelow(number, configurations.activeNumber());
     if (isOutdated || (next.isConfigBlock && !configures)) {
       append(() -> ledger.appendInvalidConfiguration(number, next.block));
     } else {
       append(() -> ledger.append(number, next.block, configures));
     }
     listeners.forEach(listener -> listener.committed(next.summary, next.hash, next.block.length()));
+    if (isNews) {
+      watcher.run();
+    }
   }
 
   /**
@@ -283,21 +280,9 @@ public final class Committer implements AutoCloseable {
     return decision.adopted();
   }
 
-  /**
-   * Returns the change that a new configuration requires. A configuration older than the join block
-   * is used only to verify the blocks that follow it.
-   */
   private ChannelChange changeFor(ValidatedBlock block, ChannelConfig config) {
-    if (!isBehind()) {
-      if (isMember(config)) {
-        return new ChannelChange.Reconfigure(config);
-      }
-      // Even after the node has left the channel, blocks that were already buffered are committed.
-      return isMember(newest.config()) ? new ChannelChange.Leave() : new ChannelChange.None();
-    }
     try {
-      crypto.verifyPast(config, newest.number());
-      return new ChannelChange.None();
+      return configurations.prepare(config);
     } catch (IllegalArgumentException unusable) {
       throw refusal(block, String.valueOf(unusable.getMessage()));
     }
@@ -305,7 +290,7 @@ public final class Committer implements AutoCloseable {
 
   private void warnOfRemoval(ValidatedBlock block) {
     if (block.change instanceof ChannelChange.Leave) {
-      warnings.accept(new CommitWarning.Removed(block.number, org));
+      warnings.accept(new CommitWarning.Removed(block.number, crypto.self().org()));
     }
   }
 
@@ -315,42 +300,10 @@ public final class Committer implements AutoCloseable {
    */
   private void warnOfMissingConfiguration(BlockSummary block) {
     long expected = block.lastConfiguration();
+    referencedConfig = expected;
     if (BlockNumbers.isBelow(position.lastConfig(), expected) && expected != reportedMissing) {
       reportedMissing = expected;
       warnings.accept(new CommitWarning.MissingConfiguration(block.number(), expected));
-    }
-  }
-
-  private static void log(ChannelId channel, CommitWarning warning) {
-    switch (warning) {
-      case CommitWarning.Unproven(long block, String reason) ->
-          LOG.warn(
-              "block {} of channel '{}' has a configuration that is accepted on the orderers'"
-                  + " signatures alone: {}",
-              Long.toUnsignedString(block),
-              channel,
-              reason);
-      case CommitWarning.Ignored(long block, String reason) ->
-          LOG.warn(
-              "block {} of channel '{}' has a configuration that is ignored: {}",
-              Long.toUnsignedString(block),
-              channel,
-              reason);
-      case CommitWarning.Removed(long block, OrgId org) ->
-          LOG.warn(
-              "block {} of channel '{}' removes {} from the channel: the node has left it;"
-                  + " start it without this channel from now on",
-              Long.toUnsignedString(block),
-              channel,
-              org);
-      case CommitWarning.MissingConfiguration(long block, long expected) ->
-          LOG.warn(
-              "block {} of channel '{}' depends on the configuration in block {}, which this node"
-                  + " has not received: download that block with 'peer channel fetch config' and"
-                  + " start the node with it",
-              Long.toUnsignedString(block),
-              channel,
-              Long.toUnsignedString(expected));
     }
   }
 
@@ -385,16 +338,8 @@ public final class Committer implements AutoCloseable {
   public void attach(MessageCryptoService nodeCrypto, List<CommitListener> observers) {
     crypto = nodeCrypto;
     listeners = List.copyOf(observers);
-    firstStored()
-        .ifPresent(first -> {
-          configurationsAfter(active.number()).forEach(next -> revalidate(next, first));
-          active.passed(first, position.height() - 1);
-        });
-    if (isBehind()) {
-      crypto.verifyPast(active.config(), newest.number());
-    } else {
-      crypto.verifyPresent(channel);
-    }
+    configurations.use(nodeCrypto);
+    configurations.revalidate(configurationsAfter(configurations.activeNumber()), ledger);
   }
 
   /**
@@ -419,17 +364,18 @@ public final class Committer implements AutoCloseable {
         .ifPresent(block -> {
           long number = blocks.summary(block).number();
           ChannelConfig stored = blocks.configuration(block).orElseThrow();
-          if (StoredBlocks.isNewer(stored, newest.config())) {
-            newest.replace(number, block, stored);
-          } else if (!BlockNumbers.isBelow(newest.number(), ledger.height())) {
-            active = new ActiveConfiguration(format, number, block, stored);
-          }
+          configurations.resume(number, block, stored, ledger.height());
           position = after(block, number);
         });
+    continueAfterLastBlock();
+  }
+
+  private void continueAfterLastBlock() {
     ledger
         .read(ledger.height() - 1)
         .ifPresent(last -> {
           long named = blocks.summary(last).lastConfiguration();
+          referencedConfig = named;
           long known = position.lastConfig();
           boolean isStored = BlockNumbers.isBelow(known, named) && ledger.read(named).isPresent();
           position = after(last, isStored ? named : known);
@@ -460,43 +406,79 @@ public final class Committer implements AutoCloseable {
     return later;
   }
 
+  // ---- Old blocks, and blocks that arrive while the node is outside the channel
+
   /**
-   * Validates a stored configuration again. The ledger may have marked a valid configuration as
-   * invalid because the node had joined the channel with a later configuration.
+   * Sets the action to run after a block that follows a gap or changes the configuration. The
+   * action runs on the committing thread, so it must return quickly. Thread-safe.
    */
-  private void revalidate(long number, long firstStored) {
-    crypto.verifyPast(active.config(), newest.number());
-    active.passed(firstStored, number - 1);
-    ledger
-        .read(number)
-        .ifPresent(block ->
-            active
-                .validate(number, block, crypto)
-                .flatMap(ConfigDecision::adopted)
-                .ifPresent(config -> active.replace(number, block, config)));
+  public void watch(Runnable action) {
+    watcher = action;
   }
 
-  private boolean isBehind() {
-    return active != newest;
+  /** Returns the ledger if it is to be backfilled, or empty otherwise. Thread-safe. */
+  public Optional<BackfillableLedger> backfillable() {
+    return backfills && ledger instanceof BackfillableLedger older
+        ? Optional.of(older)
+        : Optional.empty();
   }
 
-  /** Switches to the newest configuration once the ledger has reached the join block. */
-  private void catchUp() {
-    active = newest;
-    position = new Position(position.height(), position.lastHash(), newest.number());
-    crypto.verifyPresent(channel);
+  /** Returns the join block if it has the given number and can still be read. Thread-safe. */
+  public Optional<Bytes> joinBlock(long number) {
+    try {
+      return number == joinNumber ? Optional.of(joinBlock.block()) : Optional.empty();
+    } catch (SetupException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns whether a block has referred to a configuration block that was skipped, and the ledger
+   * now has every block needed to validate that configuration. Thread-safe.
+   *
+   * @param first the number of the ledger's first block
+   */
+  public boolean hasMissedConfiguration(long first) {
+    long known = position.lastConfig();
+    return BlockNumbers.isBelow(known, referencedConfig) && !BlockNumbers.isBelow(known + 1, first);
+  }
+
+  /**
+   * Validates the configuration blocks that were skipped and have since been backfilled.
+   *
+   * @return the change that the node must apply
+   * @throws IllegalArgumentException if the crypto service cannot use one of the configurations
+   */
+  public ChannelChange adoptMissedConfigurations() {
+    ChannelConfig before = config();
+    continueAfterLastBlock();
+    referencedConfig = position.lastConfig();
+    configurations.revalidate(configurationsAfter(configurations.activeNumber()), ledger);
+    if (config().equals(before)) {
+      return new ChannelChange.None();
+    }
+    watcher.run();
+    if (isMember()) {
+      return new ChannelChange.Reconfigure(config());
+    }
+    return isMember(before) ? new ChannelChange.Leave() : new ChannelChange.None();
   }
 
   // ---- State
 
   /** Returns the newest known configuration, which a node uses to join the channel. */
   public ChannelConfig config() {
-    return newest.config();
+    return configurations.newest().config();
   }
 
   /** Returns whether a configuration lists the local organization as a member of the channel. */
   public boolean isMember(ChannelConfig config) {
-    return config.applicationOrgs().stream().anyMatch(member -> member.org().equals(org));
+    return configurations.isMember(config);
+  }
+
+  /** Returns whether the newest known configuration lists the local organization. Thread-safe. */
+  public boolean isMember() {
+    return configurations.isMember();
   }
 
   /** Returns the commit progress of the channel. Thread-safe. */
@@ -514,7 +496,7 @@ public final class Committer implements AutoCloseable {
 
   /** Returns the orderers in the newest configuration. Thread-safe. */
   public OrderingService orderers() {
-    return newest.orderers();
+    return configurations.newest().orderers();
   }
 
   /** Returns a stored block, or empty if it is not in the ledger. Thread-safe. */
@@ -525,6 +507,7 @@ public final class Committer implements AutoCloseable {
   /** Closes the ledger. No node may pass blocks to this committer afterward. */
   @Override
   public void close() {
+    configurations.release();
     ledger.close();
   }
 }

@@ -39,6 +39,43 @@ public interface LedgerStore {
   }
 
   /**
+   * Returns whether the node backfills these ledgers to block 0. A ledger is backfilled only if it
+   * is a {@link dev.hearsay.domain.port.BackfillableLedger}.
+   */
+  default boolean backfills() {
+    return true;
+  }
+
+  /**
+   * Returns a store with the same ledgers, which the node does not backfill. Blocks that were
+   * backfilled earlier are still served.
+   */
+  default LedgerStore withoutBackfill() {
+    LedgerStore store = this;
+    return new LedgerStore() {
+      @Override
+      public Ledger open(JoinBlock channel) {
+        return store.open(channel);
+      }
+
+      @Override
+      public boolean isOptional() {
+        return store.isOptional();
+      }
+
+      @Override
+      public Ledger replace(JoinBlock channel, SetupException failure) {
+        return store.replace(channel, failure);
+      }
+
+      @Override
+      public boolean backfills() {
+        return false;
+      }
+    };
+  }
+
+  /**
    * Returns a store that does not keep any blocks. With this store, a restarted process starts over
    * at the block after the join block.
    */

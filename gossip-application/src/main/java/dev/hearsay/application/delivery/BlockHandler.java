@@ -7,6 +7,7 @@ import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.UnknownChannelException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -21,10 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the blocks that orderers send for one channel. It verifies each block, publishes it if
- * block gossip is enabled, and appends it to the ledger. Confined to one thread.
+ * Handles the blocks that a node fetches for one channel outside of gossip, usually from orderers.
+ * It verifies each block, publishes it if block gossip is enabled, and appends it to the ledger.
+ * Confined to one thread.
  */
-final class BlockHandler implements AutoCloseable {
+@InternalApi
+public final class BlockHandler implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(OrdererDelivery.class);
 
@@ -41,7 +44,12 @@ final class BlockHandler implements AutoCloseable {
   private boolean hasUnforced;
   private final PublishThrottle pace;
 
-  BlockHandler(
+  /**
+   * Creates a handler for one ledger.
+   *
+   * @param gossipsBlocks whether the node also publishes the blocks to its organization
+   */
+  public BlockHandler(
       GossipService service,
       MessageCryptoService crypto,
       LedgerFollower ledger,
@@ -104,7 +112,7 @@ final class BlockHandler implements AutoCloseable {
    * @param isOld whether the orderer already had later blocks when it sent this one
    * @return the reason why the block was rejected, or empty if it was accepted
    */
-  Optional<String> add(long number, Bytes block, boolean isOld) {
+  public Optional<String> add(long number, Bytes block, boolean isOld) {
     // When a node publishes a block, its own subscribers do not receive that block. This block can
     // therefore be stored only if the ledger is still running.
     if (ledger.termination().toCompletableFuture().isDone()) {
@@ -124,8 +132,11 @@ final class BlockHandler implements AutoCloseable {
         awaitPeers(number, isOld);
         gossip(number, block);
       }
-    } catch (ForkedBlockException | UnknownChannelException rejected) {
+    } catch (ForkedBlockException rejected) {
       return Optional.of(String.valueOf(rejected.getMessage()));
+    } catch (UnknownChannelException outside) {
+      // The organization is not a member at this height, but a later block may add it.
+      pace.caughtUp();
     }
     hasUnforced = true;
     ledger.addLater(number, block);
@@ -188,7 +199,7 @@ final class BlockHandler implements AutoCloseable {
   }
 
   /** Makes the added blocks durable and reports the new height. */
-  void force() {
+  public void force() {
     if (hasUnforced) {
       ledger.force();
       hasUnforced = false;

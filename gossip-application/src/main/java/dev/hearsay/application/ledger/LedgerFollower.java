@@ -8,6 +8,7 @@ import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.Subscription;
 import dev.hearsay.application.service.SubscriptionCutOffException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
@@ -86,6 +87,16 @@ public final class LedgerFollower implements AutoCloseable {
       follower.fail(rejected);
       throw rejected;
     }
+  }
+
+  /**
+   * Starts a follower without joining the channel. Until the node joins, the follower stores only
+   * the blocks that are {@linkplain #add added} to it.
+   */
+  @InternalApi
+  public static LedgerFollower withoutJoining(
+      GossipService service, ChannelId channel, BlockSink sink) {
+    return new LedgerFollower(service, channel, sink).started();
   }
 
   private CompletionStage<LedgerFollower> join(ChannelConfig config) {
@@ -266,6 +277,15 @@ public final class LedgerFollower implements AutoCloseable {
    */
   public void force() {
     change(this::commit);
+  }
+
+  /**
+   * Runs an action on the sink while no block is being stored. If the action throws, this follower
+   * stops. Throws the same exceptions as {@link #add}.
+   */
+  @InternalApi
+  public void betweenBlocks(Runnable action) {
+    change(action);
   }
 
   private void enter(long number, Bytes block) {

@@ -8,6 +8,7 @@ import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LoadedJoinBlock;
+import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.application.participation.ChannelHost;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.delivery.DeliveryView;
@@ -35,8 +36,8 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
   private final Closer closer = new Closer();
   private boolean closed;
 
-  /** The delivery from orderers, or null until the first channel is joined. */
-  private volatile @Nullable LeaderDelivery delivery;
+  /** The fetching of new and old blocks, or null until the first channel is joined. */
+  private volatile @Nullable BlockFetching delivery;
 
   NodeChannels(GossipService service, NodeStartup startup) {
     this.service = service;
@@ -63,8 +64,8 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
       if (delivery == null) {
         List<CommitListener> listeners = startup.listeners().apply(service, closer);
         closer.register(channels::detach);
-        LeaderDelivery started =
-            new LeaderDelivery(
+        BlockFetching started =
+            new BlockFetching(
                 startup.plan().delivery(),
                 service,
                 startup.commit().crypto(),
@@ -95,7 +96,7 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
 
   @Override
   public void leave(ChannelId channel) {
-    LeaderDelivery started = delivery;
+    BlockFetching started = delivery;
     if (started != null) {
       channels.remove(channel, () -> started.stop(channel));
     }
@@ -103,8 +104,14 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
 
   /** Returns the delivery status of each channel whose blocks this node fetches as a leader. */
   List<DeliveryView> deliveries() {
-    LeaderDelivery started = delivery;
+    BlockFetching started = delivery;
     return started == null ? List.of() : started.views();
+  }
+
+  /** Returns the progress of backfilling a channel's ledger. */
+  BackfillStatus backfill(ChannelId channel) {
+    BlockFetching started = delivery;
+    return started == null ? BackfillStatus.NONE : started.backfill(channel);
   }
 
   /** Stops fetching blocks, and then lets the ledgers store their last blocks. */

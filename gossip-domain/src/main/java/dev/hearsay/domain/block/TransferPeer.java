@@ -6,6 +6,7 @@ import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 import static dev.hearsay.domain.id.BlockNumbers.lower;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.domain.time.Now;
@@ -22,7 +23,8 @@ import java.time.Duration;
  * costs a timeout. If a request for a single block times out, requests to the peer are paused, and
  * the pause grows each time.
  */
-final class TransferPeer {
+@InternalApi
+public final class TransferPeer {
 
   private static final int ANSWERS_BEFORE_GROWTH = 2;
   private static final int LATER_GROWTH_FACTOR = 16;
@@ -50,6 +52,11 @@ final class TransferPeer {
   private long absentNanos;
   private long present = HIGHEST;
 
+  /** Creates the state for a peer that is first asked for the longest range that Fabric serves. */
+  public TransferPeer(Randomness randomness) {
+    this(StateTransfer.MAX_SPAN, randomness);
+  }
+
   /**
    * Creates the state for a peer that has not been asked yet.
    *
@@ -61,7 +68,7 @@ final class TransferPeer {
   }
 
   /** Returns the maximum difference between the last and the first number of the next range. */
-  long span() {
+  public long span() {
     return span;
   }
 
@@ -79,7 +86,7 @@ final class TransferPeer {
   }
 
   /** Returns the time until the peer can be asked again, or zero if it can be asked now. */
-  Duration pauseLeft(Now now) {
+  public Duration pauseLeft(Now now) {
     return now.hasPassed(pause, pausedNanos) ? Duration.ZERO : pause.minus(now.since(pausedNanos));
   }
 
@@ -97,7 +104,7 @@ final class TransferPeer {
   }
 
   /** Records that the peer returned at least the first block of a range. */
-  void answered(RemoteStateRequest range) {
+  public void answered(RemoteStateRequest range) {
     hasAnswered = true;
     timeouts = 0;
     pauses = 0;
@@ -124,7 +131,7 @@ final class TransferPeer {
   }
 
   /** Records that the peer did not respond in time. */
-  void silent(RemoteStateRequest range, Now now) {
+  public void silent(RemoteStateRequest range, Now now) {
     if (grown) {
       answersBeforeGrowth =
           Math.min(answersBeforeGrowth * LATER_GROWTH_FACTOR, MAX_ANSWERS_BEFORE_GROWTH);
@@ -143,7 +150,7 @@ final class TransferPeer {
    * Pauses requests to the peer. The first pause lasts about one second, and the length doubles
    * with each later pause, up to a limit.
    */
-  void pause(Now now) {
+  public void pause(Now now) {
     long millis = Math.min(1_000L << Math.min(pauses, MAX_DOUBLINGS), MAX_PAUSE_MILLIS);
     pause = Duration.ofMillis(millis - randomness.nextInt((int) millis / JITTER_FRACTION));
     pausedNanos = now.elapsedNanos();

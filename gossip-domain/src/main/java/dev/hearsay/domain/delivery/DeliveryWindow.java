@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.delivery;
 
+import dev.hearsay.domain.InternalApi;
+
 /**
  * Limits how many blocks an orderer may send ahead of the blocks already stored. The limit is the
  * number of blocks that fit in a fixed byte budget, estimated from the size of recent blocks.
  */
-final class DeliveryWindow {
+@InternalApi
+public final class DeliveryWindow {
 
   private static final int MAX_BLOCKS = 256;
   private static final int MAX_BYTES = 8 << 20;
@@ -19,7 +22,7 @@ final class DeliveryWindow {
   private int expectedBytes = MAX_BYTES / 4;
 
   /** Records the arrival of a block. */
-  void received(int bytes) {
+  public void received(int bytes) {
     permitted--;
     expectedBytes = Math.max(bytes, expectedBytes - expectedBytes / DECAY);
   }
@@ -28,7 +31,7 @@ final class DeliveryWindow {
    * Allows the orderer to send as many additional blocks as fit in the window, and returns that
    * number.
    */
-  int take() {
+  public int take() {
     int limit = Math.clamp(MAX_BYTES / Math.max(expectedBytes, 1), 1, MAX_BLOCKS);
     int more = Math.max(limit - permitted, 0);
     permitted += more;

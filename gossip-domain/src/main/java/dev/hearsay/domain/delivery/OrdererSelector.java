@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.delivery;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.Randomness;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * cause. As a result, the node switches immediately when another orderer is working, but does not
  * flood the orderers with retries when all of them are failing.
  */
-final class OrdererSelector {
+@InternalApi
+public final class OrdererSelector {
 
   /** The initial retry delay after a response that is unlikely to change soon. */
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(30);
@@ -45,13 +47,14 @@ final class OrdererSelector {
     }
   }
 
-  OrdererSelector(DeliverySettings settings, Randomness randomness) {
+  /** Creates a selector with no orderers. */
+  public OrdererSelector(DeliverySettings settings, Randomness randomness) {
     this.settings = settings;
     this.randomness = randomness;
   }
 
   /** Replaces the list of orderers, keeping the failure history of those that remain. */
-  void replace(List<Orderer> orderers) {
+  public void replace(List<Orderer> orderers) {
     Map<Orderer, Failures> next = new LinkedHashMap<>();
     orderers.forEach(orderer -> next.put(orderer, known.getOrDefault(orderer, new Failures())));
     known = next;
@@ -60,7 +63,7 @@ final class OrdererSelector {
   /**
    * Returns the orderer to ask now, or empty if there are no orderers or all of them are paused.
    */
-  Optional<Orderer> next(Now now) {
+  public Optional<Orderer> next(Now now) {
     List<Orderer> ready =
         known.keySet().stream()
             .filter(orderer -> failuresOf(orderer).pauseLeft(now).isZero())
@@ -81,7 +84,7 @@ final class OrdererSelector {
    * Clears an orderer's failure history. Called when the orderer has sent a valid block or has no
    * more blocks to send.
    */
-  void served(Orderer orderer) {
+  public void served(Orderer orderer) {
     Failures failures = known.get(orderer);
     if (failures != null && failures.count > 0) {
       known.put(orderer, new Failures());
@@ -93,7 +96,7 @@ final class OrdererSelector {
    *
    * @return whether the cause differs from the cause of the orderer's previous failure
    */
-  boolean failed(Orderer orderer, DeliveryEnd cause, Now now) {
+  public boolean failed(Orderer orderer, DeliveryEnd cause, Now now) {
     Failures failures = known.get(orderer);
     if (failures == null) {
       return true; // The orderer is no longer in the configuration.

@@ -56,6 +56,14 @@ public interface GossipMetrics {
   default void ordererFailed(ChannelId channel, Endpoint orderer, DeliveryEnd cause) {}
 
   /**
+   * Reports how many old blocks a ledger still has to backfill. Called when the node joins the
+   * channel and whenever the number changes, but only for ledgers that are being backfilled.
+   *
+   * @param remaining the number of missing blocks, unsigned; 0 if the ledger starts at block 0
+   */
+  default void backfilling(ChannelId channel, long remaining) {}
+
+  /**
    * Returns whether the node can skip logging its events, because this listener either logs them or
    * has decided that they are not needed. The default is false.
    */
@@ -90,6 +98,11 @@ public interface GossipMetrics {
       @Override
       public void ordererFailed(ChannelId channel, Endpoint orderer, DeliveryEnd cause) {
         each.forEach(listener -> listener.ordererFailed(channel, orderer, cause));
+      }
+
+      @Override
+      public void backfilling(ChannelId channel, long remaining) {
+        each.forEach(listener -> listener.backfilling(channel, remaining));
       }
 
       @Override

@@ -23,5 +23,13 @@ public enum CommitEvent {
   /** A process started with a join block that was ahead of its ledger. */
   JOINED_AHEAD,
   /** A channel resumed after it had stalled because the disk was full. */
-  RECOVERED
+  RECOVERED,
+  /** An old block was stored in front of the ledger's first block. */
+  BACKFILLED,
+  /** A backfilled block was lost in a crash. */
+  BACKFILL_LOST,
+  /** A node applied a configuration that it had skipped and then backfilled. */
+  ADOPTED,
+  /** A node joined the channel because a block added its organization. */
+  ADMITTED
 }

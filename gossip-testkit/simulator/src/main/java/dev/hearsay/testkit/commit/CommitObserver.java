@@ -25,6 +25,12 @@ public interface CommitObserver {
   /** Called after a block is appended or the committer recovers from a full disk. */
   default void changed(SimulatedCommitter at) {}
 
+  /** Called after an old block is stored in front of the ledger's first block. */
+  default void backfilled(SimulatedCommitter at, long number) {}
+
+  /** Called when a stopped node's ledger has been replaced with one that has only a join block. */
+  default void replaced(SimulatedCommitter at) {}
+
   /** Called when the committer reports a ledger height to its node. */
   default void reported(SimulatedCommitter at, long height) {}
 }

@@ -44,6 +44,8 @@ public final class OrderedChain {
     GUEST_ORGANIZATION,
     /** An update that removes the last organization, along with its nodes. */
     REMOVED_ORGANIZATION,
+    /** An update that adds the last organization, which is not a member at that time. */
+    ADDED_ORGANIZATION,
     /** An update that makes a different organization sign the blocks. */
     ORDERER_CHANGE,
     /**
@@ -76,12 +78,29 @@ public final class OrderedChain {
    */
   public OrderedChain(
       KeylessAuthority authority, ChannelId channel, Map<OrgId, List<Endpoint>> endpoints) {
+    this(authority, channel, endpoints, false);
+  }
+
+  /**
+   * Creates a chain that has only its genesis block.
+   *
+   * @param omitsLast whether the last organization is left out until it is {@linkplain
+   *     Kind#ADDED_ORGANIZATION added}
+   */
+  public OrderedChain(
+      KeylessAuthority authority,
+      ChannelId channel,
+      Map<OrgId, List<Endpoint>> endpoints,
+      boolean omitsLast) {
     this.authority = authority;
     this.channel = channel;
     this.founders = List.copyOf(endpoints.keySet());
     this.anchors = List.copyOf(endpoints.values()).getFirst();
     Map<OrgId, List<Endpoint>> members = new LinkedHashMap<>();
     endpoints.forEach((org, all) -> members.put(org, all.subList(0, 1)));
+    if (omitsLast) {
+      members.remove(founders.getLast());
+    }
     this.config = KeylessConfig.genesis(channel, members, ordererOrg());
     append(KeylessTransaction.genesis(authority, orderer(), config));
     configurations.put(0L, config.toChannelConfig());
@@ -110,6 +129,7 @@ public final class OrderedChain {
               config.members());
       case REMOVED_ORGANIZATION ->
           adopt(config.withoutMember(founders.getLast()), config.members());
+      case ADDED_ORGANIZATION -> adopt(config.withMember(founders.getLast()), config.members());
       case ORDERER_CHANGE -> adopt(config.withOrderer(ordererOrg()), List.of(config.orderer()));
       case INVALID_TRANSACTION ->
           update(

@@ -78,7 +78,9 @@ public final class SimulatedCommitter {
     /** Blocks have been appended but are not durable yet. */
     BEFORE_FORCE,
     /** Blocks are durable, but the new height has not been reported to the node yet. */
-    BEFORE_REPORT
+    BEFORE_REPORT,
+    /** A block has been backfilled. */
+    AFTER_BACKFILL
   }
 
   private record Breakpoint(Step step, Runnable action) {}
@@ -90,6 +92,7 @@ public final class SimulatedCommitter {
   private final boolean isPublisher;
   private final CommitObserver observer;
   private final SimulatedDisk disk;
+  private final SimulatedOrderers orderers;
   private final Randomness randomness;
   private final List<Breakpoint> breakpoints = new ArrayList<>();
   private final Map<CommitEvent, Long> counts = new EnumMap<>(CommitEvent.class);
@@ -117,7 +120,18 @@ public final class SimulatedCommitter {
     this.observer = observer;
     this.joinBlock = chain.joinBlock(0);
     this.disk = new SimulatedDisk(joinBlock.block());
+    this.orderers = new SimulatedOrderers(simulation, chain, node.org());
     this.randomness = simulation.randomness("commits of " + node.name());
+    disk.onPrepend(this::backfilled);
+  }
+
+  private void backfilled(long number) {
+    count(CommitEvent.BACKFILLED, 1);
+    observer.backfilled(this, number);
+    Follower current = follower;
+    if (current != null) {
+      current.after(Duration.ZERO, () -> current.at(Step.AFTER_BACKFILL, () -> {}));
+    }
   }
 
   // ---- the process, as in ChannelManager
@@ -135,12 +149,10 @@ public final class SimulatedCommitter {
   }
 
   private void join(Committer open) {
-    if (open.isMember(open.config())) {
-      open.attach(node.crypto(), List.of());
-      Follower next = new Follower(open);
-      follower = next;
-      next.join();
-    }
+    open.attach(node.crypto(), List.of());
+    Follower next = new Follower(open);
+    follower = next;
+    next.join();
   }
 
   /** Makes the node leave the channel until the disk has free space again. */
@@ -170,9 +182,13 @@ public final class SimulatedCommitter {
 
   /** Handles the exit of the node's process. */
   public void stopped() {
+    if (follower != null) {
+      follower.history.stop();
+    }
     committer = null;
     follower = null;
     count(CommitEvent.LOST_IN_CRASH, disk.loseUnforced());
+    count(CommitEvent.BACKFILL_LOST, disk.loseUnforcedBackfill());
   }
 
   /** Handles an output from the node. */
@@ -184,6 +200,7 @@ public final class SimulatedCommitter {
 
   /** Signals that the orderers have new blocks. */
   public void ordered() {
+    orderers.update();
     Follower current = follower;
     if (current != null) {
       current.after(Duration.ZERO, current::fetch);
@@ -217,6 +234,18 @@ public final class SimulatedCommitter {
     return joinBlock.number() >= disk.height();
   }
 
+  /**
+   * Replaces the disk of a stopped node. The node starts over with the latest configuration block.
+   *
+   * @return true if the new ledger has to be backfilled
+   */
+  public boolean replaceDisk() {
+    fetchJoinBlock();
+    disk.reset(joinBlock.number(), joinBlock.block());
+    observer.replaced(this);
+    return joinBlock.number() > 0;
+  }
+
   // ---- observation
 
   /** Returns the node whose blocks are being committed. */
@@ -246,7 +275,7 @@ public final class SimulatedCommitter {
   }
 
   /** One subscription to the node's blocks, as in {@code LedgerFollower}. */
-  private final class Follower {
+  private final class Follower implements SimulatedHistory.CommitPath {
     private final Committer target;
     private final long subscription = subscriptions++;
     private final ReorderBuffer buffer;
@@ -258,7 +287,9 @@ public final class SimulatedCommitter {
     private final Queue<Runnable> inbox = new ArrayDeque<>();
 
     private final Map<Long, Consumer<Reply>> awaited = new HashMap<>();
+    private final SimulatedHistory history;
     private boolean isBusy = true;
+    private boolean mustAdopt;
     private boolean hasJoined;
     private boolean isFetching;
     private int deliveriesInGroup;
@@ -266,14 +297,20 @@ public final class SimulatedCommitter {
     Follower(Committer target) {
       this.target = target;
       this.buffer = new ReorderBuffer(height());
+      this.history =
+          new SimulatedHistory(node, target, isPublisher, this, orderers::newClient, randomness);
     }
 
     void join() {
       Interest blocks = new Interest(List.of(Content.DataMessage.class), channel);
       node.command(new Command.Subscribe(subscription, blocks));
       node.serveBlocks(channel, target::read);
-      execute(
-          new Command.JoinChannel(target.config()), () -> execute(heightReport(), this::joined));
+      if (target.isMember()) {
+        execute(
+            new Command.JoinChannel(target.config()), () -> execute(heightReport(), this::joined));
+      } else {
+        after(Duration.ZERO, this::joined);
+      }
     }
 
     private void joined() {
@@ -281,6 +318,7 @@ public final class SimulatedCommitter {
       isBusy = false;
       wake();
       fetch();
+      history.start();
     }
 
     // ---- receiving
@@ -340,6 +378,10 @@ public final class SimulatedCommitter {
     // ---- committing
 
     private void next() {
+      if (mustAdopt) {
+        adopt();
+        return;
+      }
       Optional<Item> item = buffer.poll();
       while (item.isEmpty() && !inbox.isEmpty() && deliveriesInGroup < CommitGroup.MAX_DELIVERIES) {
         deliveriesInGroup++;
@@ -375,7 +417,7 @@ public final class SimulatedCommitter {
             if (reply instanceof Reply.UnusableConfig unusable) {
               throw target.refusal(block, unusable.detail());
             }
-            count(CommitEvent.RECONFIGURED, 1);
+            count(target.isMember() ? CommitEvent.RECONFIGURED : CommitEvent.ADMITTED, 1);
             at(Step.AFTER_RECONFIGURATION, commit);
           });
     }
@@ -427,15 +469,43 @@ public final class SimulatedCommitter {
     }
 
     private void end() {
+      history.stop();
       follower = null;
       node.command(new Command.Unsubscribe(subscription));
+    }
+
+    // ---- blocks from outside gossip, as in HistoryThread
+
+    @Override
+    public void add(long number, Bytes block) {
+      inbox.add(() -> buffer.put(new Item(number, block, () -> {})));
+      wake();
+    }
+
+    @Override
+    public void adoptMissedConfigurations() {
+      mustAdopt = true;
+      inbox.add(() -> {});
+      wake();
+    }
+
+    private void adopt() {
+      mustAdopt = false;
+      switch (target.adoptMissedConfigurations()) {
+        case ChannelChange.None() -> next();
+        case ChannelChange.Reconfigure(ChannelConfig config) -> {
+          count(CommitEvent.ADOPTED, 1);
+          execute(new Command.JoinChannel(config), this::next);
+        }
+        case ChannelChange.Leave() -> execute(new Command.LeaveChannel(channel), this::next);
+      }
     }
 
     // ---- fetching from the orderers, as in BlockHandler
 
     void fetch() {
       long number = height();
-      if (isPublisher && hasJoined && !isFetching && target.isMember(target.config())) {
+      if (isPublisher && hasJoined && !isFetching && target.isMember()) {
         chain.block(number).ifPresent(block -> publish(number, block));
       }
     }
@@ -497,7 +567,8 @@ public final class SimulatedCommitter {
       }
     }
 
-    private void request(Command command, Consumer<Reply> then) {
+    @Override
+    public void request(Command command, Consumer<Reply> then) {
       awaited.put(node.command(command), then);
     }
 
@@ -524,7 +595,8 @@ public final class SimulatedCommitter {
       }
     }
 
-    void after(Duration delay, Runnable action) {
+    @Override
+    public void after(Duration delay, Runnable action) {
       simulation.plan(delay, () -> run(action));
     }
 

@@ -2,20 +2,23 @@
 package dev.hearsay.testkit.commit;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.BackfillableLedger;
 import dev.hearsay.testkit.simulation.SimulatedLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
- * A ledger that behaves as badly as the {@link Ledger} port allows. In a crash, all blocks that
- * were not forced to disk are lost. They may also be lost when a write fails. Only reads are
- * thread-safe.
+ * A ledger that behaves as badly as its port allows. In a crash, all blocks that were not forced to
+ * disk are lost. They may also be lost when a write fails. Backfilled blocks become durable only in
+ * groups. Only reads are thread-safe.
  */
-public final class SimulatedDisk implements Ledger {
+public final class SimulatedDisk implements BackfillableLedger {
 
   /** The ways in which a full disk can fail. */
   public enum Failure {
@@ -27,7 +30,12 @@ public final class SimulatedDisk implements Ledger {
     FORCE
   }
 
+  /** The number of backfilled blocks that become durable together. */
+  private static final int BACKFILL_GROUP = 8;
+
   private final SimulatedLedger ledger = new SimulatedLedger();
+  private final Deque<Long> unforcedBackfill = new ArrayDeque<>();
+  private LongConsumer onPrepend = number -> {};
   private final List<Shortage> shortages = new ArrayList<>();
   private long durableHeight;
 
@@ -36,13 +44,24 @@ public final class SimulatedDisk implements Ledger {
 
   /** Creates a ledger that has only the genesis block. */
   SimulatedDisk(Bytes genesis) {
-    this();
-    append(0, genesis, true);
-    force();
+    reset(0, genesis);
   }
 
   /** Creates an empty ledger. */
   SimulatedDisk() {}
+
+  /** Discards all blocks, and starts over with a join block. */
+  void reset(long number, Bytes joinBlock) {
+    ledger.truncate(0);
+    unforcedBackfill.clear();
+    ledger.append(number, joinBlock, true);
+    durableHeight = height();
+  }
+
+  /** Sets the action to run after a block has been backfilled. */
+  void onPrepend(LongConsumer action) {
+    onPrepend = action;
+  }
 
   /**
    * Simulates a full disk.
@@ -60,6 +79,14 @@ public final class SimulatedDisk implements Ledger {
   /** Discards the blocks that were not forced, and returns how many there were. */
   int loseUnforced() {
     return ledger.truncate(durableHeight);
+  }
+
+  /** Discards the backfilled blocks that are not durable yet, and returns how many there were. */
+  int loseUnforcedBackfill() {
+    int count = unforcedBackfill.size();
+    unforcedBackfill.forEach(ledger::remove);
+    unforcedBackfill.clear();
+    return count;
   }
 
   /** Returns the height that would survive a crash. */
@@ -91,6 +118,23 @@ public final class SimulatedDisk implements Ledger {
   public void append(long number, Bytes block, boolean configures) {
     requireRoom(number, false);
     ledger.append(number, block, configures);
+  }
+
+  @Override
+  public boolean prepend(long number, Bytes block) {
+    if (first() == 0 || number != first() - 1) {
+      return false;
+    }
+    if (!shortages.isEmpty()) {
+      throw new UncheckedIOException(new IOException("No space left on device"));
+    }
+    ledger.add(number, block);
+    unforcedBackfill.add(number);
+    if (number == 0 || unforcedBackfill.size() == BACKFILL_GROUP) {
+      unforcedBackfill.clear();
+    }
+    onPrepend.accept(number);
+    return true;
   }
 
   @Override

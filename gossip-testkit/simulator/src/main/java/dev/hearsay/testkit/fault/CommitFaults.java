@@ -16,7 +16,11 @@ import java.util.function.Function;
 final class CommitFaults {
 
   static final List<FaultKind> KINDS =
-      List.of(FaultKind.CRASH_IN_COMMIT, FaultKind.NEWER_JOIN_BLOCK, FaultKind.FULL_DISK);
+      List.of(
+          FaultKind.CRASH_IN_COMMIT,
+          FaultKind.NEWER_JOIN_BLOCK,
+          FaultKind.FULL_DISK,
+          FaultKind.LOST_DISK);
 
   private static final int MAX_ROOM = 4;
 
@@ -32,6 +36,7 @@ final class CommitFaults {
     all.put(FaultKind.CRASH_IN_COMMIT, faults::crashInCommit);
     all.put(FaultKind.NEWER_JOIN_BLOCK, faults::newerJoinBlock);
     all.put(FaultKind.FULL_DISK, faults::fullDisk);
+    all.put(FaultKind.LOST_DISK, faults::lostDisk);
     return all;
   }
 
@@ -62,6 +67,25 @@ final class CommitFaults {
     FaultAction.Undo restart = context.downtime().crash(target);
     return () -> {
       context.count(fault.kind(), committers.apply(target).fetchJoinBlock() ? 1 : 0);
+      restart.end();
+    };
+  }
+
+  /**
+   * Restarts the node with an empty disk. Half of the time, the node crashes again while it is
+   * backfilling. The fault is counted only if there is anything to backfill.
+   */
+  private FaultAction.Undo lostDisk(FaultContext context, Fault fault) {
+    SimulatedNode target = context.target(fault);
+    SimulatedCommitter committer = committers.apply(target);
+    FaultAction.Undo restart = context.downtime().crash(target);
+    return () -> {
+      boolean backfills = committer.replaceDisk();
+      context.count(fault.kind(), backfills ? 1 : 0);
+      if (backfills && context.randomness(fault).nextInt(2) == 0) {
+        var ignored =
+            committer.breakAt(Step.AFTER_BACKFILL, () -> context.downtime().crash(target).end());
+      }
       restart.end();
     };
   }

@@ -155,7 +155,13 @@ public enum FaultKind {
    * After a few more blocks, writes to the ledger fail. A failed write may lose blocks that were
    * not forced to disk.
    */
-  FULL_DISK(Reach.ONE);
+  FULL_DISK(Reach.ONE),
+
+  /**
+   * The process is killed and later restarted with an empty disk and the latest configuration
+   * block, so it has to backfill its ledger.
+   */
+  LOST_DISK(Reach.ONE);
 
   /** The number of nodes that a fault affects. */
   public enum Reach {

@@ -48,6 +48,9 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   /** The goal that every member must reach after the last fault. See {@link #gapOf}. */
   public static final String COMPLETE_LEDGER = "every ledger reaches the end of the chain";
 
+  /** The goal that a member's ledger starts at block 0 after the last fault. */
+  public static final String COMPLETE_HISTORY = "every ledger is backfilled to block 0";
+
   private final OrderedChain chain;
   private final ViolationReporter reporter;
   private final Map<String, History> histories = new HashMap<>();
@@ -94,6 +97,20 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
     history.configuration = joinBlock;
     changed(at);
     history.skipped.clear();
+  }
+
+  @Override
+  public void replaced(SimulatedCommitter at) {
+    History fresh = new History();
+    fresh.checked = at.disk().height();
+    histories.put(at.node().name(), fresh);
+  }
+
+  @Override
+  public void backfilled(SimulatedCommitter at, long number) {
+    if (!at.disk().read(number).equals(chain.block(number))) {
+      report(GAPLESS_PREFIX, at.node(), "backfilled the wrong block " + number);
+    }
   }
 
   @Override
@@ -209,19 +226,34 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
 
   /**
    * Returns a description of what a ledger is missing, or empty if the ledger is complete. A ledger
-   * does not have to be complete if the node's organization was removed or if the node skipped a
-   * configuration block.
+   * does not have to be complete if the node's organization was removed. If the node skipped a
+   * configuration block, the ledger does not have to reach the end of the chain, but the node must
+   * apply that configuration once it has backfilled it.
    */
   public Optional<Liveness.Gap> gapOf(SimulatedCommitter at) {
+    if (!chain.hasMember(at.node().org())) {
+      return Optional.empty();
+    }
     long height = at.disk().durableHeight();
-    boolean isExcused = !chain.hasMember(at.node().org()) || of(at.node()).lacksConfiguration;
-    return isExcused || height >= chain.completeHeight()
-        ? Optional.empty()
-        : Optional.of(
-            new Liveness.Gap(
-                COMPLETE_LEDGER,
-                at.node().name(),
-                "has height %s, not %s".formatted(height, chain.completeHeight())));
+    long end = chain.completeHeight();
+    if (height < end && !of(at.node()).lacksConfiguration) {
+      return gap(COMPLETE_LEDGER, at, "has height %s, not %s".formatted(height, end));
+    }
+    if (end <= chain.newest()) {
+      return Optional.empty(); // A channel that has stopped at a rejected block is not backfilled.
+    }
+    if (at.disk().first() != 0) {
+      return gap(COMPLETE_HISTORY, at, "starts at block " + at.disk().first());
+    }
+    ChannelConfig expected = config(height - 1);
+    return at.committer()
+        .filter(committer -> committer.config().sequence() < expected.sequence())
+        .flatMap(committer ->
+            gap(COMPLETE_HISTORY, at, "has not applied configuration " + expected.sequence()));
+  }
+
+  private static Optional<Liveness.Gap> gap(String goal, SimulatedCommitter at, String detail) {
+    return Optional.of(new Liveness.Gap(goal, at.node().name(), detail));
   }
 
   /** Returns the number of the configuration block that is in effect after the given block. */

@@ -36,8 +36,8 @@ final class CommittingChannel implements ChannelUnderTest {
   private static final int ONE_IN_END_OF_BURST = 3;
 
   /**
-   * On average, one in this many chains contains an update that removes an organization. A chain
-   * has the same odds of containing an unauthorized update.
+   * On average, one in this many chains adds an organization late. A chain has the same odds of
+   * containing an unauthorized update, and of never adding a removed organization again.
    */
   private static final int ONE_IN_CHAINS = 3;
 
@@ -79,8 +79,9 @@ final class CommittingChannel implements ChannelUnderTest {
         endpoints.computeIfAbsent(node.org(), ignored -> new ArrayList<>()).add(external);
       }
     }
-    this.chain = new OrderedChain(simulation.authority(), name, endpoints);
     this.plan = drawPlan(blocks.count());
+    boolean isAddedLater = plan.subList(0, plan.size() / 4).contains(Kind.ADDED_ORGANIZATION);
+    this.chain = new OrderedChain(simulation.authority(), name, endpoints, isAddedLater);
     this.invariants = new CommitInvariants(chain, reporter);
     simulation.listen(invariants);
     for (SimulatedNode node : simulation.nodes()) {
@@ -91,8 +92,9 @@ final class CommittingChannel implements ChannelUnderTest {
   }
 
   /**
-   * Chooses the content of each block. If an organization is removed, this happens in the third
-   * quarter of the chain. If there is an unauthorized update, it is in the last quarter.
+   * Chooses the content of each block. The last organization may be added in the first quarter of
+   * the chain, removed in the second, and added again in the third. If there is an unauthorized
+   * update, it is in the last quarter.
    */
   private List<Kind> drawPlan(int count) {
     List<Kind> kinds = new ArrayList<>();
@@ -101,8 +103,16 @@ final class CommittingChannel implements ChannelUnderTest {
       kinds.add(isUpdate ? UPDATES.get(randomness.nextInt(UPDATES.size())) : Kind.TRANSACTIONS);
     }
     int quarter = count / 4;
-    if (quarter > 0 && members.size() > 1 && randomness.nextInt(ONE_IN_CHAINS) == 0) {
-      kinds.set(2 * quarter + randomness.nextInt(quarter), Kind.REMOVED_ORGANIZATION);
+    if (quarter > 0 && members.size() > 1) {
+      if (randomness.nextInt(ONE_IN_CHAINS) == 0) {
+        kinds.set(randomness.nextInt(quarter), Kind.ADDED_ORGANIZATION);
+      }
+      if (randomness.nextInt(2) == 0) {
+        kinds.set(quarter + randomness.nextInt(quarter), Kind.REMOVED_ORGANIZATION);
+        if (randomness.nextInt(ONE_IN_CHAINS) != 0) {
+          kinds.set(2 * quarter + randomness.nextInt(quarter), Kind.ADDED_ORGANIZATION);
+        }
+      }
     }
     if (quarter > 0 && randomness.nextInt(ONE_IN_CHAINS) == 0) {
       int index = 3 * quarter + randomness.nextInt(quarter);
@@ -113,14 +123,16 @@ final class CommittingChannel implements ChannelUnderTest {
   }
 
   /**
-   * {@inheritDoc} If an organization is going to be removed, the node is also given an anchor peer
-   * in each other organization, as if it had joined a second channel. This keeps the node's
-   * membership view complete after the removal.
+   * {@inheritDoc} If an organization is going to be added or removed, the node is also given an
+   * anchor peer in each other organization, as if it had joined a second channel. This keeps the
+   * node's membership view complete while the organization is not a member.
    */
   @Override
   public void join(SimulatedNode node) {
     committerOf(node).start();
-    if (plan.contains(Kind.REMOVED_ORGANIZATION) && !node.self().externalEndpoint().isNone()) {
+    boolean membersChange =
+        plan.contains(Kind.REMOVED_ORGANIZATION) || plan.contains(Kind.ADDED_ORGANIZATION);
+    if (membersChange && !node.self().externalEndpoint().isNone()) {
       members.values().stream()
           .map(List::getFirst)
           .filter(first -> !first.org().equals(node.org()))

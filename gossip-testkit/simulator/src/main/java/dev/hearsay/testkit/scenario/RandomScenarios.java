@@ -50,7 +50,8 @@ public final class RandomScenarios {
           FaultKind.PAUSE,
           FaultKind.CRASH_IN_COMMIT,
           FaultKind.NEWER_JOIN_BLOCK,
-          FaultKind.FULL_DISK);
+          FaultKind.FULL_DISK,
+          FaultKind.LOST_DISK);
 
   private RandomScenarios() {}
 

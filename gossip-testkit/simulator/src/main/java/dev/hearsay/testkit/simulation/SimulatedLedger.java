@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.simulation;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.Ledger;
@@ -23,6 +24,13 @@ public final class SimulatedLedger implements Ledger {
   /** Stores a block. Gaps are allowed. */
   public void add(long number, Bytes block) {
     blocks.put(number, block);
+  }
+
+  /** Removes one block, if it is stored. */
+  @InternalApi
+  public void remove(long number) {
+    blocks.remove(number);
+    configurations.remove(number);
   }
 
   /**

@@ -4,16 +4,16 @@ package dev.hearsay.testkit.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.port.Ledger;
-import dev.hearsay.testkit.contracts.LedgerContract;
+import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.testkit.contracts.BackfillableLedgerContract;
 import org.junit.jupiter.api.Test;
 
-final class SimulatedDiskTest extends LedgerContract {
+final class SimulatedDiskTest extends BackfillableLedgerContract {
 
   private final SimulatedDisk disk = new SimulatedDisk();
 
   @Override
-  protected Ledger open() {
+  protected BackfillableLedger open() {
     return disk;
   }
 

@@ -8,6 +8,9 @@ import dev.hearsay.application.delivery.DeliveryClientSettings;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.delivery.ElectedDelivery;
 import dev.hearsay.application.delivery.OrdererDelivery;
+import dev.hearsay.application.delivery.SharedOrdererClient;
+import dev.hearsay.application.history.BackfillStatus;
+import dev.hearsay.application.history.NodeHistory;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliveryView;
@@ -19,11 +22,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Fetches the blocks of a node's channels from orderers. The settings determine when it does so:
- * always, never, or only while the node is its organization's elected leader.
+ * Fetches the blocks that a node does not receive by gossip. New blocks come from orderers: always,
+ * never, or only while the node is its organization's elected leader, depending on the settings.
+ * Old blocks are fetched by a {@link NodeHistory}.
  */
-final class LeaderDelivery {
+final class BlockFetching {
   private final DeliveryClientSettings settings;
+  private final NodeHistory history;
   private final Consumer<JoinedChannel> fetching;
   private final Consumer<ChannelId> stopping;
   private final Supplier<List<DeliveryView>> views;
@@ -35,7 +40,7 @@ final class LeaderDelivery {
    * @param closer stops the delivery when closed; close it before the ledgers and the node
    * @throws dev.hearsay.domain.port.CommException if the TLS files cannot be used
    */
-  LeaderDelivery(
+  BlockFetching(
       DeliveryClientSettings settings,
       GossipService service,
       MessageCryptoService crypto,
@@ -43,15 +48,19 @@ final class LeaderDelivery {
       Closer closer) {
     this.settings = settings;
     if (settings.leadership() == Leadership.NONE) {
+      // The history of a node that cannot be a leader never asks for a client.
+      history = closer.register(new NodeHistory(service, crypto, settings, client));
       fetching = channel -> {};
       stopping = channel -> {};
       views = List::of;
       return;
     }
+    SharedOrdererClient shared = closer.register(new SharedOrdererClient(client.get()));
+    history = closer.register(new NodeHistory(service, crypto, settings, shared::newView));
     OrdererDelivery delivery =
         closer.register(
             new OrdererDelivery(
-                service, crypto, client.get(), settings.patience(), settings.gossipsBlocks()));
+                service, crypto, shared.newView(), settings.patience(), settings.gossipsBlocks()));
     views = delivery::views;
     if (settings.leadership() == Leadership.STATIC) {
       fetching =
@@ -71,6 +80,7 @@ final class LeaderDelivery {
   /** Enables fetching for a channel that the node has joined or rejoined. */
   void fetch(JoinedChannel channel) {
     fetching.accept(channel);
+    history.start(channel);
   }
 
   /**
@@ -78,11 +88,17 @@ final class LeaderDelivery {
    */
   void stop(ChannelId channel) {
     stopping.accept(channel);
+    history.stop(channel);
   }
 
   /** Returns the result of {@link OrdererDelivery#views}. */
   List<DeliveryView> views() {
     return views.get();
+  }
+
+  /** Returns the result of {@link NodeHistory#status}. */
+  BackfillStatus backfill(ChannelId channel) {
+    return history.status(channel);
   }
 
   private Supplier<OrderingService> orderersOf(JoinedChannel channel) {

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.commit;
+
+import dev.hearsay.application.commit.Committer.ChannelChange;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.configupdate.ConfigDecision;
+import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.Ledger;
+import dev.hearsay.domain.port.MessageCryptoService;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks which configuration governs a channel's members and which governs its next block, and
+ * keeps the crypto service informed. The two differ in two cases:
+ *
+ * <ul>
+ *   <li>The join block is newer than the ledger. The join block determines the members, but until
+ *       the ledger has caught up, blocks are verified against the configurations in the ledger.
+ *   <li>The local organization is not a member. The node is then outside the channel, so the crypto
+ *       service does not learn the configuration through the node.
+ * </ul>
+ */
+final class ConfigurationTracker {
+
+  private final BlockFormat format;
+  private MessageCryptoService crypto;
+
+  /** The newest known configuration. Nodes join the channel with this configuration. */
+  private final ActiveConfiguration newest;
+
+  /**
+   * The configuration in effect after the ledger's last block. This is the same object as {@link
+   * #newest} unless the ledger has not yet reached the join block.
+   */
+  private ActiveConfiguration active;
+
+  private volatile boolean isMember;
+
+  ConfigurationTracker(
+      BlockFormat format, MessageCryptoService crypto, ActiveConfiguration joined) {
+    this.format = format;
+    this.crypto = crypto;
+    this.newest = joined;
+    this.active = joined;
+    this.isMember = isMember(joined.config());
+  }
+
+  // ---- Committing a block
+
+  /**
+   * Switches to the newest configuration if the next block has reached the join block.
+   *
+   * @return whether the tracker switched
+   */
+  boolean catchUp(long next) {
+    if (!isBehind() || BlockNumbers.isBelow(next, newest.number())) {
+      return false;
+    }
+    active = newest;
+    configureVerification();
+    return true;
+  }
+
+  /** Validates the configuration in the next block, or returns empty if it has no new one. */
+  Optional<ConfigDecision> validate(long number, Bytes block) {
+    return active.validate(number, block, crypto);
+  }
+
+  /**
+   * Returns the change that a new configuration requires. If the node does not apply the
+   * configuration, it is used only to verify the blocks that follow it.
+   *
+   * @throws IllegalArgumentException if the crypto service cannot use the configuration
+   */
+  ChannelChange prepare(ChannelConfig config) {
+    if (!isBehind() && isMember(config)) {
+      return new ChannelChange.Reconfigure(config);
+    }
+    crypto.verifyPast(config, isBehind() && isMember ? newest.number() : BlockNumbers.HIGHEST);
+    return !isBehind() && isMember ? new ChannelChange.Leave() : new ChannelChange.None();
+  }
+
+  /**
+   * Records a committed block.
+   *
+   * @param config the configuration that takes effect with the block, or null if there is none
+   */
+  void committed(long number, Bytes block, @Nullable ChannelConfig config) {
+    if (config == null) {
+      active.passed(number);
+      return;
+    }
+    active.replace(number, block, config);
+    boolean wasMember = isMember;
+    isMember = isMember(newest.config());
+    if (isMember && !wasMember) {
+      configureVerification();
+    }
+  }
+
+  // ---- Reading configurations from the ledger
+
+  /** Continues with the last configuration that took effect in a ledger of the given height. */
+  void resume(long number, Bytes block, ChannelConfig stored, long height) {
+    if (StoredBlocks.isNewer(stored, newest.config())) {
+      newest.replace(number, block, stored);
+      isMember = isMember(stored);
+    } else if (!BlockNumbers.isBelow(newest.number(), height)) {
+      active = new ActiveConfiguration(format, number, block, stored);
+    }
+  }
+
+  /**
+   * Validates the stored configuration blocks that come after the active one. Such a block was
+   * either backfilled, or marked as invalid because the node had joined with a later configuration.
+   *
+   * @param later the numbers of those blocks, in ascending order
+   * @throws IllegalArgumentException if the crypto service cannot use a stored configuration
+   */
+  void revalidate(List<Long> later, Ledger ledger) {
+    long first = ledger.first();
+    for (long number : later) {
+      crypto.verifyPast(active.config(), newest.number());
+      active.passed(first, number - 1);
+      ledger
+          .read(number)
+          .ifPresent(block ->
+              validate(number, block)
+                  .flatMap(ConfigDecision::adopted)
+                  .ifPresent(config -> active.replace(number, block, config)));
+    }
+    if (first != ledger.height()) {
+      active.passed(first, ledger.height() - 1);
+    }
+    isMember = isMember(newest.config());
+    configureVerification();
+  }
+
+  // ---- The crypto service
+
+  /** Replaces the crypto service. Call {@link #revalidate} afterward. */
+  void use(MessageCryptoService replacement) {
+    crypto = replacement;
+  }
+
+  /** Tells the crypto service which configuration to verify the next blocks with. */
+  private void configureVerification() {
+    if (!isMember) {
+      crypto.verifyPast(active.config(), BlockNumbers.HIGHEST);
+    } else if (isBehind()) {
+      crypto.verifyPast(active.config(), newest.number());
+    } else {
+      release();
+    }
+  }
+
+  /** Makes the crypto service forget the configuration that this tracker gave it. */
+  void release() {
+    crypto.verifyPresent(newest.config().channel());
+  }
+
+  // ---- State
+
+  private boolean isBehind() {
+    return active != newest;
+  }
+
+  /** Returns the newest known configuration. */
+  ActiveConfiguration newest() {
+    return newest;
+  }
+
+  /** Returns the number of the block whose configuration is in effect after the last block. */
+  long activeNumber() {
+    return active.number();
+  }
+
+  /** Returns whether the newest configuration lists the local organization. Thread-safe. */
+  boolean isMember() {
+    return isMember;
+  }
+
+  boolean isMember(ChannelConfig config) {
+    OrgId org = crypto.self().org();
+    return config.applicationOrgs().stream().anyMatch(member -> member.org().equals(org));
+  }
+}

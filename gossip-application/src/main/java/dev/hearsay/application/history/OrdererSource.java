@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.history;
+
+import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.delivery.DeliveryWindow;
+import dev.hearsay.domain.delivery.OrdererSelector;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
+import dev.hearsay.domain.port.OrdererListener;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches batches from orderers. Each batch is a delivery of its own, because an orderer sends
+ * blocks only in ascending order. Batches are large, so that connecting takes little of the time.
+ */
+final class OrdererSource implements BlockSource {
+
+  /** The size limit of a batch. It leaves room for blocks that are larger than expected. */
+  private static final long MAX_BYTES = Batch.MAX_BYTES / 2;
+
+  private static final int MAX_DOUBLINGS = 5;
+
+  private final ChannelId channel;
+  private final HistoryPorts ports;
+  private final DeliverySettings settings;
+  private final Supplier<OrderingService> orderers;
+  private final OrdererSelector selector;
+  private final BatchSize size = new BatchSize(MAX_BYTES);
+  private @Nullable OrdererClient client;
+  private @Nullable Fetch current;
+  private long lastDelivery;
+
+  /** The number of consecutive timeouts. A block may be too large for the usual timeout. */
+  private int timeouts;
+
+  OrdererSource(
+      ChannelId channel,
+      HistoryPorts ports,
+      DeliverySettings settings,
+      Supplier<OrderingService> orderers) {
+    this.channel = channel;
+    this.ports = ports;
+    this.settings = settings;
+    this.orderers = orderers;
+    this.selector = new OrdererSelector(settings, ports.randomness());
+  }
+
+  @Override
+  public boolean fetch(FetchTarget target, Consumer<BatchResult> done) {
+    selector.replace(orderers.get().orderers());
+    Optional<Orderer> chosen = selector.next(ports.now());
+    chosen.ifPresent(orderer -> new Fetch(orderer, target, done).start());
+    return chosen.isPresent();
+  }
+
+  private OrdererClient client() {
+    if (client == null) {
+      client = ports.newOrdererClient();
+      client.start(new Events());
+    }
+    return client;
+  }
+
+  @Override
+  public void close() {
+    current = null;
+    if (client != null) {
+      client.close();
+    }
+  }
+
+  /** Runs an action after a delay, unless the delivery has finished by then. */
+  private void during(long delivery, Duration delay, Consumer<Fetch> action) {
+    ports.after(
+        delay,
+        () -> {
+          if (current != null && current.delivery == delivery) {
+            action.accept(current);
+          }
+        });
+  }
+
+  /** Moves the client's events to the history's thread. */
+  private final class Events implements OrdererListener {
+    @Override
+    public void received(long delivery, Bytes block) {
+      during(delivery, Duration.ZERO, fetch -> fetch.receive(block));
+    }
+
+    @Override
+    public void ended(long delivery, DeliveryEnd cause, String detail) {
+      during(delivery, Duration.ZERO, fetch -> fetch.finish(cause, detail));
+    }
+  }
+
+  /** The delivery of one batch. */
+  private final class Fetch {
+    private final long delivery = ++lastDelivery;
+    private final DeliveryWindow window = new DeliveryWindow();
+    private final Orderer orderer;
+    private final Batch batch;
+    private final Consumer<BatchResult> done;
+
+    /** The number of the next block that the orderer will send. */
+    private long next;
+
+    Fetch(Orderer orderer, FetchTarget target, Consumer<BatchResult> done) {
+      this.orderer = orderer;
+      this.batch =
+          new Batch(
+              target,
+              target.range(size.blocks()),
+              "orderer " + orderer.endpoint(),
+              ports.metrics());
+      this.done = done;
+      this.next = batch.range().from();
+    }
+
+    void start() {
+      current = this;
+      DeliverRequest request = new DeliverRequest(channel, next, OrdererClient.Content.BLOCKS);
+      client().deliverThrough(delivery, orderer, request, batch.range().to() - 1);
+      client().request(delivery, window.take());
+      expectProgress();
+    }
+
+    private void expectProgress() {
+      long awaited = next;
+      Duration timeout = settings.lagTimeout().multipliedBy(1L << timeouts).plus(size.timeFor(1));
+      during(delivery, timeout, fetch -> fetch.checkProgress(awaited));
+    }
+
+    private void checkProgress(long awaited) {
+      if (next == awaited) {
+        timeouts = Math.min(timeouts + 1, MAX_DOUBLINGS);
+        finish(DeliveryEnd.LAGGING, "it does not respond");
+      } else {
+        expectProgress();
+      }
+    }
+
+    void receive(Bytes block) {
+      timeouts = 0;
+      window.received(block.length());
+      batch.add(next++, block);
+      if (next == batch.range().to() || batch.isOver()) {
+        finish(DeliveryEnd.SUCCESS, "it did not send the blocks");
+        return;
+      }
+      int more = window.take();
+      if (more > 0) {
+        client().request(delivery, more);
+      }
+    }
+
+    void finish(DeliveryEnd cause, String detail) {
+      current = null;
+      client().cancel(delivery);
+      size.learn(batch);
+      if (batch.isUseful()) {
+        selector.served(orderer);
+      } else {
+        selector.failed(
+            orderer, batch.isRejected() ? DeliveryEnd.INVALID_BLOCK : cause, ports.now());
+      }
+      done.accept(batch.finish(detail));
+    }
+  }
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.history;
+
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.block.TransferPeer;
+import dev.hearsay.domain.discovery.NetworkMember;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content.Payload;
+import dev.hearsay.domain.message.Content.RemoteStateRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Fetches batches with state transfer requests. The source stays with one peer for as long as that
+ * peer supplies complete batches. A Fabric peer serves only eleven blocks per request, so a batch
+ * consists of several requests that are sent together.
+ */
+final class PeerSource implements BlockSource {
+
+  /**
+   * The size limit of a batch. New blocks from the same peer share a connection with the batch, so
+   * they may have to wait for this many bytes.
+   */
+  private static final long MAX_BYTES = 1 << 20;
+
+  private static final int MAX_REQUESTS = 8;
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  private final HistoryPorts ports;
+  private final LongFunction<List<NetworkMember>> candidates;
+  private final BatchSize size = new BatchSize(MAX_BYTES);
+  private final Map<PkiId, TransferPeer> known = new HashMap<>();
+  private PkiId preferred = PkiId.NONE;
+  private boolean closed;
+
+  /**
+   * Creates a source that has not asked any peer yet.
+   *
+   * @param candidates returns the peers that may have the block with a given number
+   */
+  PeerSource(HistoryPorts ports, LongFunction<List<NetworkMember>> candidates) {
+    this.ports = ports;
+    this.candidates = candidates;
+  }
+
+  @Override
+  public boolean fetch(FetchTarget target, Consumer<BatchResult> done) {
+    Optional<NetworkMember> chosen = choose(candidates.apply(target.next().orElseThrow()));
+    chosen.ifPresent(peer -> new Fetch(peer, target, done).start());
+    return chosen.isPresent();
+  }
+
+  private Optional<NetworkMember> choose(List<NetworkMember> peers) {
+    known.keySet().retainAll(peers.stream().map(NetworkMember::pkiId).collect(Collectors.toSet()));
+    List<NetworkMember> ready =
+        peers.stream().filter(peer -> stateOf(peer).pauseLeft(ports.now()).isZero()).toList();
+    return ready.stream()
+        .filter(peer -> peer.pkiId().equals(preferred))
+        .findFirst()
+        .or(() -> ports.randomness().choose(ready, 1, peer -> true).stream().findFirst());
+  }
+
+  private TransferPeer stateOf(NetworkMember peer) {
+    return known.computeIfAbsent(peer.pkiId(), id -> new TransferPeer(ports.randomness()));
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+
+  /** The requests for one batch. */
+  private final class Fetch {
+    private final NetworkMember peer;
+    private final TransferPeer state;
+    private final Batch batch;
+    private final Consumer<BatchResult> done;
+    private final List<RemoteStateRequest> requests = new ArrayList<>();
+    private final List<RemoteStateRequest> unanswered = new ArrayList<>();
+    private boolean isFinished;
+
+    Fetch(NetworkMember peer, FetchTarget target, Consumer<BatchResult> done) {
+      this.peer = peer;
+      this.state = stateOf(peer);
+      this.done = done;
+      long perRequest = state.span() + 1;
+      BlockRange range = target.range(Math.min(size.blocks(), MAX_REQUESTS * perRequest));
+      this.batch = new Batch(target, range, "peer " + peer.preferredEndpoint(), ports.metrics());
+      long count = range.to() - range.from();
+      for (long offset = 0; offset < count; offset += perRequest) {
+        long last = Math.min(offset + perRequest, count) - 1;
+        requests.add(new RemoteStateRequest(range.from() + offset, range.from() + last));
+      }
+    }
+
+    void start() {
+      unanswered.addAll(requests);
+      requests.forEach(
+          range -> ports.request(peer.address(), range, blocks -> receive(range, blocks)));
+      Duration transfer = size.timeFor(batch.range().to() - batch.range().from());
+      ports.after(TIMEOUT.plus(transfer), this::finish);
+    }
+
+    /**
+     * Handles a response, even after the timeout. Otherwise, a block that is much larger than
+     * expected could never be fetched over a slow link.
+     */
+    private void receive(RemoteStateRequest range, List<Payload> blocks) {
+      if (closed) {
+        return;
+      }
+      unanswered.remove(range);
+      blocks.forEach(payload -> batch.add(payload.number(), payload.block()));
+      if (isFinished) {
+        size.learn(batch);
+        batch.finish("");
+      } else if (unanswered.isEmpty()) {
+        finish();
+      }
+    }
+
+    private void finish() {
+      if (isFinished || closed) {
+        return;
+      }
+      isFinished = true;
+      size.learn(batch);
+      preferred = batch.isComplete() ? peer.pkiId() : PkiId.NONE;
+      if (!unanswered.isEmpty()) {
+        state.silent(unanswered.getFirst(), ports.now());
+      } else if (batch.isUseful()) {
+        requests.forEach(state::answered);
+      } else {
+        state.pause(ports.now());
+      }
+      done.accept(
+          batch.finish(
+              unanswered.isEmpty() ? "it does not have the blocks" : "it does not respond"));
+    }
+  }
+}

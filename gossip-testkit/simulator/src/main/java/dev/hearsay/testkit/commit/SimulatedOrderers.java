@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.commit;
+
+import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.config.OrderingService.Orderer;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.testkit.crypto.KeylessBlockFormat;
+import dev.hearsay.testkit.memory.MemoryOrderer;
+import dev.hearsay.testkit.memory.MemoryOrderers;
+import dev.hearsay.testkit.simulation.Simulation;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The orderers of an {@link OrderedChain}, as one organization sees them. Like Fabric's orderers,
+ * they serve any block to an organization that is a member now, and no block to any other.
+ */
+final class SimulatedOrderers {
+
+  private static final Duration LATENCY = Duration.ofMillis(5);
+
+  private final OrderedChain chain;
+  private final OrgId org;
+  private final MemoryOrderers service;
+  private final Map<Endpoint, MemoryOrderer> orderers = new LinkedHashMap<>();
+  private long height;
+
+  SimulatedOrderers(Simulation simulation, OrderedChain chain, OrgId org) {
+    this.chain = chain;
+    this.org = org;
+    this.service = new MemoryOrderers((transit, action) -> simulation.plan(LATENCY, action));
+    update();
+  }
+
+  /** Takes over the chain's new blocks. */
+  void update() {
+    for (; height <= chain.newest(); height++) {
+      Bytes block = chain.block(height).orElseThrow();
+      for (Orderer orderer :
+          new KeylessBlockFormat().orderingService(block).orElse(OrderingService.NONE).orderers()) {
+        orderers.computeIfAbsent(orderer.endpoint(), endpoint -> service.add(endpoint.host()));
+      }
+      restrictAccess();
+      service.append(chain.channel(), block);
+    }
+  }
+
+  private void restrictAccess() {
+    for (MemoryOrderer orderer : orderers.values()) {
+      if (chain.hasMember(org)) {
+        orderer.recover();
+      } else {
+        orderer.fail(DeliveryEnd.FORBIDDEN);
+      }
+    }
+  }
+
+  OrdererClient newClient() {
+    return service.newClient();
+  }
+}

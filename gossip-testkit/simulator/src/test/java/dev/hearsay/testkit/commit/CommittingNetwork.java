@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.commit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.application.node.Output;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.OrgId;
+import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.testkit.commit.OrderedChain.Kind;
+import dev.hearsay.testkit.simulation.SimulatedNode;
+import dev.hearsay.testkit.simulation.Simulation;
+import dev.hearsay.testkit.simulation.SimulationListener;
+import dev.hearsay.testkit.simulation.SimulationSettings;
+import dev.hearsay.wire.ProtobufCodec;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+
+/** Nodes that commit the blocks of one chain. Each test decides when and how each node starts. */
+final class CommittingNetwork {
+
+  static final OrgId ORG1 = new OrgId("Org1MSP");
+  static final OrgId ORG2 = new OrgId("Org2MSP");
+
+  final Simulation simulation =
+      new Simulation(SimulationSettings.of(1), new ProtobufCodec(), List.of(ORG1, ORG2));
+  final OrderedChain chain;
+  private final Map<String, SimulatedCommitter> committers = new LinkedHashMap<>();
+
+  /**
+   * Creates a channel with no nodes.
+   *
+   * @param omitsSecond whether the genesis block leaves out {@link #ORG2}
+   */
+  CommittingNetwork(boolean omitsSecond) {
+    Map<OrgId, List<Endpoint>> anchors = new LinkedHashMap<>();
+    anchors.put(ORG1, List.of(Simulation.externalEndpoint("leader1")));
+    anchors.put(ORG2, List.of(Simulation.externalEndpoint("leader2")));
+    chain =
+        new OrderedChain(simulation.authority(), ChannelId.of("mychannel"), anchors, omitsSecond);
+    simulation.listen(
+        new SimulationListener() {
+          @Override
+          public void told(SimulatedNode node, Output output) {
+            committerOf(node).told(output);
+          }
+
+          @Override
+          public void stopped(SimulatedNode node) {
+            committerOf(node).stopped();
+          }
+        });
+  }
+
+  private SimulatedCommitter committerOf(SimulatedNode node) {
+    return Objects.requireNonNull(committers.get(node.name()));
+  }
+
+  /** Adds a stopped node. It may contact the orderers if its name starts with "leader". */
+  SimulatedCommitter add(String name, OrgId org) {
+    SimulatedCommitter committer =
+        new SimulatedCommitter(
+            simulation,
+            simulation.add(name, org),
+            chain,
+            name.startsWith("leader"),
+            new CommitObserver() {});
+    committers.put(name, committer);
+    return committer;
+  }
+
+  /** Starts a node, with all running nodes of its organization as bootstrap peers. */
+  SimulatedCommitter start(SimulatedCommitter committer) {
+    SimulatedNode node = committer.node();
+    List<SimulatedNode> others =
+        simulation.nodes().stream()
+            .filter(other -> other.isRunning() && other.org().equals(node.org()))
+            .toList();
+    node.start();
+    others.forEach(other -> simulation.bootstrap(node, other));
+    committer.start();
+    return committer;
+  }
+
+  /** Starts a node that joins with the genesis block. */
+  SimulatedCommitter startAtGenesis(String name, OrgId org) {
+    return start(add(name, org));
+  }
+
+  /** Starts a node that joins with the latest configuration block. */
+  SimulatedCommitter startAtLatest(String name, OrgId org) {
+    SimulatedCommitter committer = add(name, org);
+    committer.replaceDisk();
+    return start(committer);
+  }
+
+  void order(Kind... kinds) {
+    for (Kind kind : kinds) {
+      chain.add(kind, 10);
+    }
+    committers.values().forEach(SimulatedCommitter::ordered);
+  }
+
+  void order(int count, int bytes) {
+    for (int i = 0; i < count; i++) {
+      chain.add(Kind.TRANSACTIONS, bytes);
+    }
+    order();
+  }
+
+  /** Changes what a running node reads from its ledger when a peer asks for an old block. */
+  void serve(SimulatedCommitter committer, BlockReader reader) {
+    committer.node().serveBlocks(chain.channel(), reader);
+  }
+
+  /** Runs until a condition holds, and returns how long that took. */
+  Duration await(BooleanSupplier condition) {
+    return simulation
+        .runUntil(condition, Duration.ofMinutes(10))
+        .orElseThrow(() -> new AssertionError("the condition never held"));
+  }
+
+  Duration awaitHeight(SimulatedCommitter committer) {
+    return await(() -> committer.disk().durableHeight() == chain.newest() + 1);
+  }
+
+  /** Runs until a ledger has every block, and checks the blocks. Returns how long that took. */
+  Duration awaitWholeChain(SimulatedCommitter committer) {
+    Duration took =
+        awaitHeight(committer)
+            .plus(
+                await(() -> committer.disk().read(0).isPresent() && committer.disk().first() == 0));
+    for (long number = 0; number <= chain.newest(); number++) {
+      assertThat(committer.disk().read(number)).isEqualTo(chain.block(number));
+    }
+    return took;
+  }
+}
