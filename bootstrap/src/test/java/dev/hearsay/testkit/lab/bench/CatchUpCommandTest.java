@@ -43,6 +43,17 @@ class CatchUpCommandTest {
     assertThat((List<?>) result.get("completeMillis")).hasSize(2);
   }
 
+  @Test
+  void newNodeBackfillsAllBlocksInEachRun() throws IOException {
+    int exitCode =
+        bench("--backfill", "--peers", "1", "--blocks", "300", "--runs", "2", "--json", "-");
+
+    assertThat(exitCode).as(out + "\n" + err).isZero();
+    Map<String, Object> result = JSON.std.mapFrom(out.toString());
+    assertThat(result).containsEntry("backfill", true);
+    assertThat((List<?>) result.get("completeMillis")).hasSize(2);
+  }
+
   @ParameterizedTest
   @CsvSource({"--peers,0", "--blocks,0", "--runs,0", "--block-size,-1"})
   void impossibleNumbersAreRefused(String option, String value) {

@@ -35,6 +35,11 @@ final class CatchUpOptions {
               + " because of JIT compilation (default: ${DEFAULT-VALUE})")
   int runs = 5;
 
+  @Option(
+      names = "--backfill",
+      description = "the new node starts with the last block and backfills the others")
+  boolean backfill;
+
   @Mixin private JsonOption json = new JsonOption();
 
   /**

@@ -6,6 +6,7 @@ import dev.hearsay.application.base.Pacer;
 import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.ledger.BlockLogFile;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
 import dev.hearsay.testkit.lab.network.LocalNode;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +80,7 @@ final class CatchUpRun implements AutoCloseable {
       json.put("peers", options.peers);
       json.put("blocks", options.blocks);
       json.put("blockSize", options.blockSize.bytes());
+      json.put("backfill", options.backfill);
       json.put(
           "firstBlockMillis", runs.stream().map(run -> Math.round(run.firstMillis())).toList());
       json.put("completeMillis", runs.stream().map(run -> Math.round(run.millis())).toList());
@@ -108,43 +111,62 @@ final class CatchUpRun implements AutoCloseable {
   Result run() throws InterruptedException, NotFormedException {
     List<String> names = network.names();
     List<String> peers = names.subList(0, options.peers);
-    fillLogs(peers);
+    Content.Payload last = fillLogs(peers);
     peers.forEach(network::start);
     await(() -> network.channelProgress().isComplete(), "the nodes have not discovered each other");
     LocalNode late = network.node(names.getLast()).orElseThrow();
     List<Run> runs = new ArrayList<>();
     while (runs.size() < options.runs) {
-      runs.add(catchUp(late));
+      runs.add(options.backfill ? backfill(late, last) : catchUp(late));
       network.kill(late.slot().name());
-      BlockLog.delete(network.blockLogOf(late.slot().name()));
+      BlockLogFile.delete(network.blockLogOf(late.slot().name()));
       progress.accept("run " + runs.size() + ": " + runs.getLast());
     }
     return new Result(options, runs);
   }
 
   private Run catchUp(LocalNode late) throws InterruptedException, NotFormedException {
+    return measure(
+        late,
+        () -> late.height() > FIRST_BLOCK,
+        () -> late.height() == FIRST_BLOCK + options.blocks);
+  }
+
+  private Run backfill(LocalNode late, Content.Payload last)
+      throws InterruptedException, NotFormedException {
+    try (BlockLog log = BlockLog.open(network.blockLogOf(late.slot().name()), last.number())) {
+      log.append(last.number(), last.block());
+    }
+    LongSupplier first = () -> late.firstStored().orElse(last.number());
+    return measure(late, () -> first.getAsLong() < last.number(), () -> first.getAsLong() == 0);
+  }
+
+  private Run measure(LocalNode late, BooleanSupplier hasBlocks, BooleanSupplier isComplete)
+      throws InterruptedException, NotFormedException {
     ResourceMeter meter = ResourceMeter.start(network);
     network.start(late.slot().name());
-    await(() -> late.height() > FIRST_BLOCK, "the new node has received no blocks");
+    await(hasBlocks, "the new node has received no blocks");
     double firstMillis = meter.used(0).wallSeconds() * 1_000;
-    await(
-        () -> late.height() == FIRST_BLOCK + options.blocks,
-        "the new node is still missing blocks");
+    await(isComplete, "the new node is still missing blocks");
     ResourceMeter.Usage usage = meter.used(0);
     return new Run(firstMillis, usage.wallSeconds() * 1_000, usage.cpuSeconds());
   }
 
-  private void fillLogs(List<String> nodes) {
+  /** Writes the blocks to the logs of the given nodes, and returns the last block. */
+  private Content.Payload fillLogs(List<String> nodes) {
     List<BlockLog> open = new ArrayList<>();
     for (String node : nodes) {
       open.add(BlockLog.open(network.blockLogOf(node), FIRST_BLOCK));
     }
     IntFunction<Content.Payload> maker = network.blockMaker();
-    for (int i = 0; i < options.blocks; i++) {
+    Content.Payload last;
+    do {
       Content.Payload block = maker.apply(options.blockSize.bytes());
       open.forEach(log -> log.appendLater(block.number(), block.block()));
-    }
+      last = block;
+    } while (last.number() < options.blocks);
     open.forEach(BlockLog::close);
+    return last;
   }
 
   private static void await(BooleanSupplier condition, String problem)

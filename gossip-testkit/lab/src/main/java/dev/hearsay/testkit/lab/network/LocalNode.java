@@ -20,6 +20,7 @@ import dev.hearsay.http.report.ObservedNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +116,14 @@ public final class LocalNode {
   /** Returns the ledger height that the node advertises, or 0 if it is not in the channel. */
   public long height() {
     return view().map(LocalChannel::height).orElse(0L);
+  }
+
+  /** Returns the number of the first stored block, or empty if the node has no stored blocks. */
+  public OptionalLong firstStored() {
+    return channels
+        .find(genesis.channel())
+        .map(joined -> joined.committer().firstStored())
+        .orElse(OptionalLong.empty());
   }
 
   /** Returns the nanoseconds since the node was last started, or 0 if it is not running. */
