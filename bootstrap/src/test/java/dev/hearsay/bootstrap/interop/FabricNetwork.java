@@ -2,8 +2,10 @@
 
 package dev.hearsay.bootstrap.interop;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.bootstrap.it.SigningPeer;
 import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork;
@@ -16,6 +18,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.wire.common.ConfigGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,7 +31,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.hyperledger.fabric.protos.common.Status;
 
 /**
  * A network of Fabric programs on loopback: an orderer, and two organizations with two peers each
@@ -67,7 +72,7 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
                     List.of(
                         OrganizationPlan.of("Org1MSP", MEMBERS),
                         OrganizationPlan.of("Org2MSP", MEMBERS),
-                        OrganizationPlan.of("Org3MSP", 1)),
+                        OrganizationPlan.of("Org3MSP", 3)),
                     List.of(OrganizationPlan.of("OrdererMSP", 1)),
                     KeyAlgorithm.P256,
                     List.of()));
@@ -236,6 +241,35 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
       addEnvelope(CHANNEL);
       height++;
     }
+  }
+
+  /**
+   * Updates the channel's configuration.
+   *
+   * @param signers the organizations whose administrators sign the update
+   * @return the file with the new configuration block
+   */
+  Path reconfigure(UnaryOperator<ConfigGroup.Builder> change, Organization... signers)
+      throws InvalidProtocolBufferException {
+    Path current = folder.resolve("configuration-before-" + height);
+    peer(1, 0).order(orderer, "channel", "fetch", "config", current.toString()).expectSuccess();
+    assertThat(
+            orderer
+                .sender(organization(1).admin())
+                .send(ConfigUpdateRequest.of(read(current), change, signers)))
+        .isEqualTo(Status.SUCCESS);
+    Path updated = folder.resolve("configuration-" + height);
+    peer(1, 0).fetch(height++, updated, orderer);
+    return updated;
+  }
+
+  FabricOrderer orderer() {
+    return orderer;
+  }
+
+  /** Creates a Fabric peer that has not been started. The caller must close it. */
+  FabricPeer newFabricPeer(int org) {
+    return peerOf(org, used.getAndIncrement());
   }
 
   private static Bytes read(Path file) {

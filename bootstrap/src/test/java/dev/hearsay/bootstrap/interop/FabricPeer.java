@@ -16,6 +16,7 @@ import dev.hearsay.domain.id.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -194,6 +195,41 @@ final class FabricPeer implements AutoCloseable {
     await(member().name() + " joins")
         .atMost(TIMEOUT)
         .until(() -> peerCommand("channel", "join", "-b", genesis.toString()).exitCode() == 0);
+  }
+
+  /** Takes a snapshot of the ledger, which has the given height, and returns its directory. */
+  Path snapshot(long height) {
+    String channel = FabricNetwork.CHANNEL.toString();
+    peerCommand(
+            "snapshot",
+            "submitrequest",
+            "-c",
+            channel,
+            "-b",
+            "0",
+            "--peerAddress",
+            endpoint().text(),
+            "--tlsRootCertFile",
+            tlsRoot().toString())
+        .expectSuccess();
+    Path snapshot =
+        folder
+            .resolve("snap-" + member().name())
+            .resolve("completed")
+            .resolve(channel)
+            .resolve(Long.toString(height - 1));
+    await("the snapshot is complete").atMost(TIMEOUT).until(() -> Files.isDirectory(snapshot));
+    return snapshot;
+  }
+
+  /** Joins the channel from a snapshot, so that the peer never has the earlier blocks. */
+  void joinBySnapshot(Path snapshot) {
+    await(member().name() + " joins")
+        .atMost(TIMEOUT)
+        .until(() ->
+            peerCommand("channel", "joinbysnapshot", "--snapshotpath", snapshot.toString())
+                    .exitCode()
+                == 0);
   }
 
   /** The hash of the last block in its ledger; empty if it does not respond. */

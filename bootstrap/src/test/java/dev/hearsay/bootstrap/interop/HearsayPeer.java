@@ -277,6 +277,22 @@ final class HearsayPeer implements AutoCloseable {
     }
   }
 
+  /** Returns the number of the first stored block. */
+  long firstBlock() throws InterruptedException {
+    try (AdminClient client = new AdminClient(admin)) {
+      List<?> channels = (List<?>) Objects.requireNonNull(client.get("/channels").get("channels"));
+      return ((Map<?, ?>) channels.getFirst()).get("firstBlock") instanceof Number first
+          ? first.longValue()
+          : -1;
+    }
+  }
+
+  /** Waits until the ledger has every block from block 0 up to the given height. */
+  void awaitWholeChain(long height) {
+    awaitHeight(height);
+    await(member.name() + " has block 0").atMost(TIMEOUT).until(() -> firstBlock() == 0);
+  }
+
   /** When it had each block in its ledger. */
   CommitTimes commits() {
     return commits;
