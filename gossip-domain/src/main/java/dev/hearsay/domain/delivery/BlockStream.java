@@ -198,6 +198,11 @@ public final class BlockStream {
       return;
     }
     readOrderers();
+    if (source != null
+        && !isListed(source)
+        && now.hasPassed(settings.lagTimeout(), source.receivedNanos)) {
+      disconnect(); // A former orderer is used only for as long as it has blocks to send.
+    }
     if (source != null) {
       check(source, now);
     }
@@ -227,10 +232,14 @@ public final class BlockStream {
       orderers = newest;
       selector.replace(newest.orderers());
       headers.stop();
-      if (source != null && !newest.orderers().contains(source.orderer)) {
+      if (source != null && !isListed(source)) {
         disconnect();
       }
     }
+  }
+
+  private boolean isListed(Source current) {
+    return orderers.orderers().contains(current.orderer);
   }
 
   private Duration giveUpTimeout() {
@@ -315,7 +324,8 @@ public final class BlockStream {
     headers.ended(delivery);
     Source ended = source;
     if (ended != null && ended.delivery == delivery) {
-      boolean wasIdle = cause == DeliveryEnd.CONNECTION_LOST && hasServed(ended, now);
+      boolean wasIdle =
+          cause == DeliveryEnd.CONNECTION_LOST && isListed(ended) && hasServed(ended, now);
       headers.stop();
       source = null;
       if (wasIdle) {

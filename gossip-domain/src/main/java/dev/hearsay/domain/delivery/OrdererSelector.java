@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * served this node. After a failure, an orderer is not retried for a period that depends on the
  * cause. As a result, the node switches immediately when another orderer is working, but does not
  * flood the orderers with retries when all of them are failing.
+ *
+ * <p>A node that is reading old blocks passes through old configurations, whose orderers may no
+ * longer exist. If all listed orderers have failed, the selector therefore returns to the orderer
+ * that served last, even though it is not listed. That orderer is forgotten unless it serves again.
  */
 @InternalApi
 public final class OrdererSelector {
@@ -34,6 +38,8 @@ public final class OrdererSelector {
   private final DeliverySettings settings;
   private final Randomness randomness;
   private Map<Orderer, Failures> known = new LinkedHashMap<>();
+
+  private @Nullable Orderer lastServed;
 
   /** An orderer's failures since it last served this node. */
   private static final class Failures {
@@ -64,6 +70,11 @@ public final class OrdererSelector {
    * Returns the orderer to ask now, or empty if there are no orderers or all of them are paused.
    */
   public Optional<Orderer> next(Now now) {
+    Orderer former = lastServed;
+    if (former != null && !known.containsKey(former) && haveAllFailed()) {
+      lastServed = null;
+      return Optional.of(former);
+    }
     List<Orderer> ready =
         known.keySet().stream()
             .filter(orderer -> failuresOf(orderer).pauseLeft(now).isZero())
@@ -71,6 +82,10 @@ public final class OrdererSelector {
     int fewest = ready.stream().mapToInt(orderer -> failuresOf(orderer).count).min().orElse(0);
     return randomness.choose(ready, 1, orderer -> failuresOf(orderer).count == fewest).stream()
         .findFirst();
+  }
+
+  private boolean haveAllFailed() {
+    return !known.isEmpty() && known.values().stream().allMatch(failures -> failures.count > 0);
   }
 
   /** Returns the time until an orderer can be asked, or empty if there are no orderers. */
@@ -85,6 +100,7 @@ public final class OrdererSelector {
    * more blocks to send.
    */
   public void served(Orderer orderer) {
+    lastServed = orderer;
     Failures failures = known.get(orderer);
     if (failures != null && failures.count > 0) {
       known.put(orderer, new Failures());

@@ -410,6 +410,36 @@ class BlockStreamTest {
   }
 
   @Test
+  void formerOrdererTakesTheNodePastAConfigurationWhoseOrderersAreGone() {
+    DeliveryFixture delivery = DeliveryFixture.staticLeader("current");
+    delivery.orderers = DeliveryFixture.orderers("gone");
+    delivery.receive(GOOD);
+
+    delivery.end(DeliveryEnd.UNREACHABLE);
+    delivery.receive(GOOD);
+    delivery.orderers = DeliveryFixture.orderers("current");
+    delivery.receive(GOOD);
+    delivery.time.advance(Duration.ofMinutes(5));
+
+    assertThat(names(delivery)).containsExactly("current", "gone", "current");
+    assertThat(delivery.stream.view().orderer().host()).isEqualTo("current");
+  }
+
+  @Test
+  void formerOrdererWithoutBlocksIsTriedOnlyOnce() {
+    DeliveryFixture delivery = DeliveryFixture.staticLeader("removed");
+    delivery.orderers = DeliveryFixture.orderers("down");
+    delivery.receive(GOOD);
+    delivery.end(DeliveryEnd.UNREACHABLE);
+
+    delivery.time.advance(Duration.ofSeconds(31));
+    delivery.failFor(Duration.ofMinutes(5), DeliveryEnd.UNREACHABLE);
+
+    assertThat(names(delivery)).startsWith("removed", "down", "removed", "down");
+    assertThat(names(delivery)).filteredOn("removed"::equals).hasSize(2);
+  }
+
+  @Test
   void removedOrderersAreNoLongerAskedForHeaders() {
     DeliveryFixture delivery = byzantine();
 
