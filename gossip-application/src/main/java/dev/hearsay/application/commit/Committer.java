@@ -22,8 +22,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Commits the blocks of one channel in order. The configuration in a block takes effect before the
@@ -43,7 +41,6 @@ import org.slf4j.LoggerFactory;
  */
 @InternalApi
 public final class Committer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private final ChannelId channel;
   private final StoredBlocks blocks;
@@ -126,7 +123,7 @@ public final class Committer implements AutoCloseable {
    * @throws SetupException if the ledger, or a configuration in it, cannot be used
    */
   public static Committer open(JoinBlock start, CommitPorts ports) {
-    return open(start, ports, warning -> LOG.warn("{}", warning.describe(start.channel())));
+    return open(start, ports, new CommitWarningLog(start.channel()));
   }
 
   /**
