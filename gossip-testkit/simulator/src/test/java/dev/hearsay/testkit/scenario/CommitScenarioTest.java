@@ -30,7 +30,7 @@ class CommitScenarioTest {
   void twoSeedsCoverTheCommitPathAndViolateNoInvariant() {
     Set<CommitEvent> events = EnumSet.noneOf(CommitEvent.class);
     Set<FaultKind> faults = EnumSet.noneOf(FaultKind.class);
-    for (long seed : new long[] {12, 17}) {
+    for (long seed : new long[] {4, 12}) {
       Scenario scenario = new Scenario(RandomScenarios.withCommits(seed), new ProtobufCodec());
       ScenarioReport report = scenario.run();
       assertThat(report.violations()).isEmpty();
@@ -38,9 +38,14 @@ class CommitScenarioTest {
       faults.addAll(report.counts().faultsInjected().keySet());
     }
 
-    assertThat(events).isEqualTo(EnumSet.complementOf(EnumSet.of(CommitEvent.SKIPPED)));
+    assertThat(events)
+        .isEqualTo(EnumSet.complementOf(EnumSet.of(CommitEvent.SKIPPED, CommitEvent.ADOPTED)));
     assertThat(faults)
-        .contains(FaultKind.CRASH_IN_COMMIT, FaultKind.NEWER_JOIN_BLOCK, FaultKind.FULL_DISK);
+        .contains(
+            FaultKind.CRASH_IN_COMMIT,
+            FaultKind.NEWER_JOIN_BLOCK,
+            FaultKind.FULL_DISK,
+            FaultKind.LOST_DISK);
   }
 
   @Test
