@@ -190,7 +190,8 @@ final class RemovedIsGone implements Invariant {
   }
 
   private Stream<Organization> orgsOf(Joined joined) {
-    return Stream.ofNullable(applied.get(joined)).flatMap(each -> each.applicationOrgs().stream());
+    return Optional.ofNullable(applied.get(joined)).stream()
+        .flatMap(each -> each.applicationOrgs().stream());
   }
 
   private boolean contains(Joined joined, OrgId org) {
