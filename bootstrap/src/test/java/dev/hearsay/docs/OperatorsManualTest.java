@@ -118,7 +118,7 @@ class OperatorsManualTest {
       if (event instanceof GossipEvent.SeedUnavailable seed) {
         log.seedReached(seed.endpoint(), seed.kind(), GossipEvents.peer(1));
         log.on(seed);
-        log.seedRemoved(seed.endpoint(), seed.kind());
+        log.seedRemoved(seed.endpoint(), GossipEvent.SeedKind.ANCHOR);
       }
       return lines.lines();
     }
