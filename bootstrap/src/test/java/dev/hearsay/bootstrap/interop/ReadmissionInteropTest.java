@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.cli.generate.OrganizationFiles;
+import dev.hearsay.crypto.generate.CryptoGenerator;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Organization;
+import dev.hearsay.crypto.generate.GeneratorSettings;
+import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.generate.OrganizationPlan;
 import dev.hearsay.domain.config.ChannelLevel;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
@@ -15,11 +19,15 @@ import dev.hearsay.wire.common.ConfigGroup;
 import dev.hearsay.wire.config.NewChannel;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the nodes of an organization that was added, removed and added again. */
+/**
+ * Tests the nodes of an organization that has been added and removed repeatedly, at first with
+ * another CA.
+ */
 class ReadmissionInteropTest {
 
   private static final String APPLICATION = "Application";
@@ -31,9 +39,12 @@ class ReadmissionInteropTest {
       throws IOException, InterruptedException {
     Organization first = network.organization(1);
     Organization second = network.organization(2);
-    UnaryOperator<ConfigGroup.Builder> add =
-        NewConfigurations.withMembersOf(draftWithThird(network));
+    UnaryOperator<ConfigGroup.Builder> add = adding(network, network.organization(3), "current");
     network.addBlocks(3);
+    network.reconfigure(adding(network, thirdWithAnotherCa(), "former"), first, second);
+    network.addBlocks(3);
+    network.reconfigure(ReadmissionInteropTest::removeThird, first, second);
+
     network.reconfigure(add, first, second);
     network.addBlocks(3);
     try (HearsayPeer leader = node(network, 0, Role.STATIC_LEADER, List.of());
@@ -73,18 +84,29 @@ class ReadmissionInteropTest {
         root.getGroupsOrThrow(APPLICATION).toBuilder().removeGroups("Org3MSP").build());
   }
 
-  /** Writes a configuration block whose only member is the third organization. */
-  private Path draftWithThird(FabricNetwork network) {
-    Path draft = temporary.resolve("draft.block");
+  private Organization thirdWithAnotherCa() {
+    List<OrganizationPlan> third = List.of(OrganizationPlan.of("Org3MSP", 1));
+    return new CryptoGenerator(Clock.systemUTC())
+        .generate(
+            new GeneratorSettings(
+                temporary.resolve("crypto"), third, List.of(), KeyAlgorithm.P256, List.of()))
+        .peerOrganizations()
+        .getFirst();
+  }
+
+  /** Returns a change that adds an organization. */
+  private UnaryOperator<ConfigGroup.Builder> adding(
+      FabricNetwork network, Organization organization, String name) {
+    Path draft = temporary.resolve(name + ".block");
     var _ =
         ChannelFile.create(
             draft,
             new NewChannel(
                 FabricNetwork.CHANNEL,
                 ChannelLevel.V1_4_3,
-                List.of(files(network.organization(3)).inChannel(List.of())),
+                List.of(files(organization).inChannel(List.of())),
                 List.of(files(network.orderers()).ordering(List.of()))));
-    return draft;
+    return NewConfigurations.withMembersOf(draft);
   }
 
   private static OrganizationFiles files(Organization organization) {

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class ActiveConfiguration {
   private final BlockFormat format;
-  private ChannelConfig config;
+  private volatile ChannelConfig config;
   private Bytes block;
   private long number;
 

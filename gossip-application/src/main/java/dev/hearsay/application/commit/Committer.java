@@ -463,7 +463,7 @@ public final class Committer implements AutoCloseable {
 
   // ---- State
 
-  /** Returns the newest known configuration, which a node uses to join the channel. */
+  /** Returns the newest known configuration, which a node uses to join the channel. Thread-safe. */
   public ChannelConfig config() {
     return configurations.newest().config();
   }

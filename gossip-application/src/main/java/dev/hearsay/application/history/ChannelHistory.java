@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Backfills one channel's ledger, and advances the ledger while the local organization is not a
- * member. Both ask the peers of the local organization first, then the orderers, and then other
+ * Backfills one channel's ledger, and advances the ledger while its configuration does not admit
+ * the node. Both ask the peers of the local organization first, then the orderers, and then other
  * peers. A node that cannot be a leader never contacts an orderer.
  *
  * <p>Confined to the thread of its {@link HistoryPorts}.

@@ -6,8 +6,8 @@
  * <ul>
  *   <li>{@code Backfill} extends a ledger backward to block 0. Each block is proven by the hash in
  *       its successor.
- *   <li>{@code Readmission} extends a ledger forward while the local organization is not a member
- *       of the channel, until a block adds the organization.
+ *   <li>{@code Readmission} extends a ledger forward while its configuration does not admit the
+ *       node, for example because the local organization was added later.
  * </ul>
  *
  * <p>Both are a {@code FetchTarget}. A {@code BatchFetcher} supplies a target with one {@code
