@@ -117,6 +117,12 @@ final class FileChecks {
         server
             .filter(certificate -> !now.isAfter(certificate.end()) && certificate.isForServers())
             .ifPresent(certificate -> checkTlsRoots(channel.config(), certificate));
+      } else if (channel.config().applicationOrgs().stream()
+          .noneMatch(org -> org.org().equals(own()))) {
+        add(
+            Problem.OTHER_CONFIGURATION,
+            "%s does not list %s, so the node can join only if a later block adds the organization"
+                .formatted(channel.file(), own()));
       } else if (ChannelOrganizations.requiredLevel(settings.mspFolder())
               .compareTo(channel.config().rules().level())
           > 0) {

@@ -133,6 +133,15 @@ class DoctorCommandTest {
   }
 
   @Test
+  void findsAJoinBlockThatPredatesTheOrganization() {
+    try (StubOrderer _ = StubOrderer.sending(configuration(), genesis(), ordered())) {
+      String earlier = configuration().channel("earlier", network.otherOrg());
+
+      network.examine(earlier).assertFound(Problem.OTHER_CONFIGURATION, "does not list Org1MSP");
+    }
+  }
+
+  @Test
   void findsOrganizationsWithoutAnchorPeers() {
     String without =
         configuration()
