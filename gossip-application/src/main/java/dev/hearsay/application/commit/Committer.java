@@ -214,7 +214,7 @@ public final class Committer implements AutoCloseable {
    */
   public void commit(ValidatedBlock next) {
     long number = next.number;
-    boolean isNews = next.config != null || number != position.height();
+    boolean isWatched = next.config != null || number != position.height();
     configurations.committed(number, next.block, next.config);
     long stated = next.summary.number();
     position =
@@ -230,7 +230,7 @@ public final class Committer implements AutoCloseable {
       append(() -> ledger.append(number, next.block, configures));
     }
     listeners.forEach(listener -> listener.committed(next.summary, next.hash, next.block.length()));
-    if (isNews) {
+    if (isWatched) {
       watcher.run();
     }
   }
@@ -336,7 +336,7 @@ public final class Committer implements AutoCloseable {
     crypto = nodeCrypto;
     listeners = List.copyOf(observers);
     configurations.use(nodeCrypto);
-    configurations.revalidate(configurationsAfter(configurations.activeNumber()), ledger);
+    configurations.revalidate(configurationsAfter(configurations.activeNumber()), ledger, warnings);
   }
 
   /**
@@ -447,10 +447,13 @@ public final class Committer implements AutoCloseable {
    * @throws IllegalArgumentException if the crypto service cannot use one of the configurations
    */
   public ChannelChange adoptMissedConfigurations() {
+    if (!hasMissedConfiguration(ledger.first())) {
+      return new ChannelChange.None(); // The caller saw the ledger before its latest gap.
+    }
     ChannelConfig before = config();
     continueAfterLastBlock();
     referencedConfig = position.lastConfig();
-    configurations.revalidate(configurationsAfter(configurations.activeNumber()), ledger);
+    configurations.revalidate(configurationsAfter(configurations.activeNumber()), ledger, warnings);
     if (config().equals(before)) {
       return new ChannelChange.None();
     }

@@ -12,6 +12,7 @@ import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,23 +123,42 @@ final class ConfigurationTracker {
    * @param later the numbers of those blocks, in ascending order
    * @throws IllegalArgumentException if the crypto service cannot use a stored configuration
    */
-  void revalidate(List<Long> later, Ledger ledger) {
+  void revalidate(List<Long> later, Ledger ledger, Consumer<CommitWarning> warnings) {
     long first = ledger.first();
     for (long number : later) {
-      crypto.verifyPast(active.config(), newest.number());
-      active.passed(first, number - 1);
-      ledger
-          .read(number)
-          .ifPresent(block ->
-              validate(number, block)
-                  .flatMap(ConfigDecision::adopted)
-                  .ifPresent(config -> active.replace(number, block, config)));
+      if (adopt(number, first, ledger).orElse(null) instanceof ConfigDecision.Refused) {
+        // The hash chain does not cover the references between configuration blocks, so a peer may
+        // have hidden one. Look at every block instead.
+        for (long next = BlockNumbers.higher(first, active.number() + 1);
+            BlockNumbers.isBelow(next, number + 1);
+            next++) {
+          if (adopt(next, first, ledger).orElse(null)
+              instanceof ConfigDecision.Refused(String reason)) {
+            warnings.accept(new CommitWarning.Ignored(next, reason));
+          }
+        }
+      }
     }
     if (first != ledger.height()) {
       active.passed(first, ledger.height() - 1);
     }
     isMember = isMember(newest.config());
     configureVerification();
+  }
+
+  /** Validates a stored block's configuration, if it has one, and adopts it if it is valid. */
+  private Optional<ConfigDecision> adopt(long number, long first, Ledger ledger) {
+    Optional<Bytes> stored =
+        ledger.read(number).filter(block -> format.configTransaction(block).isPresent());
+    return stored.flatMap(block -> {
+      crypto.verifyPast(active.config(), newest.number());
+      active.passed(first, number - 1);
+      Optional<ConfigDecision> decision = validate(number, block);
+      decision
+          .flatMap(ConfigDecision::adopted)
+          .ifPresent(config -> active.replace(number, block, config));
+      return decision;
+    });
   }
 
   // ---- The crypto service

@@ -103,6 +103,36 @@ final class CommitterTest {
         .hasMessageContaining("/Channel/Application/Admins");
   }
 
+  @Test
+  void skippedConfigurationIsFoundEvenIfABackfilledBlockHidesIt() {
+    for (Kind kind :
+        List.of(Kind.GUEST_ORGANIZATION, Kind.TRANSACTIONS, Kind.ANCHOR_PEERS, Kind.TRANSACTIONS)) {
+      chain.add(kind, 10);
+    }
+    committer.commit(committer.validate(4, block(4)));
+    Bytes referringToGenesis =
+        authority.newOrderedBlock(
+            chain.channel(), 2, block(1), new OrgId("AnyMSP"), 0, Bytes.EMPTY);
+    disk.prepend(3, block(3));
+    disk.prepend(2, referringToGenesis);
+    disk.prepend(1, block(1));
+
+    assertThat(committer.adoptMissedConfigurations())
+        .isEqualTo(new ChannelChange.Reconfigure(chain.configurations().lastEntry().getValue()));
+  }
+
+  @Test
+  void skippedConfigurationIsNotAdoptedBeforeItIsBackfilled() {
+    chain.add(Kind.GUEST_ORGANIZATION, 10);
+    chain.add(Kind.TRANSACTIONS, 10);
+    committer.commit(committer.validate(2, block(2)));
+
+    assertThat(committer.adoptMissedConfigurations()).isEqualTo(new ChannelChange.None());
+
+    disk.prepend(1, block(1));
+    assertThat(committer.adoptMissedConfigurations()).isInstanceOf(ChannelChange.Reconfigure.class);
+  }
+
   private void failSecondAppend(Failure failure) {
     Runnable free = disk.fill(failure, 1, () -> {});
     commit(Kind.TRANSACTIONS);
