@@ -93,6 +93,9 @@ public final class BlockStream {
    */
   private int fruitlessSwitches;
 
+  /** The number of consecutive connections to a former orderer that have yielded no block. */
+  private int silentFallbacks;
+
   /** The orderer that is currently sending blocks. */
   private static final class Source {
     private final Orderer orderer;
@@ -198,10 +201,8 @@ public final class BlockStream {
       return;
     }
     readOrderers();
-    if (source != null
-        && !isListed(source)
-        && now.hasPassed(settings.lagTimeout(), source.receivedNanos)) {
-      disconnect(); // A former orderer is used only for as long as it has blocks to send.
+    if (source != null && !isListed(source) && isOverdue(source, now)) {
+      retryListedOrderers(source, now);
     }
     if (source != null) {
       check(source, now);
@@ -238,6 +239,21 @@ public final class BlockStream {
     }
   }
 
+  /**
+   * Returns whether a former orderer has been used for long enough. The time doubles whenever the
+   * orderer has sent nothing, because it may be sending a large block over a slow link.
+   */
+  private boolean isOverdue(Source former, Now now) {
+    int doublings = Math.min(silentFallbacks, MAX_DOUBLINGS);
+    return now.hasPassed(settings.lagTimeout().multipliedBy(1L << doublings), former.openedNanos);
+  }
+
+  private void retryListedOrderers(Source former, Now now) {
+    silentFallbacks = former.busyNanos == null ? silentFallbacks + 1 : 0;
+    disconnect();
+    selector.failed(former.orderer, DeliveryEnd.LAGGING, now);
+  }
+
   private boolean isListed(Source current) {
     return orderers.orderers().contains(current.orderer);
   }
@@ -265,7 +281,10 @@ public final class BlockStream {
   private void check(Source current, Now now) {
     boolean isReached =
         now.hasPassed(settings.connectTimeout().plus(CHECK_INTERVAL), current.openedNanos);
-    problem = isReached ? "" : problem;
+    if (isReached) {
+      problem = "";
+      selector.reached(current.orderer);
+    }
     boolean wereAllTried = fruitlessSwitches >= orderers.orderers().size();
     if (isReached && !wereAllTried) {
       servedNanos = now.elapsedNanos();

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * flood the orderers with retries when all of them are failing.
  *
  * <p>A node that is reading old blocks passes through old configurations, whose orderers may no
- * longer exist. If all listed orderers have failed, the selector therefore returns to the orderer
- * that served last, even though it is not listed. That orderer is forgotten unless it serves again.
+ * longer exist. While all listed orderers are failing, the selector therefore also offers the
+ * orderer that served last. That former orderer is forgotten as soon as a listed one is reached.
  */
 @InternalApi
 public final class OrdererSelector {
@@ -40,6 +40,9 @@ public final class OrdererSelector {
   private Map<Orderer, Failures> known = new LinkedHashMap<>();
 
   private @Nullable Orderer lastServed;
+
+  /** The failures of {@link #lastServed} while it is not listed. */
+  private Failures formerFailures = new Failures();
 
   /** An orderer's failures since it last served this node. */
   private static final class Failures {
@@ -71,8 +74,10 @@ public final class OrdererSelector {
    */
   public Optional<Orderer> next(Now now) {
     Orderer former = lastServed;
-    if (former != null && !known.containsKey(former) && haveAllFailed()) {
-      lastServed = null;
+    if (former != null
+        && !known.containsKey(former)
+        && haveAllFailed()
+        && formerFailures.pauseLeft(now).isZero()) {
       return Optional.of(former);
     }
     List<Orderer> ready =
@@ -101,9 +106,17 @@ public final class OrdererSelector {
    */
   public void served(Orderer orderer) {
     lastServed = orderer;
+    formerFailures = new Failures();
     Failures failures = known.get(orderer);
     if (failures != null && failures.count > 0) {
       known.put(orderer, new Failures());
+    }
+  }
+
+  /** Records that an orderer has accepted a connection, even though it may have nothing to send. */
+  void reached(Orderer orderer) {
+    if (known.containsKey(orderer)) {
+      lastServed = orderer;
     }
   }
 
@@ -113,10 +126,7 @@ public final class OrdererSelector {
    * @return whether the cause differs from the cause of the orderer's previous failure
    */
   public boolean failed(Orderer orderer, DeliveryEnd cause, Now now) {
-    Failures failures = known.get(orderer);
-    if (failures == null) {
-      return true; // The orderer is no longer in the configuration.
-    }
+    Failures failures = known.getOrDefault(orderer, formerFailures);
     boolean isNew = failures.last != cause;
     failures.pause = pause(firstPause(cause), failures.count);
     failures.sinceNanos = now.elapsedNanos();

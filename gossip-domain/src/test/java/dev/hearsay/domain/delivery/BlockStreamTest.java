@@ -426,17 +426,45 @@ class BlockStreamTest {
   }
 
   @Test
-  void formerOrdererWithoutBlocksIsTriedOnlyOnce() {
-    DeliveryFixture delivery = DeliveryFixture.staticLeader("removed");
-    delivery.orderers = DeliveryFixture.orderers("down");
-    delivery.receive(GOOD);
-    delivery.end(DeliveryEnd.UNREACHABLE);
+  void listedOrderersAreRetriedWhileAFormerOrdererServes() {
+    DeliveryFixture delivery = fallenBackToRemoved();
 
-    delivery.time.advance(Duration.ofSeconds(31));
+    for (int i = 0; i < 7; i++) {
+      delivery.receive(GOOD);
+      delivery.time.advance(Duration.ofSeconds(5));
+    }
+
+    assertThat(names(delivery)).containsExactly("removed", "listed", "removed", "listed");
+  }
+
+  @Test
+  void formerOrdererIsRetriedAfterAFailure() {
+    DeliveryFixture delivery = fallenBackToRemoved();
+
+    delivery.failFor(Duration.ofMinutes(1), DeliveryEnd.UNREACHABLE);
+
+    assertThat(names(delivery)).filteredOn("removed"::equals).hasSizeGreaterThan(3);
+    assertThat(names(delivery)).filteredOn("listed"::equals).hasSizeGreaterThan(3);
+  }
+
+  @Test
+  void formerOrdererIsForgottenOnceAListedOrdererIsReached() {
+    DeliveryFixture delivery = DeliveryFixture.staticLeader("removed");
+    delivery.orderers = DeliveryFixture.orderers("listed");
+    delivery.receive(GOOD);
+    delivery.time.advance(Duration.ofSeconds(5));
+
     delivery.failFor(Duration.ofMinutes(5), DeliveryEnd.UNREACHABLE);
 
-    assertThat(names(delivery)).startsWith("removed", "down", "removed", "down");
-    assertThat(names(delivery)).filteredOn("removed"::equals).hasSize(2);
+    assertThat(names(delivery)).containsOnlyOnce("removed");
+  }
+
+  private static DeliveryFixture fallenBackToRemoved() {
+    DeliveryFixture delivery = DeliveryFixture.staticLeader("removed");
+    delivery.orderers = DeliveryFixture.orderers("listed");
+    delivery.receive(GOOD);
+    delivery.end(DeliveryEnd.UNREACHABLE);
+    return delivery;
   }
 
   @Test
