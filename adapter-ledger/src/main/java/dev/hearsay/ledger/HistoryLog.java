@@ -33,6 +33,7 @@ final class HistoryLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private static final String SUFFIX = ".history";
+  private static final String MISFIT = "they do not lead up to the ledger's first block";
 
   /** The number of bytes between two flushes, and between two checks of the free space. */
   private static final long FLUSH_BYTES = 8 << 20;
@@ -80,7 +81,7 @@ final class HistoryLog implements AutoCloseable {
           log.first() == keyOf(end - 1)
               && (log.size() == 0 || log.read(keyOf(end - 1)).filter(precedesLog).isPresent());
       if (!fits) {
-        startOver("they do not lead up to the ledger's first block");
+        startOver(MISFIT);
       }
     } catch (UncheckedIOException unreadable) {
       startOver(String.valueOf(unreadable.getMessage()));
@@ -104,11 +105,23 @@ final class HistoryLog implements AutoCloseable {
       LOG.warn(
           "the backfilled blocks in {} were moved to {} and will be fetched again: {}",
           file,
-          GaplessLedger.putAside(file),
+          moveAside(),
           reason);
     } catch (UncheckedIOException failure) {
       LOG.warn("the backfilled blocks in {} cannot be used: {}", file, failure.getMessage());
     }
+  }
+
+  /** Replaces the file that was moved aside last, so that discarded histories do not pile up. */
+  private Path moveAside() {
+    Path aside = FileNames.sibling(file, ".old");
+    BlockLog.delete(aside);
+    try {
+      BlockLog.move(file, aside);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot rename " + file + ": " + e.getMessage(), e);
+    }
+    return aside;
   }
 
   /** Returns the first block of a ledger whose block log starts at {@code end}. */
@@ -156,7 +169,7 @@ final class HistoryLog implements AutoCloseable {
       return current;
     }
     if (Files.exists(file)) {
-      startOver("they do not lead up to the ledger's first block");
+      startOver(MISFIT);
     }
     if (Files.exists(file)) {
       throw new UncheckedIOException(new IOException(file + " cannot be moved aside"));

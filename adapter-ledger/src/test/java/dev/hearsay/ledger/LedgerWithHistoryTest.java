@@ -91,7 +91,7 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
     Files.writeString(history(), "something else");
 
     assertStartsOver();
-    assertThat(directory.resolve("blocks.history.old-1")).hasContent("something else");
+    assertThat(directory.resolve("blocks.history.old")).hasContent("something else");
   }
 
   @Test
@@ -100,7 +100,7 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
     precedesLog = false;
 
     assertStartsOver();
-    assertThat(directory.resolve("blocks.history.old-1")).exists();
+    assertThat(directory.resolve("blocks.history.old")).exists();
   }
 
   private void assertStartsOver() {

@@ -2,6 +2,7 @@
 package dev.hearsay.application.delivery;
 
 import static dev.hearsay.domain.id.BlockNumbers.higher;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.service.ForkedBlockException;
@@ -113,6 +114,11 @@ public final class BlockHandler implements AutoCloseable {
    * @return the reason why the block was rejected, or empty if it was accepted
    */
   public Optional<String> add(long number, Bytes block, boolean isOld) {
+    // A block may look invalid only because another thread has just added it to the ledger.
+    return append(number, block, isOld).filter(reason -> !isBelow(number, ledger.height()));
+  }
+
+  private Optional<String> append(long number, Bytes block, boolean isOld) {
     // When a node publishes a block, its own subscribers do not receive that block. This block can
     // therefore be stored only if the ledger is still running.
     if (ledger.termination().toCompletableFuture().isDone()) {

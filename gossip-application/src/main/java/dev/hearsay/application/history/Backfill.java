@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Backfill implements FetchTarget {
 
-  private static final Duration PAUSE_IF_BEHIND = Duration.ofSeconds(1);
+  private static final long MIN_PAUSE_MILLIS = 1_000;
+  private static final long MAX_PAUSE_MILLIS = 120_000;
   private static final Duration PAUSE_AFTER_DISK_FAILURE = Duration.ofSeconds(30);
 
   /** The number of local blocks to copy in one step, so that the node can stop promptly. */
@@ -45,6 +46,9 @@ final class Backfill implements FetchTarget {
 
   /** The hashes in the first block, or null if they have to be read from the ledger. */
   private @Nullable BlockLink firstLink;
+
+  /** The time when the current batch began. */
+  private long batchNanos;
 
   private String diskProblem = "";
   private BatchResult last = new BatchResult("", "");
@@ -76,6 +80,7 @@ final class Backfill implements FetchTarget {
       ports.adoptMissedConfigurations();
     }
     report();
+    batchNanos = ports.now().elapsedNanos();
     return first != 0;
   }
 
@@ -173,13 +178,19 @@ final class Backfill implements FetchTarget {
 
   @Override
   public Duration finished(BatchResult result) {
-    // If the sources are paused, the failure that caused the pause says more.
+    // If the sources are paused, the failure that caused the pause is more informative.
     last = result.equals(BatchResult.NO_SOURCE) && last.hasFailed() ? last : result;
     report();
     if (!diskProblem.isEmpty() || first == ledger.height()) {
       return PAUSE_AFTER_DISK_FAILURE;
     }
-    return isBehind() ? PAUSE_IF_BEHIND : Duration.ZERO;
+    return isBehind() && !result.hasFailed() ? pauseForNewBlocks() : Duration.ZERO;
+  }
+
+  /** Returns a pause that leaves three quarters of a slow link to the new blocks. */
+  private Duration pauseForNewBlocks() {
+    long millis = 3 * ports.now().since(batchNanos).toMillis();
+    return Duration.ofMillis(Math.clamp(millis, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
   }
 
   private boolean isBehind() {

@@ -7,10 +7,10 @@ import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.GossipMetrics;
-import java.util.NavigableMap;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 
 /**
  * The unverified blocks of one range from one source. Sources send blocks in ascending order, which
@@ -19,19 +19,18 @@ import java.util.TreeMap;
  */
 final class Batch {
 
-  /** The memory limit. A batch exceeds it only if the blocks are much larger than expected. */
+  /** The memory limit. A batch whose blocks are much larger than expected is abandoned here. */
   static final long MAX_BYTES = 16 << 20;
 
   private final FetchTarget target;
   private final BlockRange range;
   private final String source;
   private final GossipMetrics metrics;
-  private final NavigableMap<Long, Bytes> waiting = new TreeMap<>(BlockNumbers.ORDER);
+  private final Map<Long, Bytes> waiting = new HashMap<>();
   private long waitingBytes;
-  private long received;
-  private long receivedBytes;
   private long stored;
-  private boolean isDropped;
+  private long storedBytes;
+  private boolean isAbandoned;
   private String rejection = "";
 
   Batch(FetchTarget target, BlockRange range, String source, GossipMetrics metrics) {
@@ -50,32 +49,34 @@ final class Batch {
     if (!contains(number)) {
       reject(Rejection.UNEXPECTED_ELEMENT, number, "it was not requested");
     } else if (!isOver() && waiting.putIfAbsent(number, block) == null) {
-      received++;
-      receivedBytes += block.length();
       waitingBytes += block.length();
       drain();
-      dropExcess();
+      isAbandoned |= waitingBytes > MAX_BYTES;
     }
   }
 
   private void drain() {
-    while (!isOver() && waiting.containsKey(target.next().orElseThrow())) {
-      long number = target.next().orElseThrow();
-      switch (target.accept(number, remove(number))) {
-        case FetchTarget.Verdict.Stored() -> stored++;
-        case FetchTarget.Verdict.Dropped() -> isDropped = true;
+    // Another thread may advance the ledger, so the target is asked only once per block.
+    for (OptionalLong next = target.next(); isWaiting(next); next = target.next()) {
+      long number = next.getAsLong();
+      Bytes block = remove(number);
+      switch (target.accept(number, block)) {
+        case FetchTarget.Verdict.Stored() -> {
+          stored++;
+          storedBytes += block.length();
+        }
+        case FetchTarget.Verdict.Dropped() -> isAbandoned = true;
         case FetchTarget.Verdict.Rejected(Rejection reason, String detail) ->
             reject(reason, number, detail);
       }
     }
   }
 
-  /** Drops the blocks that would be needed last. */
-  private void dropExcess() {
-    while (waitingBytes > MAX_BYTES) {
-      boolean isBackward = BlockNumbers.isBelow(waiting.firstKey(), target.next().orElse(0));
-      remove(isBackward ? waiting.firstKey() : waiting.lastKey());
-    }
+  private boolean isWaiting(OptionalLong number) {
+    return !isAbandoned
+        && !isRejected()
+        && number.isPresent()
+        && waiting.containsKey(number.getAsLong());
   }
 
   private Bytes remove(long number) {
@@ -98,7 +99,7 @@ final class Batch {
   /** Returns whether further blocks would be of no use. */
   boolean isOver() {
     OptionalLong next = target.next();
-    return isDropped || isRejected() || next.isEmpty() || !contains(next.getAsLong());
+    return isAbandoned || isRejected() || next.isEmpty() || !contains(next.getAsLong());
   }
 
   boolean isRejected() {
@@ -115,9 +116,9 @@ final class Batch {
     return !isRejected() && (stored > 0 || isOver());
   }
 
-  /** Returns the average size of the blocks received so far, or 0 if there are none. */
+  /** Returns the average size of the stored blocks, or 0 if there are none. */
   long averageBytes() {
-    return received == 0 ? 0 : receivedBytes / received;
+    return stored == 0 ? 0 : storedBytes / stored;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.hearsay.application.history;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
@@ -16,10 +17,15 @@ final class BatchFetcher {
   /** How often to look for a source, or for a turn, while there is none. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
+  /** How often to return to the preferred order, in case a better source has appeared. */
+  private static final Duration ORDER_RESET = Duration.ofMinutes(1);
+
   private final FetchTarget target;
+  private final List<BlockSource> preferred;
   private final List<BlockSource> sources;
   private final Semaphore turns;
   private final HistoryPorts ports;
+  private long resetNanos;
   private boolean isActive;
   private boolean hasTurn;
   private boolean closed;
@@ -32,9 +38,11 @@ final class BatchFetcher {
    */
   BatchFetcher(FetchTarget target, List<BlockSource> sources, Semaphore turns, HistoryPorts ports) {
     this.target = target;
+    this.preferred = List.copyOf(sources);
     this.sources = new ArrayList<>(sources);
     this.turns = turns;
     this.ports = ports;
+    this.resetNanos = ports.now().elapsedNanos();
   }
 
   /** Starts fetching if the target needs blocks and the fetcher is idle. */
@@ -53,6 +61,10 @@ final class BatchFetcher {
     if (!hasTurn) {
       ports.after(RETRY, this::proceed);
       return;
+    }
+    if (ports.now().hasPassed(ORDER_RESET, resetNanos)) {
+      resetNanos = ports.now().elapsedNanos();
+      sources.sort(Comparator.comparingInt(preferred::indexOf));
     }
     for (BlockSource source : sources) {
       if (source.fetch(target, result -> finished(source, result))) {

@@ -7,7 +7,7 @@ import dev.hearsay.domain.message.Rejection;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/** A ledger's need for consecutive blocks, in one direction. Block numbers are unsigned. */
+/** A ledger that needs consecutive blocks, in one direction. Block numbers are unsigned. */
 interface FetchTarget {
 
   /** Returns whether blocks are needed. Called before each batch. */
@@ -29,7 +29,7 @@ interface FetchTarget {
    */
   Duration finished(BatchResult result);
 
-  /** The fate of a block. */
+  /** What happened to a block. */
   sealed interface Verdict {
 
     /** The block is valid and was stored. */

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The surroundings of one channel's {@link ChannelHistory}. All actions and callbacks run one at a
+ * The dependencies of one channel's {@link ChannelHistory}. All actions and callbacks run one at a
  * time, on the thread that owns the history, and never from within the call that registered them.
  */
 public interface HistoryPorts {

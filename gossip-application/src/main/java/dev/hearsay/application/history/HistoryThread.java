@@ -178,9 +178,7 @@ final class HistoryThread implements HistoryPorts {
 
   @Override
   public Optional<String> commit(long number, Bytes block) {
-    Optional<String> rejection = blocks.add(number, block, /* isOld= */ true);
-    // The block may look invalid only because the orderer stream has just committed it.
-    return rejection.filter(reason -> joined.follower().height() == number);
+    return blocks.add(number, block, /* isOld= */ true);
   }
 
   @Override

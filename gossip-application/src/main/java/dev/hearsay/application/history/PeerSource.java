@@ -52,7 +52,7 @@ final class PeerSource implements BlockSource {
 
   @Override
   public boolean fetch(FetchTarget target, Consumer<BatchResult> done) {
-    Optional<NetworkMember> chosen = choose(candidates.apply(target.next().orElseThrow()));
+    Optional<NetworkMember> chosen = choose(candidates.apply(target.range(1).from()));
     chosen.ifPresent(peer -> new Fetch(peer, target, done).start());
     return chosen.isPresent();
   }

@@ -36,8 +36,8 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
   private final Closer closer = new Closer();
   private boolean closed;
 
-  /** The fetching of new and old blocks, or null until the first channel is joined. */
-  private volatile @Nullable BlockFetching delivery;
+  /** Fetches new and old blocks. Null until the first channel is joined. */
+  private volatile @Nullable BlockFetching fetching;
 
   NodeChannels(GossipService service, NodeStartup startup) {
     this.service = service;
@@ -61,7 +61,7 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
       if (closed) {
         throw new IllegalStateException("the node has stopped");
       }
-      if (delivery == null) {
+      if (fetching == null) {
         List<CommitListener> listeners = startup.listeners().apply(service, closer);
         closer.register(channels::detach);
         BlockFetching started =
@@ -72,7 +72,7 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
                 () -> startup.orderers().apply(service),
                 closer);
         channels.join(service, startup.commit(), listeners, started::fetch);
-        delivery = started;
+        fetching = started;
       }
     } catch (RuntimeException | Error failure) {
       closer.close();
@@ -96,7 +96,7 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
 
   @Override
   public void leave(ChannelId channel) {
-    BlockFetching started = delivery;
+    BlockFetching started = fetching;
     if (started != null) {
       channels.remove(channel, () -> started.stop(channel));
     }
@@ -104,13 +104,13 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
 
   /** Returns the delivery status of each channel whose blocks this node fetches as a leader. */
   List<DeliveryView> deliveries() {
-    BlockFetching started = delivery;
+    BlockFetching started = fetching;
     return started == null ? List.of() : started.views();
   }
 
   /** Returns the progress of backfilling a channel's ledger. */
   BackfillStatus backfill(ChannelId channel) {
-    BlockFetching started = delivery;
+    BlockFetching started = fetching;
     return started == null ? BackfillStatus.NONE : started.backfill(channel);
   }
 
