@@ -12,7 +12,7 @@ import dev.hearsay.domain.id.Endpoint;
  *     without TLS
  * @param remoteTlsHash the SHA-256 hash of the leaf certificate that the remote side presented;
  *     empty if it presented none
- * @param remoteAddress the remote socket address as a string
+ * @param remoteAddress the remote socket address as a string, which is never empty
  */
 public record LinkInfo(
     boolean secured, Bytes ownTlsHash, Bytes remoteTlsHash, String remoteAddress) {

@@ -14,7 +14,8 @@ import java.util.List;
 public interface TlsTrust {
 
   /**
-   * Replaces all trusted certificates.
+   * Replaces all trusted certificates, including the configured ones. The change applies to the
+   * next link. If the list is empty, no server is trusted.
    *
    * @param certificates the root and intermediate certificates, in PEM or DER format
    * @throws IllegalArgumentException if a certificate cannot be parsed, in which case nothing is
