@@ -26,6 +26,7 @@
     <module>adapter-crypto-bc</module>
     <module>adapter-socket</module>
     <module>adapter-grpc</module>
+    <module>adapter-websocket</module>
     <module>adapter-ledger</module>
     <module>adapter-metrics</module>
     <module>adapter-mvstore</module>
@@ -78,6 +79,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.8</logback.version>
+    <netty.version>4.2.21.Final</netty.version>
     <prometheus.version>1.10.0</prometheus.version>
     <!-- H2 2.5 loses the last commit after a crash; CrashRecoveryTest fails with it. -->
     <h2.version>2.4.240</h2.version>
@@ -243,6 +245,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-codec-http</artifactId>
+        <version>${netty.version}</version>
       </dependency>
       <dependency>
         <groupId>com.h2database</groupId>

@@ -88,6 +88,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-websocket</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>adapter-metrics</artifactId>
     </dependency>
     <dependency>

@@ -30,12 +30,6 @@
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- Runs the contract against deliberately broken transports. -->
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

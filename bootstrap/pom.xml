@@ -152,6 +152,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- A plugin that is not part of the executable. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-websocket</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>

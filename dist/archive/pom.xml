@@ -49,6 +49,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <!-- Ensures that the WebSocket plugin is built before the archive. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-websocket</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>

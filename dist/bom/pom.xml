@@ -54,6 +54,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
+        <artifactId>adapter-websocket</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
         <artifactId>adapter-metrics</artifactId>
         <version>${project.version}</version>
       </dependency>

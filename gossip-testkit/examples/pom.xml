@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-socket</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>
     </dependency>
@@ -57,7 +61,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>The example adapters may depend on gossip-domain and the JDK only.</message>
+                  <message>The example adapters may depend on gossip-domain, adapter-socket and the JDK only.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -67,6 +71,7 @@
                   <includes>
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
+                    <include>dev.hearsay:adapter-socket</include>
                   </includes>
                 </bannedDependencies>
               </rules>

@@ -35,6 +35,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The transport in which tests plant bugs for the contract to find. -->
+      <groupId>dev.hearsay</groupId>
+      <artifactId>adapter-socket</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>

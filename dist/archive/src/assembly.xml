@@ -46,10 +46,17 @@
         <include>example/**</include>
         <include>helm/**</include>
         <include>plugin/**</include>
+        <include>transport/**</include>
       </includes>
       <excludes>
         <exclude>*/target/**</exclude>
       </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>../../adapter-websocket/target/plugin</directory>
+      <outputDirectory>optional/websocket</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  *                       +-------------------+
  *   cli  ----+          |    application    |          +---- grpc, crypto, pkcs11, wire
  *            +--------> |   +-----------+   | <--------+---- ledger, mvstore
- *   http ----+          |   |  domain   |   |          +---- metrics
+ *   http ----+          |   |  domain   |   |          +---- metrics, socket, websocket
  *                       +---+-----------+---+
  *   testkit uses all of the above. bootstrap wires all of it with Guice.
  * </pre>
@@ -105,6 +105,8 @@ final class HexagonTest {
           // Exception: all adapters that use TLS accept the same key files and certificates. That
           // logic needs java.security and files, so it cannot be in the domain.
           .ignoreDependency(in("grpc..", "http..", "cli.."), in("socket.tls.."))
+          // Exception: the WebSocket transport only carries the socket adapter's byte streams.
+          .ignoreDependency(in("websocket.."), in("socket.."))
           // Exception: the CLI is the client of the admin API, and serves the live map.
           .ignoreDependency(in("cli.."), in("http.."))
           // Exception: the CLI generates, reads and diagnoses Fabric's certificates, block files
@@ -235,13 +237,15 @@ final class HexagonTest {
               resideInAPackage(TEST_KIT).and(not(in("testkit.memory..", "testkit.examples.."))));
 
   @ArchTest
-  static final ArchRule EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK =
+  static final ArchRule SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK =
       classes()
-          .that(in("testkit.examples.."))
+          .that(in("socket..", "testkit.examples.."))
           .should()
           .onlyDependOnClassesThat(
-              in("domain..", "testkit.examples..")
-                  .or(resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify..")))
+              in("domain..", "socket..", "testkit.examples..")
+                  .or(
+                      resideInAnyPackage(
+                          "java..", "javax.net.ssl..", "javax.security..", "org.jspecify..")))
           .because("they show that an adapter needs only its port and a technology");
 
   /** The classes in these packages, which are relative to the root package. */

@@ -19,6 +19,9 @@ public final class PortContracts {
   /** Implemented by the node itself. */
   private static final Set<String> NOT_DRIVEN = Set.of("CommListener", "OrdererListener");
 
+  /** The ports whose contracts are part of {@code TransportContract}. */
+  private static final Set<String> IN_TRANSPORT_CONTRACT = Set.of("Comm", "TlsTrust");
+
   private final String root;
   private final JavaClasses classes;
   private final SourceTree sources;
@@ -66,10 +69,10 @@ public final class PortContracts {
   }
 
   private long adaptersOf(String port) {
-    Pattern extension = Pattern.compile("\\bextends\\s+" + port + "Contract\\b");
+    String contracts = IN_TRANSPORT_CONTRACT.contains(port) ? "(Transport|" + port + ")" : port;
+    Pattern extension = Pattern.compile("\\bextends\\s+" + contracts + "Contract\\b");
     return sources.files().stream()
-        .filter(
-            file -> sources.text(file).contains(port + "Contract")) // much faster than the pattern
+        .filter(file -> sources.text(file).contains("Contract")) // much faster than the pattern
         .filter(file -> extension.matcher(sources.text(file)).find())
         .map(PortContracts::moduleOf)
         .filter(module -> !module.endsWith("contracts"))

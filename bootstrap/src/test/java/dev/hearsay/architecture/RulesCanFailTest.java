@@ -97,7 +97,7 @@ class RulesCanFailTest {
   @Test
   void reportsExampleThatDependsOnLibraryOrAdapter() {
     assertFound(
-        HexagonTest.EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK,
+        HexagonTest.SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK,
         "org.slf4j.Logger",
         "fixture.hearsay.grpc.GrpcAdapter");
   }

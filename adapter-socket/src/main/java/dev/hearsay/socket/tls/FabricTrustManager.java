@@ -52,11 +52,25 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
 
   private final List<X509Certificate> roots;
   private final X509ExtendedTrustManager jdk;
+  private final boolean listsIssuers;
 
   /** Creates a trust manager that trusts {@code roots} and the certificates that they issued. */
   public FabricTrustManager(Collection<X509Certificate> roots) {
+    this(roots, true);
+  }
+
+  private FabricTrustManager(Collection<X509Certificate> roots, boolean listsIssuers) {
     this.roots = List.copyOf(roots);
     this.jdk = trusting(this.roots);
+    this.listsIssuers = listsIssuers;
+  }
+
+  /**
+   * Creates a trust manager that does not tell the remote side which CAs it accepts. With hundreds
+   * of organizations, that list would exceed the size limit for a handshake message.
+   */
+  public static FabricTrustManager withoutIssuerList(Collection<X509Certificate> roots) {
+    return new FabricTrustManager(roots, false);
   }
 
   private static X509ExtendedTrustManager trusting(List<X509Certificate> roots) {
@@ -214,6 +228,6 @@ public final class FabricTrustManager extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return jdk.getAcceptedIssuers();
+    return listsIssuers ? jdk.getAcceptedIssuers() : new X509Certificate[0];
   }
 }

@@ -33,7 +33,7 @@ public final class UnderscoreHostName {
   }
 
   /** Returns whether {@code host} must be verified by this class instead of the JDK. */
-  static boolean appliesTo(String host) {
+  public static boolean appliesTo(String host) {
     return host.indexOf('_') >= 0;
   }
 

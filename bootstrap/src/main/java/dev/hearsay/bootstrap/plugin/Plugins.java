@@ -50,14 +50,18 @@ public final class Plugins {
   }
 
   /**
-   * Finds the provider with the given name.
+   * Finds the provider with the given name. An installed plugin takes precedence over a provider
+   * that is bundled with Hearsay, so a plugin keeps working if a later release bundles its name.
    *
    * @param option the key or option that specified the name, for error messages
    * @throws SetupException if several providers have this name, or a plugin cannot be loaded
    */
   <P extends NamedProvider> Optional<P> find(String option, Class<P> type, String name) {
-    List<P> found =
+    List<P> named =
         all(type).stream().filter(each -> canonical(each.name()).equals(canonical(name))).toList();
+    List<P> installed =
+        named.stream().filter(each -> loader().equals(each.getClass().getClassLoader())).toList();
+    List<P> found = installed.isEmpty() ? named : installed;
     if (found.size() > 1) {
       throw new SetupException(
           "%s: '%s' is provided by %s; remove one of their JARs"

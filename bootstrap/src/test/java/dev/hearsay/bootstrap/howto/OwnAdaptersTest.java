@@ -24,11 +24,12 @@ import dev.hearsay.domain.id.OrgId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.socket.StreamComm;
+import dev.hearsay.socket.StreamSettings;
+import dev.hearsay.socket.TcpTransport;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Crypto;
 import dev.hearsay.testkit.examples.ed25519.Ed25519Settings;
-import dev.hearsay.testkit.examples.tls.TlsComm;
-import dev.hearsay.testkit.examples.tls.TlsFiles;
-import dev.hearsay.testkit.examples.tls.TlsSettings;
 import dev.hearsay.wire.ProtobufCodec;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -70,11 +71,14 @@ class OwnAdaptersTest {
   private static GossipService start(
       Member member, Endpoint endpoint, GossipMetrics listener, NodeRuntime runtime) {
     Path tls = member.tlsFolder();
-    TlsFiles files =
-        new TlsFiles(
-            tls.resolve("server.crt"), tls.resolve("server.key"), List.of(tls.resolve("ca.crt")));
+    Path certificate = tls.resolve("server.crt");
+    Path key = tls.resolve("server.key");
+    TlsCredentials files =
+        new TlsCredentials(certificate, key, certificate, key, List.of(tls.resolve("ca.crt")));
     MessageCodec codec = new ProtobufCodec();
-    TlsComm comm = new TlsComm(TlsSettings.of(endpoint.host(), endpoint.port(), files), codec);
+    StreamSettings limits = StreamSettings.defaults();
+    StreamComm comm =
+        new StreamComm(new TcpTransport(), endpoint.host(), endpoint.port(), files, codec, limits);
     Ed25519Crypto crypto =
         Ed25519Crypto.open(Ed25519Settings.of(member.mspFolder(), ORG), Instant.now());
     NodePorts ports = new NodePorts(comm, codec, crypto, crypto, crypto, comm, listener);

@@ -76,29 +76,23 @@ class OwnPluginsTest {
     return Files.readString(output());
   }
 
-  /** The transport is the example with TLS sockets, with packages and a name of its own. */
+  /** The transport is the one for Unix domain sockets that the page starts with. */
   @Test
   void demoUsesATransportThatIsNotInTheProgram() throws Exception {
-    UnaryOperator<String> renamed =
-        text ->
-            text.replace("dev.hearsay.testkit.examples", "com.example")
-                .replace("\"tls-socket\"", "\"own-sockets\"");
     Path jar =
         new PluginJar(temporary)
-            .withSources(EXAMPLES.resolve("pem"), renamed)
-            .withSources(EXAMPLES.resolve("tls"), renamed)
-            .providing(TransportProvider.class, "com.example.tls.TlsCommProvider")
-            .build(temporary.resolve("own-sockets.jar"));
+            .withSources(Path.of("../dist/transport/src/main/java"), UnaryOperator.identity())
+            .providing(TransportProvider.class, "com.example.UnixTransport")
+            .build(temporary.resolve("unix.jar"));
 
     assertThat(
             run(
                 jar,
-                "demo --no-ui --fast --orgs 1 --peers 2 --blocks 2 --transport own-sockets --json"
-                    + " -"))
-        .contains("\"transport\":\"own-sockets\"")
+                "demo --no-ui --fast --orgs 1 --peers 2 --blocks 2 --transport unix --json" + " -"))
+        .contains("\"transport\":\"unix\"")
         .contains("\"deliveries\":2");
     assertThat(run(jar, "demo --transport pigeon"))
-        .contains("'pigeon' is unknown; use grpc, memory, own-sockets, tls-socket, or put")
+        .contains("'pigeon' is unknown; use grpc, memory, tcp, tls-socket, unix, websocket, or put")
         .hasLineCount(1);
   }
 

@@ -90,7 +90,7 @@ class PluginsTest {
   @Test
   void examplesThatComeWithTheProgramAreFoundWithoutAnyJar() {
     assertThat(choice(plugins(""), TransportProvider.class, "grpc").names())
-        .containsExactly("grpc", "tls-socket");
+        .containsExactly("grpc", "tcp", "tls-socket", "websocket");
   }
 
   @Test
@@ -107,8 +107,25 @@ class PluginsTest {
     AdapterCatalog<TransportProvider, String> choice =
         choice(plugins(""), TransportProvider.class, "tls-socket");
 
-    assertThat(choice.names()).containsExactly("tls-socket");
+    assertThat(choice.names()).containsExactly("tls-socket", "tcp", "websocket");
     assertThat(choice.find("key", "TLS_SOCKET").create()).isEqualTo("built in");
+  }
+
+  @Test
+  void installedPluginWinsOverABundledProviderWithItsName() throws IOException {
+    new PluginJar(temporary.resolve("build"))
+        .withSources(
+            Path.of("../dist/transport/src/main/java"), text -> text.replace("\"unix\"", "\"tcp\""))
+        .providing(TransportProvider.class, "com.example.UnixTransport")
+        .build(temporary.resolve("plugins/own.jar"));
+
+    assertThat(
+            plugins("")
+                .find("key", TransportProvider.class, "tcp")
+                .orElseThrow()
+                .getClass()
+                .getName())
+        .isEqualTo("com.example.UnixTransport");
   }
 
   // ---- what can be wrong
@@ -118,7 +135,7 @@ class PluginsTest {
     Plugins plugins = plugins("");
 
     assertFails(
-        "hearsay.transport: 'pigeon' is unknown; use grpc, tls-socket, or put",
+        "hearsay.transport: 'pigeon' is unknown; use grpc, tcp, tls-socket, websocket, or put",
         () -> choice(plugins, TransportProvider.class, "grpc").find("hearsay.transport", "pigeon"));
     assertFails(
         temporary.resolve("plugins") + ", or list it in HEARSAY_CLASSPATH",

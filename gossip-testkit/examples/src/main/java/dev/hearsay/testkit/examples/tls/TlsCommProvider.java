@@ -2,11 +2,11 @@
 package dev.hearsay.testkit.examples.tls;
 
 import dev.hearsay.domain.provider.ConfiguredNode;
-import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
+import dev.hearsay.socket.TcpTransport;
 
-/** The plugin that registers {@link TlsComm} under the name {@code tls-socket}. */
+/** The plugin named {@code tls-socket}, which is {@link TcpTransport} with mandatory TLS. */
 public final class TlsCommProvider implements TransportProvider {
 
   @Override
@@ -16,21 +16,9 @@ public final class TlsCommProvider implements TransportProvider {
 
   @Override
   public TransportAdapter create(ConfiguredNode node) {
-    TlsCredentials tls =
-        node.tls().orElseThrow(() -> new IllegalArgumentException("it requires TLS: enable it"));
-    TlsFiles files = new TlsFiles(tls.certificate(), tls.key(), tls.roots());
-    TlsLimits defaults = TlsLimits.DEFAULTS;
-    TlsLimits limits =
-        new TlsLimits(
-            node.maxMessageBytes(),
-            Math.min(node.maxMessageBytes(), defaults.firstMessageBytes()),
-            defaults.unsentBytes(),
-            defaults.connections(),
-            defaults.connectionsPerAddress());
-    TlsComm comm =
-        new TlsComm(
-            TlsSettings.of(node.listenHost(), node.listenPort(), files).withLimits(limits),
-            node.codec());
-    return TransportAdapter.of(comm, comm::port);
+    if (node.tls().isEmpty()) {
+      throw new IllegalArgumentException("it requires TLS: enable it");
+    }
+    return new TcpTransport().create(node);
   }
 }

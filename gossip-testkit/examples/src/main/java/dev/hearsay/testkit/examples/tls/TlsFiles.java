@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param certificate the certificate that the node presents as both server and client, followed by
  *     any intermediate certificates
- * @param key the certificate's private key, in PKCS #8 format
+ * @param key the certificate's private key, in PKCS #8, SEC 1 or PKCS #1 format
  * @param roots the root certificates that are trusted until {@link TlsComm#replaceTrusted} replaces
  *     them
  */

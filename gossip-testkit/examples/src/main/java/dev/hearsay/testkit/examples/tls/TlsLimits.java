@@ -4,9 +4,6 @@ package dev.hearsay.testkit.examples.tls;
 /**
  * Limits on the memory and connections that remote nodes can make a node use.
  *
- * <p>There is no need to limit the number of received messages, because the node explicitly
- * requests each message.
- *
  * @param messageBytes the maximum message size; a larger message is not read, and its link is
  *     closed
  * @param firstMessageBytes the maximum size of a link's first message, whose sender is not yet

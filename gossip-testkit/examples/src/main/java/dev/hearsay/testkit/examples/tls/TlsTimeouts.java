@@ -4,7 +4,7 @@ package dev.hearsay.testkit.examples.tls;
 import java.time.Duration;
 
 /**
- * The timeouts that limit how long a node waits for remote nodes. An open link has no timeout.
+ * The timeouts that limit how long a node waits for remote nodes.
  *
  * @param establishment the total time allowed for connecting, the TLS handshake and the first frame
  * @param ending the time that the remote side has to receive pending data after this node closes

@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * An example of an alternative transport, which provides links over the JDK's TLS sockets. It does
- * not speak Fabric's protocol, so every node in the network must use it.
- *
- * <p>Start with {@link dev.hearsay.testkit.examples.tls.TlsComm}, which implements the transport
- * port. Each link is a {@code TlsLink} with its own connection, on which both sides send {@code
- * TlsFrame}s. Blocking code runs on virtual threads.
+ * The {@code tls-socket} transport, a thin wrapper around {@link dev.hearsay.socket.TcpTransport}.
+ * To write a transport, start with {@link dev.hearsay.socket.StreamTransport} instead.
  */
 @NullMarked
 package dev.hearsay.testkit.examples.tls;

@@ -1,49 +1,46 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.examples.tls;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.port.CommException;
+import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.testkit.contracts.CommContract;
 import dev.hearsay.testkit.contracts.CommStation;
+import dev.hearsay.testkit.contracts.TlsAuthority;
+import dev.hearsay.wire.ProtobufCodec;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
-/**
- * The contract of the transport with TLS 1.3. A subclass has its certificates in the same place, so
- * it must not run at the same time.
- */
-@ResourceLock("certificates of TlsCommTest")
+/** Runs the contract over TLS 1.2. The tests of the providers use TLS 1.3. */
+@Tag("slow")
 class TlsCommTest extends CommContract {
 
+  private static final String HOST = "127.0.0.1";
   private static final int MAX_MESSAGE_BYTES = 9 * 1024 * 1024;
+  private static final Duration GENEROUS = Duration.ofSeconds(15);
 
-  private static TlsNodes nodes;
+  private final TlsAuthority authority;
 
-  @BeforeAll
-  static void generateCertificates(@TempDir Path folder) {
-    nodes = new TlsNodes(folder);
+  TlsCommTest(@TempDir Path directory) {
+    authority = new TlsAuthority(directory, "ca");
   }
 
   @Override
   protected CommStation newStation(String name) {
-    return station(nodes.settings(1, name.equals("alice") ? 0 : 1));
+    return station(0, files(), TlsSettings.TLS_1_2);
   }
 
   @Override
   protected CommStation rivalOf(CommStation running) {
-    return station(TlsSettings.of(TlsNodes.HOST, running.endpoint().port(), nodes.files(1, 2, 1)));
-  }
-
-  private CommStation station(TlsSettings settings) {
-    TlsLimits limits = new TlsLimits(MAX_MESSAGE_BYTES, 64 * 1024, 64 * 1024, 100, 100);
-    return TlsNodes.station(settings.withVersions(List.of(version())).withLimits(limits));
-  }
-
-  String version() {
-    return TlsSettings.TLS_1_3;
+    return station(running.endpoint().port(), files(), TlsSettings.TLS_1_2);
   }
 
   @Override
@@ -53,19 +50,54 @@ class TlsCommTest extends CommContract {
 
   @Override
   protected Endpoint nobody() {
-    return Endpoint.of(TlsNodes.HOST, 1);
+    return Endpoint.of(HOST, 1);
   }
 
-  /** A node that gets a new certificate starts another transport at the same port at once. */
   @Test
-  void closedTransportFreesItsPort() {
-    TlsSettings settings = nodes.settings(1, 0);
-    int port = 0;
-    for (int i = 0; i < 100; i++) {
-      CommStation station =
-          TlsNodes.station(TlsSettings.of(TlsNodes.HOST, port, settings.files())).start();
-      port = station.endpoint().port();
-      station.comm().close();
-    }
+  void nodesWithoutACommonTlsVersionGetNoLink() {
+    CommStation older = station(0, files(), TlsSettings.TLS_1_2).start();
+    CommStation newer = station(0, files(), TlsSettings.TLS_1_3).start();
+
+    older.comm().dial(LinkId.outbound(1), newer.endpoint());
+
+    assertThat(older.recorder().awaitDialled(LinkId.outbound(1))).isFalse();
+    older.comm().close();
+    newer.comm().close();
+  }
+
+  @Test
+  void errorIdentifiesTheUnusableFile() {
+    TlsFiles valid = files();
+    Path missing = valid.key().resolveSibling("missing.key");
+    Path otherKey = files().key();
+
+    assertFails(new TlsFiles(valid.certificate(), missing, valid.roots()), missing);
+    assertFails(new TlsFiles(missing, valid.key(), valid.roots()), missing);
+    assertFails(new TlsFiles(valid.certificate(), valid.key(), List.of(missing)), missing);
+    assertFails(new TlsFiles(valid.key(), valid.key(), valid.roots()), valid.key());
+    assertFails(new TlsFiles(valid.certificate(), valid.key(), List.of(otherKey)), otherKey);
+    assertFails(new TlsFiles(valid.certificate(), otherKey, valid.roots()), otherKey);
+  }
+
+  private static void assertFails(TlsFiles files, Path culprit) {
+    assertThatThrownBy(() -> station(0, files, TlsSettings.TLS_1_2))
+        .isInstanceOf(CommException.class)
+        .hasMessageContaining(culprit.toString())
+        .hasMessageNotContaining("\n");
+  }
+
+  private TlsFiles files() {
+    TlsCredentials issued = authority.issue(HOST, authority);
+    return new TlsFiles(issued.certificate(), issued.key(), issued.roots());
+  }
+
+  private static CommStation station(int port, TlsFiles files, String version) {
+    TlsSettings settings =
+        TlsSettings.of(HOST, port, files)
+            .withVersions(List.of(version))
+            .withLimits(new TlsLimits(MAX_MESSAGE_BYTES, 64 * 1024, 64 * 1024, 100, 100))
+            .withTimeouts(new TlsTimeouts(GENEROUS, GENEROUS));
+    TlsComm comm = new TlsComm(settings, new ProtobufCodec());
+    return CommStation.of(comm, () -> Endpoint.of(HOST, comm.port()));
   }
 }

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.socket;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.socket.Frame.Signal;
+import dev.hearsay.socket.tls.FailureText;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+
+/**
+ * The wire format of {@link Frame}s. A frame consists of a type byte and a big-endian 32-bit
+ * number. For a request, the number is the message count. For a message or an abort, it is the
+ * length of the content that follows. Otherwise, it is 0.
+ *
+ * <p>One thread may read while another thread writes.
+ */
+final class FrameStream {
+
+  private static final int OPEN = 'O';
+  private static final int PING = 'P';
+  private static final int KEEPALIVE = 'K';
+  private static final int FINISH = 'F';
+  private static final int MESSAGE = 'M';
+  private static final int REQUEST = 'R';
+  private static final int ABORT = 'A';
+
+  /** Enough for the UTF-8 encoding of any {@link FailureText#oneLine} result. */
+  private static final int MAX_REASON_BYTES = 1024;
+
+  /** The maximum content of a TLS record. */
+  private static final int BUFFER_BYTES = 16 * 1024;
+
+  private final DataInputStream in;
+  private final DataOutputStream out;
+
+  FrameStream(Socket socket) throws IOException {
+    in = new DataInputStream(socket.getInputStream());
+    out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES));
+  }
+
+  /** Buffers a frame until {@link #flush} is called or the buffer is full. */
+  void write(Frame frame) throws IOException {
+    switch (frame) {
+      case Signal.OPEN -> write(OPEN, 0);
+      case Signal.PING -> write(PING, 0);
+      case Signal.KEEPALIVE -> write(KEEPALIVE, 0);
+      case Signal.FINISH -> write(FINISH, 0);
+      case Frame.Request(int messages) -> write(REQUEST, messages);
+      case Frame.Message(Bytes encoded) -> write(MESSAGE, encoded);
+      case Frame.Abort(String reason) -> write(ABORT, Bytes.utf8(FailureText.oneLine(reason)));
+    }
+  }
+
+  private void write(int type, int number) throws IOException {
+    out.write(type);
+    out.writeInt(number);
+  }
+
+  /** Copies the content in pieces, so that a large message is not duplicated in memory. */
+  private void write(int type, Bytes content) throws IOException {
+    write(type, content.length());
+    for (int at = 0; at < content.length(); at += BUFFER_BYTES) {
+      out.write(content.slice(at, Math.min(BUFFER_BYTES, content.length() - at)).toArray());
+    }
+  }
+
+  void flush() throws IOException {
+    out.flush();
+  }
+
+  /** Decides whether the content of a message may be read. */
+  interface Admission {
+    void check(int messageBytes) throws ProtocolViolation;
+  }
+
+  /** Waits for the next frame. */
+  Frame read(Admission admission) throws IOException {
+    int type = in.readUnsignedByte();
+    int number = in.readInt();
+    if (type == MESSAGE && number >= 0) {
+      admission.check(number);
+      return new Frame.Message(content(number));
+    }
+    if (type == REQUEST && number > 0) {
+      return new Frame.Request(number);
+    }
+    if (type == ABORT && number >= 0 && number <= MAX_REASON_BYTES) {
+      return new Frame.Abort(content(number).toUtf8());
+    }
+    return switch (number == 0 ? type : -1) {
+      case OPEN -> Signal.OPEN;
+      case PING -> Signal.PING;
+      case KEEPALIVE -> Signal.KEEPALIVE;
+      case FINISH -> Signal.FINISH;
+      default -> throw new ProtocolViolation("the other side sent an invalid frame");
+    };
+  }
+
+  /** Waits for the first frame of a connection, which must be an open or ping frame. */
+  Signal readFirst() throws IOException {
+    int type = in.readUnsignedByte();
+    if ((type != OPEN && type != PING) || in.readInt() != 0) {
+      throw new ProtocolViolation("the other side uses a different transport or TLS setting");
+    }
+    return type == OPEN ? Signal.OPEN : Signal.PING;
+  }
+
+  /** Allocates memory as the bytes arrive, so that announcing a length costs this node nothing. */
+  private Bytes content(int length) throws IOException {
+    byte[] content = in.readNBytes(length);
+    if (content.length < length) {
+      throw new EOFException();
+    }
+    return Bytes.wrap(content);
+  }
+
+  /** Discards all input until the remote side closes the connection. */
+  void drain() throws IOException {
+    in.transferTo(OutputStream.nullOutputStream());
+  }
+}

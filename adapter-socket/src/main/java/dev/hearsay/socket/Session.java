@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.socket;
+
+import dev.hearsay.socket.StreamTransport.Connection;
+import dev.hearsay.socket.tls.FailureText;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection, with its threads and its deadline. A session ends when one of its threads fails,
+ * when its deadline passes, or when {@link #end} is called. {@link #supervise} then closes the
+ * connection, which releases all threads that are blocked on it. Thread-safe.
+ */
+final class Session {
+
+  /** Work that can block on the connection. */
+  interface Task {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition changed = lock.newCondition();
+
+  private @Nullable Thread dialer;
+  private @Nullable ChannelSocket socket;
+  private volatile @Nullable String endDetail;
+
+  /**
+   * The deadline is {@code timeout} after the {@link System#nanoTime} that {@code since} returns.
+   */
+  private Duration timeout;
+
+  private LongSupplier since = now();
+
+  /** Creates a session that ends after {@code timeout}, unless it is given another deadline. */
+  Session(Duration timeout) {
+    this.timeout = timeout;
+  }
+
+  private static LongSupplier now() {
+    long now = System.nanoTime();
+    return () -> now;
+  }
+
+  /** Replaces the deadline with one that is {@code delay} from now. */
+  void endAfter(Duration delay) {
+    update(() -> {
+      timeout = delay;
+      since = now();
+    });
+  }
+
+  /** Replaces the deadline with one that is {@code silence} after the last byte has arrived. */
+  void endAfterSilence(Duration silence) {
+    update(() -> {
+      timeout = silence;
+      since = socket == null ? now() : socket::lastReadNanos;
+    });
+  }
+
+  /** Ends the session without blocking, and returns the first reason that was given for its end. */
+  String end(String detail) {
+    lock.lock();
+    try {
+      if (endDetail == null) {
+        endDetail = FailureText.oneLine(detail);
+        changed.signal();
+      }
+      return endDetail;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Ends the session because of a failure, which may itself be a result of an earlier end. */
+  String end(Exception failure) {
+    return end(describe(failure));
+  }
+
+  boolean hasEnded() {
+    return endDetail != null;
+  }
+
+  private void update(Runnable change) {
+    lock.lock();
+    try {
+      change.run();
+      changed.signal();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Runs a task on a new virtual thread. The session ends if the task fails. */
+  void fork(Task task) {
+    Thread.ofVirtual()
+        .name("hearsay-stream")
+        .start(() -> {
+          try {
+            task.run();
+          } catch (IOException | InterruptedException | RuntimeException e) {
+            end(e);
+          } catch (Error e) {
+            end(e.toString());
+            throw e;
+          }
+        });
+  }
+
+  static String describe(Exception failure) {
+    return switch (failure) {
+      case EOFException ignored -> "the other side closed the connection";
+      case UnknownHostException unknown ->
+          FailureText.oneLine("unknown host " + unknown.getMessage());
+      default -> FailureText.oneLine(FailureText.rootCause(failure));
+    };
+  }
+
+  /** Makes the end of the session interrupt the calling thread, until it calls {@link #attach}. */
+  void beginDial() throws IOException {
+    lock.lock();
+    try {
+      if (endDetail != null) {
+        throw new IOException(endDetail);
+      }
+      dialer = Thread.currentThread();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Takes ownership of the connection.
+   *
+   * @throws IOException if the session has already ended, in which case the connection is closed
+   */
+  ChannelSocket attach(Connection connection) throws IOException {
+    ChannelSocket attached = new ChannelSocket(connection.bytes());
+    lock.lock();
+    try {
+      dialer = null;
+      if (endDetail == null) {
+        socket = attached;
+        return attached;
+      }
+    } finally {
+      lock.unlock();
+    }
+    attached.close();
+    throw new IOException("the session has ended");
+  }
+
+  /** Waits until the session ends, and then closes the connection or interrupts the dial. */
+  void supervise() {
+    ChannelSocket open = awaitEnd();
+    try {
+      if (open != null) {
+        open.close();
+      }
+    } catch (IOException | RuntimeException alreadyBroken) {
+      // The reason for the end has been recorded, and is more useful than a failure to close.
+    }
+  }
+
+  private @Nullable ChannelSocket awaitEnd() {
+    lock.lock();
+    try {
+      while (endDetail == null) {
+        long remaining = timeout.toNanos() - (System.nanoTime() - since.getAsLong());
+        if (remaining <= 0) {
+          end("timeout after " + timeout.toMillis() + " ms");
+        } else {
+          changed.awaitNanos(remaining);
+        }
+      }
+      if (dialer != null) {
+        dialer.interrupt();
+      }
+    } catch (InterruptedException e) {
+      end(e);
+    } finally {
+      lock.unlock();
+    }
+    return socket;
+  }
+}

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.socket;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.Comm;
+import dev.hearsay.domain.port.CommListener;
+import dev.hearsay.domain.port.LinkInfo;
+import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.port.TlsTrust;
+import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.socket.Frame.Signal;
+import dev.hearsay.socket.StreamTransport.Connection;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A complete {@link Comm} on top of a {@link StreamTransport}. Each link and each ping has its own
+ * connection, and all blocking work runs on virtual threads.
+ *
+ * <p>The nodes' TLS runs inside the byte stream, so it reaches from node to node no matter what
+ * carries the stream. Both sides must present a certificate from a trusted CA.
+ */
+public final class StreamComm implements Comm, TlsTrust {
+
+  private final StreamTransport transport;
+  private final String host;
+  private final int port;
+  private final @Nullable StreamTls tls;
+  private final MessageCodec codec;
+  private final StreamSettings settings;
+
+  private final Events events = new Events();
+  private final Map<LinkId, StreamLink> links = new ConcurrentHashMap<>();
+  private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
+  private final AtomicLong inboundLinks = new AtomicLong();
+  private final AtomicBoolean used = new AtomicBoolean();
+  private volatile @Nullable Acceptor acceptor;
+
+  /** A connection after its TLS handshake. */
+  private record Established(FrameStream stream, LinkInfo info) {}
+
+  /**
+   * Creates a transport without starting it.
+   *
+   * @param host the local address to listen on
+   * @param port the port to listen on, or 0 for any free port
+   * @param tls the node's TLS files, or null to use neither encryption nor certificates
+   * @throws dev.hearsay.domain.port.CommException if a TLS file cannot be used; the message
+   *     identifies the file
+   */
+  public StreamComm(
+      StreamTransport transport,
+      String host,
+      int port,
+      @Nullable TlsCredentials tls,
+      MessageCodec codec,
+      StreamSettings settings) {
+    this.transport = transport;
+    this.host = host;
+    this.port = port;
+    this.tls = tls == null ? null : new StreamTls(tls, settings.tlsVersions);
+    this.codec = codec;
+    this.settings = settings;
+  }
+
+  @Override
+  public void start(CommListener listener) {
+    if (used.getAndSet(true)) {
+      throw new IllegalStateException("a transport can be started only once: create a new one");
+    }
+    events.setListener(listener);
+    acceptor = Acceptor.start(transport, host, port, settings, events, this::serve);
+  }
+
+  /**
+   * Returns the port on which this transport listens.
+   *
+   * @throws IllegalStateException if the transport has not been started
+   */
+  public int port() {
+    Acceptor started = acceptor;
+    if (started == null) {
+      throw new IllegalStateException("the transport has no port until it is started");
+    }
+    return started.port();
+  }
+
+  @Override
+  public void close() {
+    used.set(true);
+    events.setListener(null);
+    Acceptor started = acceptor;
+    if (started != null) {
+      started.close();
+    }
+    sessions.forEach(session -> session.end("the transport is closed"));
+  }
+
+  @Override
+  public void replaceTrusted(List<Bytes> certificates) {
+    if (tls != null) {
+      tls.replaceTrusted(certificates);
+    }
+  }
+
+  @Override
+  public List<Bytes> configured() {
+    return tls == null ? List.of() : tls.configured();
+  }
+
+  // ---- outbound connections
+
+  @Override
+  public void dial(LinkId id, Endpoint endpoint) {
+    if (id.isInbound() || links.containsKey(id)) {
+      throw new IllegalArgumentException(id + " is not a new outbound link");
+    }
+    Session session = newSession();
+    StreamLink link = newLink(id, session);
+    session.fork(() -> {
+      try {
+        Established connection = connect(session, endpoint, Signal.OPEN);
+        link.run(connection.stream(), connection.info());
+      } catch (IOException | RuntimeException e) {
+        link.onDisconnect(session.end(e));
+      }
+    });
+  }
+
+  @Override
+  public void ping(long token, Endpoint endpoint) {
+    Session session = newSession();
+    session.fork(() -> {
+      try {
+        connect(session, endpoint, Signal.PING);
+        session.end("answered");
+        events.report(node -> node.pinged(token, true, ""));
+      } catch (IOException | RuntimeException e) {
+        String detail = session.end(e);
+        events.report(node -> node.pinged(token, false, detail));
+      }
+    });
+  }
+
+  private Established connect(Session session, Endpoint endpoint, Signal purpose)
+      throws IOException {
+    session.beginDial();
+    Connection connection = transport.dial(Endpoint.parse(endpoint.text()));
+    Socket socket = session.attach(connection);
+    Established established =
+        establish(tls == null ? socket : tls.connect(socket, endpoint), connection);
+    established.stream().write(purpose);
+    established.stream().flush();
+    if (established.stream().readFirst() != purpose) {
+      throw new ProtocolViolation("the other side did not respond to " + purpose);
+    }
+    return established;
+  }
+
+  // ---- inbound connections
+
+  private void serve(Connection connection, String remoteHost) {
+    Session session = newSession();
+    Rejection reason = tls == null ? Rejection.HANDSHAKE_EXPECTED : Rejection.TLS_HANDSHAKE_FAILED;
+    try {
+      Socket socket = session.attach(connection);
+      if (isClosedUnused(socket) && !session.hasEnded()) {
+        return;
+      }
+      Established established = establish(tls == null ? socket : tls.accept(socket), connection);
+      reason = Rejection.HANDSHAKE_EXPECTED;
+      FrameStream stream = established.stream();
+      Signal purpose = stream.readFirst();
+      stream.write(purpose);
+      stream.flush();
+      if (purpose == Signal.OPEN) {
+        newLink(LinkId.inbound(inboundLinks.incrementAndGet()), session)
+            .run(stream, established.info());
+      }
+    } catch (IOException | RuntimeException e) {
+      Rejection rejection = reason;
+      String detail = session.end(e);
+      events.report(node -> node.refused(rejection, remoteHost, detail));
+    } finally {
+      session.end("served");
+    }
+  }
+
+  /** Returns whether the client left without sending anything, as a health check does. */
+  private static boolean isClosedUnused(Socket socket) throws IOException {
+    InputStream in = socket.getInputStream();
+    in.mark(1);
+    boolean closed = in.read() < 0;
+    in.reset();
+    return closed;
+  }
+
+  // ---- all connections
+
+  private Session newSession() {
+    Session session = new Session(settings.openTimeout);
+    sessions.add(session);
+    if (!events.isOpen()) {
+      session.end("the transport is not running");
+    }
+    Thread.ofVirtual()
+        .name("hearsay-stream-session")
+        .start(() -> {
+          session.supervise();
+          sessions.remove(session);
+        });
+    return session;
+  }
+
+  private static Established establish(Socket socket, Connection connection) throws IOException {
+    String address = connection.remoteAddress();
+    return new Established(
+        new FrameStream(socket),
+        socket instanceof SSLSocket secured
+            ? StreamTls.describe(secured, address)
+            : new LinkInfo(false, Bytes.EMPTY, Bytes.EMPTY, address));
+  }
+
+  private StreamLink newLink(LinkId id, Session session) {
+    StreamLink link = new StreamLink(id, session, settings, codec, events, () -> links.remove(id));
+    links.put(id, link);
+    return link;
+  }
+
+  // ---- links
+
+  @Override
+  public void request(LinkId id, int messages) {
+    if (messages < 1) {
+      throw new IllegalArgumentException("requested " + messages + " messages: request at least 1");
+    }
+    link(id).ifPresent(link -> link.request(messages));
+  }
+
+  @Override
+  public boolean write(LinkId id, Envelope envelope) {
+    StreamLink link = links.get(id);
+    return link != null && link.write(envelope);
+  }
+
+  /** Returns the largest message that a remote node accepts if it has the same settings. */
+  @Override
+  public int maxMessageBytes() {
+    return settings.messageBytes;
+  }
+
+  @Override
+  public void finish(LinkId id) {
+    link(id).ifPresent(StreamLink::finish);
+  }
+
+  @Override
+  public void abort(LinkId id, String reason) {
+    link(id).ifPresent(link -> link.abort(reason));
+  }
+
+  private Optional<StreamLink> link(LinkId id) {
+    return Optional.ofNullable(links.get(id));
+  }
+}

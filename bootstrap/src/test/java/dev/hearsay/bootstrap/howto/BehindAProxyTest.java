@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap.howto;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.inject.Module;
+import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.bootstrap.TestPorts;
+import dev.hearsay.bootstrap.lab.BcCryptoSource;
+import dev.hearsay.bootstrap.lab.LinkSource;
+import dev.hearsay.bootstrap.lab.LocalWiring;
+import dev.hearsay.bootstrap.plugin.PluginContext;
+import dev.hearsay.bootstrap.wiring.TransportAdapterModule;
+import dev.hearsay.crypto.generate.CryptoGenerator;
+import dev.hearsay.crypto.generate.GeneratorSettings;
+import dev.hearsay.crypto.generate.KeyAlgorithm;
+import dev.hearsay.crypto.generate.OrganizationPlan;
+import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.testkit.lab.network.LocalNetwork;
+import dev.hearsay.testkit.lab.network.NetworkPlan;
+import dev.hearsay.testkit.lab.network.NodeSlot;
+import dev.hearsay.websocket.WebSocketTransport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs WebSocket nodes behind a TLS-terminating nginx, with the configuration in {@code
+ * docs/howto/transports.md}. The nodes advertise only the proxy's ports.
+ */
+@Timeout(300)
+@Tag("slow")
+class BehindAProxyTest {
+  private static final Path NGINX = Path.of("/usr/sbin/nginx");
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  private static final int NODES = 4;
+
+  private final List<Integer> proxyPorts = TestPorts.take(NODES);
+  private final List<Integer> nodePorts = TestPorts.take(NODES);
+
+  @TempDir private Path directory;
+
+  @Test
+  void nodesExchangeLargeBlocksThroughTheProxyAndSurviveItsRestart() throws Exception {
+    assumeTrue(Files.isExecutable(NGINX), NGINX + " is not installed");
+    Path proxyTls = generateProxyCertificate();
+    Process nginx = startNginx(proxyTls);
+    try (LocalNetwork network =
+        new LocalNetwork(
+            NetworkPlan.uniform(2, NODES / 2, NodeSettings.defaults().faster(5)),
+            new LocalWiring(new ProxiedLinks(proxyTls.resolve("ca.crt")), new BcCryptoSource()),
+            _ -> List.of(),
+            null)) {
+      long _ = network.start();
+      var blocks = network.blockMaker();
+      await().atMost(TIMEOUT).until(() -> network.channelProgress().isComplete());
+      network.publish(blocks.apply(3 << 20)).toCompletableFuture().join();
+      await().atMost(TIMEOUT).until(() -> network.deliveries().isComplete());
+
+      stop(nginx);
+      await().atMost(TIMEOUT).until(() -> !network.membershipProgress().isComplete());
+      nginx = startNginx(proxyTls);
+      await().atMost(TIMEOUT).until(() -> network.channelProgress().isComplete());
+      network.publish(blocks.apply(1024)).toCompletableFuture().join();
+
+      await().atMost(TIMEOUT).until(() -> network.deliveries().isComplete());
+      assertThat(network.deliveries().report(1).deliveries()).isGreaterThanOrEqualTo(4);
+    } finally {
+      stop(nginx);
+    }
+  }
+
+  /** Returns the directory of a certificate from a CA that has nothing to do with the nodes. */
+  private Path generateProxyCertificate() {
+    List<OrganizationPlan> owner = List.of(OrganizationPlan.of("IngressMSP", 1));
+    return new CryptoGenerator(Clock.systemUTC())
+        .generate(
+            new GeneratorSettings(
+                directory.resolve("keys"), owner, List.of(), KeyAlgorithm.P256, List.of()))
+        .peerOrganizations()
+        .getFirst()
+        .nodes()
+        .getFirst()
+        .tlsFolder();
+  }
+
+  private Process startNginx(Path tls) throws IOException {
+    String documented = String.join("\n", HowToPage.of("transports.md").fences("nginx").getFirst());
+    StringBuilder servers = new StringBuilder();
+    for (int i = 0; i < NODES; i++) {
+      servers.append(
+          documented
+              .replace("listen 443", "listen 127.0.0.1:" + proxyPorts.get(i))
+              .replace("10.0.0.5:7051", "127.0.0.1:" + nodePorts.get(i))
+              .replace("/etc/nginx/tls", tls.toString()));
+    }
+    Path pid = directory.resolve("nginx.pid");
+    Files.deleteIfExists(pid);
+    Path configuration =
+        Files.writeString(
+            directory.resolve("nginx.conf"),
+            """
+            daemon off; master_process off; pid nginx.pid; error_log stderr;
+            events {}
+            http {
+              access_log off; client_body_temp_path tmp; proxy_temp_path tmp;
+              fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;
+              %s
+            }
+            """
+                .formatted(servers));
+    Path log = directory.resolve("nginx.log");
+    Process nginx =
+        new ProcessBuilder(
+                NGINX.toString(),
+                "-p",
+                directory.toString(),
+                "-c",
+                configuration.toString(),
+                "-e",
+                "stderr")
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    await().atMost(TIMEOUT).until(() -> Files.exists(pid) || !nginx.isAlive());
+    assertThat(nginx.isAlive()).as(Files.readString(log)).isTrue();
+    return nginx;
+  }
+
+  private static void stop(Process nginx) throws InterruptedException {
+    nginx.destroyForcibly().waitFor();
+  }
+
+  /** Gives each node a port of the proxy as its endpoint, and another port to listen on. */
+  private final class ProxiedLinks implements LinkSource {
+    private final WebSocketTransport transport;
+
+    ProxiedLinks(Path proxyCa) {
+      String ports = proxyPorts.stream().map(String::valueOf).collect(Collectors.joining(","));
+      transport =
+          new WebSocketTransport(
+              Map.of(
+                  "HEARSAY_WEBSOCKET_TLS_PORTS",
+                  ports,
+                  "HEARSAY_WEBSOCKET_CA",
+                  proxyCa.toString()));
+    }
+
+    @Override
+    public String name() {
+      return transport.name();
+    }
+
+    @Override
+    public List<Integer> ports(int count) {
+      return proxyPorts;
+    }
+
+    @Override
+    public Module moduleFor(NodeSlot slot) {
+      Path tls = slot.member().tlsFolder();
+      Path certificate = tls.resolve("server.crt");
+      Path key = tls.resolve("server.key");
+      return new TransportAdapterModule(
+          transport.create(
+              new PluginContext(
+                  slot.org(),
+                  directory,
+                  directory,
+                  NodeSlot.LOOPBACK,
+                  nodePorts.get(proxyPorts.indexOf(slot.internalEndpoint().port())),
+                  new TlsCredentials(
+                      certificate, key, certificate, key, List.of(tls.resolve("ca.crt"))),
+                  100 << 20,
+                  directory,
+                  0)));
+    }
+
+    @Override
+    public void close() {}
+  }
+}
