@@ -63,9 +63,18 @@ class CompareCommandTest {
   }
 
   @Test
+  void comparesTransports() throws IOException {
+    assertThat(compare("--transport", "memory,tcp", "--json", "-")).as(out + "\n" + err).isZero();
+
+    assertThat(benchmarks()).extracting(each -> each.get("name")).containsExactly("memory", "tcp");
+    assertThat(runs(benchmarks().getLast()).getFirst()).containsEntry("transport", "tcp");
+  }
+
+  @Test
   void eachMistakeIsReportedBeforeAnythingRuns() {
     assertThat(errorOf(2)).contains("nothing to compare with").contains("--with");
     assertThat(errorOf(2, "--strategy", "flood,rumour")).contains("--strategy").contains("rumour");
+    assertThat(errorOf(2, "--transport", "tcp,pigeon")).contains("--transport").contains("pigeon");
     assertThat(errorOf(2, "--with", "true", "--runs", "0")).contains("--runs 0");
     assertThat(errorOf(2, "--with", "true", "--nodes", "0")).contains("--nodes 0");
     assertThat(errorOf(2, "--with", "true", "--warmup", "1h")).contains("--timeout 600 s");
@@ -137,10 +146,8 @@ class CompareCommandTest {
   }
 
   private int compare(String... more) {
-    List<String> args =
-        new ArrayList<>(
-            List.of("bench", "compare", "--transport=memory", "--blocks=10", "--rate=1000"));
-    for (String preset : List.of("--runs=1", "--nodes=3", "--warmup=0")) {
+    List<String> args = new ArrayList<>(List.of("bench", "compare", "--blocks=10", "--rate=1000"));
+    for (String preset : List.of("--transport=memory", "--runs=1", "--nodes=3", "--warmup=0")) {
       if (!List.of(more).contains(preset.substring(0, preset.indexOf('=')))) {
         args.add(preset);
       }

@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.bootstrap.Main;
+import dev.hearsay.bootstrap.TestPorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,6 +50,19 @@ class DemoCommandTest {
         .containsEntry("expectedDeliveries", 80)
         .containsEntry("duplicateDeliveries", 0)
         .containsKeys("membershipMillis", "dials", "rejections", "latencyMillis");
+  }
+
+  @Test
+  void basePortThatIsInUseIsReported() throws IOException {
+    try (ServerSocket taken =
+        new ServerSocket(TestPorts.next(), 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      int port = taken.getLocalPort();
+
+      assertThat(demo("--transport=tcp", "--orgs=1", "--peers=1", "--base-port=" + port))
+          .isEqualTo(2);
+
+      assertThat(err.toString()).contains("cannot listen on 127.0.0.1:" + port).hasLineCount(1);
+    }
   }
 
   @Test

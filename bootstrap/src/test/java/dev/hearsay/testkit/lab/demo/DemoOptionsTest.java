@@ -4,6 +4,7 @@ package dev.hearsay.testkit.lab.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.bootstrap.lab.Lab;
 import dev.hearsay.cli.client.Workload;
 import dev.hearsay.cli.support.CommandFactory;
@@ -12,10 +13,12 @@ import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.testkit.lab.network.LabHost;
+import dev.hearsay.testkit.lab.network.LocalNetwork;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -111,11 +114,24 @@ class DemoOptionsTest {
   }
 
   @Test
+  void nodesGetConsecutivePortsFromTheBasePort() {
+    DemoOptions options = parse("--transport=memory", "--peers=2", "--base-port=9000");
+
+    try (LocalNetwork network =
+        options.network.open(
+            options.network.plan(options.peers, NodeSettings.defaults()), _ -> List.of(), null)) {
+      assertThat(network.nodes())
+          .extracting(node -> node.slot().internalEndpoint().port())
+          .containsExactly(9000, 9001, 9002, 9003);
+    }
+  }
+
+  @Test
   void helpShowsChoicesAsTheyAreTyped() {
     String help = new CommandLine(new Probe(), new CommandFactory(new Lab())).getUsageMessage();
 
     assertThat(help.replaceAll("\\s+", " "))
-        .contains("one of grpc, memory, tls-socket (default: grpc)")
+        .contains("one of grpc, memory, tcp, tls-socket, websocket (default: grpc)")
         .contains("jdk-ed25519")
         .contains("(default: bc)")
         .doesNotContain("GRPC");
@@ -126,6 +142,8 @@ class DemoOptionsTest {
     assertWrong("--orgs 0 must be between 1 and 26", "--orgs", "0");
     assertWrong("--peers 0 is less than 1", "--peers", "0");
     assertWrong("more than 500 nodes", "--orgs", "2", "--peers", "251");
+    assertWrong("--base-port 0 must be between 1 and 65530", "--base-port", "0");
+    assertWrong("--base-port 65531 must be between 1 and 65530", "--base-port", "65531");
     assertWrong("--duration must be positive", "--duration", "0");
     assertWrong("'soon' is not a duration such as 90s", "--duration", "soon");
     assertWrong("--blocks -1 is negative", "--blocks", "-1");

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -31,21 +32,23 @@ import picocli.CommandLine.Spec;
 
 /**
  * The {@code hearsay bench compare} command, which runs the {@code bench dissemination} benchmark
- * with several strategies, or compares that benchmark with another program. The benchmarks take
- * turns. Each run gets its own process, so that it does not benefit from JIT compilation during an
- * earlier run.
+ * with several strategies or transports, or compares that benchmark with another program. The
+ * benchmarks take turns. Each run gets its own process, so that it does not benefit from JIT
+ * compilation during an earlier run.
  */
 @Command(
     name = "compare",
     description = {
-      "Compares block dissemination across strategies, such as --strategy fabric-push,flood, or"
-          + " against another program, using the median of several runs.",
+      "Compares block dissemination across strategies (--strategy fabric-push,flood), across"
+          + " transports (--transport grpc,tcp), or against another program, using the median of"
+          + " several runs.",
       "Also accepts the options of bench dissemination. Exits with 0 if every run produced a"
           + " result."
     },
     mixinStandardHelpOptions = true)
 public final class CompareCommand implements Callable<Integer> {
   private static final String STRATEGY = "--strategy";
+  private static final String TRANSPORT = "--transport";
   private static final String JSON = "--json";
   private static final int MAX_RUNS = 100;
 
@@ -141,10 +144,14 @@ public final class CompareCommand implements Callable<Integer> {
    */
   private List<Program> programs() {
     UsageCheck.run(spec.commandLine(), () -> UsageCheck.requireRange("--runs", runs, 1, MAX_RUNS));
-    String strategies = given(STRATEGY).orElse(spec.findOption(STRATEGY).defaultValueString());
+    List<String> strategies = listed(STRATEGY);
+    List<String> transports = listed(TRANSPORT);
     List<Program> programs = new ArrayList<>();
-    for (String strategy : strategies.split(",", -1)) {
-      programs.add(dissemination(strategy.strip()));
+    for (String transport : transports) {
+      for (String strategy : strategies) {
+        String both = strategies.size() > 1 ? transport + "/" + strategy : transport;
+        programs.add(dissemination(transports.size() > 1 ? both : strategy, transport, strategy));
+      }
     }
     if (other != null) {
       programs.add(new Program("other", "--with " + other, List.of("sh", "-c", other)));
@@ -152,30 +159,36 @@ public final class CompareCommand implements Callable<Integer> {
     if (programs.size() < 2) {
       throw wrong(
           "nothing to compare with: specify two strategies, such as --strategy fabric-push,flood,"
-              + " or another program using --with");
+              + " two transports, such as --transport grpc,tcp, or another program using --with");
     }
     return programs;
   }
 
-  /**
-   * Returns Hearsay's benchmark for one strategy. All other options are passed through unchanged.
-   */
-  private Program dissemination(String strategy) {
+  /** Returns the comma-separated values of an option, or its default value. */
+  private List<String> listed(String option) {
+    String values = given(option).orElse(spec.findOption(option).defaultValueString());
+    return Stream.of(values.split(",", -1)).map(String::strip).toList();
+  }
+
+  /** Returns one of Hearsay's benchmarks. All other options are passed through unchanged. */
+  private Program dissemination(String label, String transport, String strategy) {
     List<String> words = new ArrayList<>();
     for (OptionSpec option :
         CommandSpec.forAnnotatedObject(options, new CommandFactory(host)).options()) {
       String name = option.longestName();
-      if (!List.of(STRATEGY, JSON).contains(name)) {
+      if (!List.of(STRATEGY, TRANSPORT, JSON).contains(name)) {
         given(name).ifPresent(value -> words.add(name + "=" + value));
       }
     }
     words.add(STRATEGY + "=" + strategy);
+    words.add(TRANSPORT + "=" + transport);
     DisseminationOptions run = new DisseminationOptions(host);
     new CommandLine(run, new CommandFactory(host)).parseArgs(words.toArray(String[]::new));
     check(run);
     words.addAll(0, List.of("bench", "dissemination"));
     words.add(JSON + "=-");
-    return new Program(strategy, STRATEGY + " " + strategy, host.command(words));
+    return new Program(
+        label, String.join(" ", STRATEGY, strategy, TRANSPORT, transport), host.command(words));
   }
 
   /**

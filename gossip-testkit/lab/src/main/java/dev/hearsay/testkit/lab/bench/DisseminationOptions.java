@@ -96,6 +96,7 @@ final class DisseminationOptions {
       throw new IllegalArgumentException(
           "--orgs " + orgs + " does not divide --nodes " + nodes + " evenly");
     }
+    network.checkPorts(stoppedMember ? nodes + 1 : nodes);
     if (blocks < 1) {
       throw new IllegalArgumentException("--blocks 0: nothing to measure");
     }

@@ -137,6 +137,7 @@ final class DemoOptions {
       throw new IllegalArgumentException(
           "--orgs %s --peers %s: more than %s nodes".formatted(orgs, peers, NetworkPlan.MAX_NODES));
     }
+    network.checkPorts(nodes());
     MapServer.requirePort(web);
     if (!duration().isPositive()) {
       throw new IllegalArgumentException("--duration must be positive");

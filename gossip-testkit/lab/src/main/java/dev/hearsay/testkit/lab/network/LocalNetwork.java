@@ -30,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,13 +89,23 @@ public final class LocalNetwork implements AutoCloseable {
       NodeWiring wiring,
       Function<NodeSlot, List<GossipMetrics>> listeners,
       @Nullable EventFeed feed) {
+    this(plan, wiring, wiring::ports, listeners, feed);
+  }
+
+  /** Creates a network whose ports come from {@code ports}, which is given the number of nodes. */
+  LocalNetwork(
+      NetworkPlan plan,
+      NodeWiring wiring,
+      IntFunction<List<Integer>> ports,
+      Function<NodeSlot, List<GossipMetrics>> listeners,
+      @Nullable EventFeed feed) {
     this.plan = plan;
     this.wiring = closer.register(wiring);
     this.listeners = listeners;
     this.feed = feed;
     try {
       this.material = closer.register(CryptoMaterial.generate(plan, wiring.keys()));
-      List<NodeSlot> slots = slots();
+      List<NodeSlot> slots = slots(ports.apply(plan.members()).iterator());
       this.separateSlot = plan.hasMemberProcess() ? removeSeparate(slots) : null;
       this.deliveries = new DeliveryTracker(slots.stream().map(NodeSlot::name).toList());
       this.genesis = material.channel(CHANNEL, org -> anchors(slots, org));
@@ -106,13 +117,12 @@ public final class LocalNetwork implements AutoCloseable {
     }
   }
 
-  private List<NodeSlot> slots() {
-    List<Integer> ports = new ArrayList<>(wiring.ports(plan.members()));
+  private List<NodeSlot> slots(Iterator<Integer> ports) {
     List<NodeSlot> slots = new ArrayList<>();
     for (int i = 0; i < plan.organizations().size(); i++) {
       NetworkPlan.Organization organization = plan.organizations().get(i);
       for (Member member : material.members(i)) {
-        slots.add(slot(organization, member, ports.removeFirst()));
+        slots.add(slot(organization, member, ports.next()));
       }
     }
     return slots;

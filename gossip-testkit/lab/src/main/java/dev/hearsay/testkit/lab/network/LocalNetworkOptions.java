@@ -3,11 +3,14 @@
 package dev.hearsay.testkit.lab.network;
 
 import dev.hearsay.application.node.NodeSettings;
+import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.http.report.EventFeed;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,6 +20,8 @@ import picocli.CommandLine.Option;
  * LocalNetwork}.
  */
 public final class LocalNetworkOptions {
+  private static final int MAX_PORT = 65_535;
+
   private final LabHost host;
 
   @Option(
@@ -40,6 +45,14 @@ public final class LocalNetworkOptions {
       description =
           "one of ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}); plugins can add more")
   private String crypto = LabHost.BC;
+
+  @Option(
+      names = "--base-port",
+      paramLabel = "PORT",
+      description =
+          "the first node's port; the other nodes use the ports that follow it (default: any free"
+              + " ports)")
+  private @Nullable Integer basePort;
 
   @Mixin private StrategyOption strategy;
 
@@ -85,6 +98,17 @@ public final class LocalNetworkOptions {
     return strategy.provider();
   }
 
+  /**
+   * Checks that there is a port for each node.
+   *
+   * @throws IllegalArgumentException with a one-line message that identifies the option
+   */
+  public void checkPorts(int nodes) {
+    if (basePort != null) {
+      UsageCheck.requireRange("--base-port", basePort, 1, MAX_PORT + 1 - nodes);
+    }
+  }
+
   /** Returns the plan for a network with {@code peers} nodes per organization. */
   public NetworkPlan plan(int peers, NodeSettings settings) {
     return NetworkPlan.uniform(orgs, peers, settings).withStrategy(strategy());
@@ -100,7 +124,13 @@ public final class LocalNetworkOptions {
       NetworkPlan plan,
       Function<NodeSlot, List<GossipMetrics>> listeners,
       @Nullable EventFeed feed) {
-    return new LocalNetwork(plan, host.wiring(transport, crypto), listeners, feed);
+    NodeWiring wiring = host.wiring(transport, crypto);
+    Integer first = basePort;
+    IntFunction<List<Integer>> ports =
+        first == null
+            ? wiring::ports
+            : count -> IntStream.range(first, first + count).boxed().toList();
+    return new LocalNetwork(plan, wiring, ports, listeners, feed);
   }
 
   /** The transport names listed in the help text. */
