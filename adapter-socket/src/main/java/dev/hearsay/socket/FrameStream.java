@@ -6,11 +6,11 @@ import dev.hearsay.socket.Frame.Signal;
 import dev.hearsay.socket.tls.FailureText;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 
 /**
  * The wire format of {@link Frame}s. A frame consists of a type byte and a big-endian 32-bit
@@ -36,11 +36,13 @@ final class FrameStream {
   private static final int BUFFER_BYTES = 16 * 1024;
 
   private final DataInputStream in;
-  private final DataOutputStream out;
+
+  /** Not a DataOutputStream, whose monitor would pin a blocked virtual thread on Java 21. */
+  private final OutputStream out;
 
   FrameStream(Socket socket) throws IOException {
     in = new DataInputStream(socket.getInputStream());
-    out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES));
+    out = new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES);
   }
 
   /** Buffers a frame until {@link #flush} is called or the buffer is full. */
@@ -57,8 +59,7 @@ final class FrameStream {
   }
 
   private void write(int type, int number) throws IOException {
-    out.write(type);
-    out.writeInt(number);
+    out.write(ByteBuffer.allocate(1 + Integer.BYTES).put((byte) type).putInt(number).array());
   }
 
   /** Copies the content in pieces, so that a large message is not duplicated in memory. */
