@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.bootstrap.settings.ConfigurationException;
 import dev.hearsay.crypto.BcCrypto;
@@ -17,6 +18,7 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.port.GossipMetrics;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
@@ -42,6 +44,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,6 +117,52 @@ class EmbeddedNodeTest {
     }
 
     assertThat(received).containsExactly("1 one", "2 two", "3 three");
+  }
+
+  @Test
+  void consumerDoesNotReceiveBackfilledBlocks() throws InterruptedException {
+    List<Bytes> blocks = List.of(block("one"), block("two"), block("three"));
+    Path log = folder.resolve("late.log");
+    try (BlockLog late = BlockLog.open(log, 3)) {
+      late.append(3, blocks.getLast());
+    }
+    CountDownLatch complete = new CountDownLatch(1);
+    GossipMetrics progress =
+        new GossipMetrics() {
+          @Override
+          public void on(GossipEvent event) {}
+
+          @Override
+          public void backfilling(ChannelId channel, long remaining) {
+            if (remaining == 0) {
+              complete.countDown();
+            }
+          }
+        };
+    try (EmbeddedNode first = network.first().channel(network.genesis()).start();
+        EmbeddedNode _ =
+            network
+                .second(first)
+                .channel(network.genesis(), log, this::receive)
+                .metrics(progress)
+                .start()) {
+      blocks.forEach(first::publish);
+      complete.await();
+      first.publish(block("four"));
+
+      assertThat(received.take()).isEqualTo("4 four");
+    }
+  }
+
+  @Test
+  void blockLogIsNotBackfilledIfTheProgramSaysSo() {
+    Path log = folder.resolve("blocks.log");
+    try (EmbeddedNode node =
+        network.first().channel(network.genesis(), log, this::receive).withoutBackfill().start()) {
+      node.publish(block("one"));
+    }
+
+    assertThat(folder.resolve("blocks.log.history")).doesNotExist();
   }
 
   @Test

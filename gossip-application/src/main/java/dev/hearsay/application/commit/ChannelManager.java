@@ -175,13 +175,20 @@ public final class ChannelManager implements AutoCloseable {
             "%s: %s is not a member of channel '%s'; start the node without this channel, or with a newer configuration block"
                 .formatted(start.source(), org, start.channel()));
       }
-      LOG.warn(
-          "{} {} channel '{}' as of block {}: the node asks for later blocks, and joins the channel"
-              + " when one of them adds the organization",
-          org,
-          wasRemoved ? "was removed from" : "is not a member of",
-          start.channel(),
-          Long.toUnsignedString(committer.position().height() - 1));
+      if (wasRemoved) {
+        LOG.warn(
+            "{} was removed from channel '{}', so the node does not join it unless a later block"
+                + " adds the organization again",
+            org,
+            start.channel());
+      } else {
+        LOG.warn(
+            "{} is not a member of channel '{}' as of block {}: the node asks for later blocks, and"
+                + " joins the channel when one of them adds the organization",
+            org,
+            start.channel(),
+            Long.toUnsignedString(committer.position().height() - 1));
+      }
     }
     return new OpenChannel(start, committer, isOptional);
   }
