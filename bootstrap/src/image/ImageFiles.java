@@ -77,6 +77,12 @@ public final class ImageFiles {
   private static final Path ENV = Path.of("/usr/bin/env");
 
   /**
+   * GNU's {@code env} on Ubuntu releases whose default is the much larger multi-call binary of the
+   * Rust coreutils.
+   */
+  private static final Path GNU_ENV = Path.of("/usr/bin/gnuenv");
+
+  /**
    * The shebang line of the {@code hearsay} command. Older kernels read only the first 127 bytes of
    * this line.
    */
@@ -114,10 +120,11 @@ public final class ImageFiles {
 
   public static void main(String[] args) throws InterruptedException {
     ImageFiles image = new ImageFiles(Path.of(args[0]), Path.of(args[1]));
+    Path systemEnv = Files.exists(GNU_ENV) ? GNU_ENV : ENV;
     try {
       image.runtime();
       image.program();
-      image.libraries(executableOf(args.length > 2 ? Path.of(args[2]) : ENV));
+      image.libraries(executableOf(args.length > 2 ? Path.of(args[2]) : systemEnv));
       image.system();
       image.permissions();
     } catch (IOException | IllegalStateException e) {

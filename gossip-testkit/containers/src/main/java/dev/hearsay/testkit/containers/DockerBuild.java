@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -26,7 +28,8 @@ import org.testcontainers.utility.MountableFile;
 final class DockerBuild extends BuildImageResultCallback {
   private static final int LAST_LINES = 40;
 
-  private final StringBuffer output = new StringBuffer();
+  /** The pieces of the output, which arrive on the Docker client's thread. */
+  private final Queue<String> output = new ConcurrentLinkedQueue<>();
 
   private DockerBuild() {}
 
@@ -76,8 +79,7 @@ final class DockerBuild extends BuildImageResultCallback {
 
   /** Returns the output without blank lines and without the color codes that Docker adds. */
   private List<String> lines() {
-    return output
-        .toString()
+    return String.join("", output)
         .replaceAll("\\e\\[\\d{1,3}m", "")
         .lines()
         .filter(line -> !line.isBlank())
@@ -86,7 +88,7 @@ final class DockerBuild extends BuildImageResultCallback {
 
   @Override
   public void onNext(BuildResponseItem item) {
-    Optional.ofNullable(item.getStream()).ifPresent(output::append);
+    Optional.ofNullable(item.getStream()).ifPresent(output::add);
     super.onNext(item);
   }
 }
