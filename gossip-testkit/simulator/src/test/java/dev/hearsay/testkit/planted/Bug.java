@@ -180,7 +180,7 @@ enum Bug {
       "recover",
       withCall("height", Bug::heightOfFailedAppend),
       CommitInvariants.GAPLESS_PREFIX.name(),
-      17),
+      46),
 
   /** A restarted node continues after its join block instead of its ledger. */
   LEDGER_IGNORED_AT_RESTART(
