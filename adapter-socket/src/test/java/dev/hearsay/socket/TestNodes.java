@@ -9,6 +9,7 @@ import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.contracts.EnvelopeOnlyCodec;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   Socket connect(CommStation server) throws IOException {
-    clients.add(new Socket(HOST, server.endpoint().port()));
+    clients.add(new Socket(InetAddress.ofLiteral(HOST), server.endpoint().port()));
     return clients.getLast();
   }
 

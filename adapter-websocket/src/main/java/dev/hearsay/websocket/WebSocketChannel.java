@@ -52,12 +52,14 @@ final class WebSocketChannel implements ByteChannel {
   /** The number of unread frames at which the socket is no longer read. */
   private static final int MAX_UNREAD_FRAMES = 16;
 
+  /** Marks the end of the stream. Empty frames are never queued. */
   private static final ByteBuffer END = ByteBuffer.allocate(0);
 
   private final Channel channel;
   private final CompletableFuture<Void> upgraded = new CompletableFuture<>();
   private final BlockingQueue<ByteBuffer> unread = new LinkedBlockingQueue<>();
   private ByteBuffer current = ByteBuffer.allocate(0);
+  private boolean ended;
   private volatile @Nullable Throwable failure;
 
   private WebSocketChannel(Channel channel) {
@@ -81,23 +83,32 @@ final class WebSocketChannel implements ByteChannel {
 
   @Override
   public int read(ByteBuffer target) throws IOException {
-    while (!current.hasRemaining() && current != END) {
-      try {
-        current = unread.take();
-      } catch (InterruptedException e) {
-        throw interrupted();
-      }
-      if (unread.isEmpty()) {
-        channel.eventLoop().execute(this::regulate);
-      }
+    if (!current.hasRemaining() && !ended) {
+      current = nextFrame();
+      ended = !current.hasRemaining();
     }
-    if (current == END && failure != null) {
-      throw new IOException(failure);
+    if (ended) {
+      if (failure != null) {
+        throw new IOException(failure);
+      }
+      return -1;
     }
     int count = Math.min(target.remaining(), current.remaining());
     target.put(current.slice(current.position(), count));
     current.position(current.position() + count);
-    return current == END ? -1 : count;
+    return count;
+  }
+
+  private ByteBuffer nextFrame() throws InterruptedIOException {
+    try {
+      ByteBuffer next = unread.take();
+      if (unread.isEmpty()) {
+        channel.eventLoop().execute(this::regulate);
+      }
+      return next;
+    } catch (InterruptedException e) {
+      throw interrupted();
+    }
   }
 
   /** Pauses or resumes reading from the socket. Called on the event loop. */
@@ -167,7 +178,7 @@ final class WebSocketChannel implements ByteChannel {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, Object message) {
-      if (message instanceof WebSocketFrame frame) {
+      if (message instanceof WebSocketFrame frame && frame.content().isReadable()) {
         unread.add(ByteBuffer.wrap(ByteBufUtil.getBytes(frame.content())));
         regulate();
       } else if (message instanceof HttpRequest) {

@@ -32,8 +32,15 @@ class WebSocketChannelTest {
 
   private static final String HOST = "127.0.0.1";
   private static final String UPGRADE =
-      "GET /gossip HTTP/1.1\r\nHost: node\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-          + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
+      """
+      GET /gossip HTTP/1.1\r
+      Host: node\r
+      Upgrade: websocket\r
+      Connection: Upgrade\r
+      Sec-WebSocket-Version: 13\r
+      Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
+      \r
+      """;
 
   private final CommRecorder recorder = new CommRecorder();
   @AutoClose private final StreamComm node = start(StreamSettings.defaults());
@@ -73,7 +80,7 @@ class WebSocketChannelTest {
 
   @Test
   void requestForAnotherPathGetsNotFound() throws IOException {
-    try (Socket client = new Socket(HOST, node.port())) {
+    try (Socket client = new Socket(InetAddress.ofLiteral(HOST), node.port())) {
       send(client, Bytes.utf8("GET / HTTP/1.1\r\nHost: node\r\n\r\n"));
 
       assertThat(client.getInputStream())
@@ -88,7 +95,7 @@ class WebSocketChannelTest {
             start(
                 StreamSettings.defaults()
                     .with(values -> values.openTimeout = Duration.ofMillis(200)));
-        Socket client = new Socket(HOST, impatient.port())) {
+        Socket client = new Socket(InetAddress.ofLiteral(HOST), impatient.port())) {
       send(client, Bytes.utf8("GET /gossip HTTP/1.1\r\n"));
 
       assertThat(awaitRefused().detail()).isEqualTo("timeout after 200 ms");
@@ -97,7 +104,7 @@ class WebSocketChannelTest {
 
   @Test
   void dialReportsTheStatusWithWhichAProxyRefusesTheUpgrade() throws IOException {
-    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.ofLiteral(HOST))) {
       node.dial(LinkId.outbound(1), Endpoint.of(HOST, proxy.getLocalPort()));
       try (Socket accepted = proxy.accept()) {
         skipHeader(accepted);
@@ -120,7 +127,7 @@ class WebSocketChannelTest {
   }
 
   private Socket upgradedClient() throws IOException {
-    Socket client = new Socket(HOST, node.port());
+    Socket client = new Socket(InetAddress.ofLiteral(HOST), node.port());
     send(client, Bytes.utf8(UPGRADE));
     skipHeader(client);
     return client;
