@@ -141,7 +141,8 @@ class AdapterModulesTest {
   void unknownNamesAndUnusableConfigurationsAreReported() {
     NodeFolder folder = new NodeFolder(temporary);
 
-    assertStartFails(folder.with("hearsay.transport", "pigeon"), "hearsay.transport", "grpc, tls-");
+    assertStartFails(
+        folder.with("hearsay.transport", "pigeon"), "hearsay.transport", "grpc, tcp, tls-");
     folder.without("hearsay.transport");
     assertStartFails(folder.with("hearsay.crypto", "rot13"), "hearsay.crypto", "bc, jdk-ed25519");
     assertStartFails(folder.with("hearsay.crypto", "jdk-ed25519"), "jdk-ed25519", "Ed25519 key");
