@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
+import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.bootstrap.embed.EmbeddedNode;
 import dev.hearsay.crypto.block.MadeBlock;
@@ -22,11 +23,13 @@ import dev.hearsay.ledger.ChannelFile;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -136,6 +139,19 @@ class StalledChannelTest {
 
   private void tryToGoOn() {
     attempts.remove().run();
+  }
+
+  /** A node with a channel directory checks the state of each channel every second. */
+  @Test
+  void checkingAChannelRetainsNothing() throws ReflectiveOperationException {
+    Field field = LedgerFollower.class.getDeclaredField("ended");
+    field.setAccessible(true);
+    var ended = (CompletableFuture<?>) field.get(channels.find(CHANNEL).orElseThrow().follower());
+    int before = ended.getNumberOfDependents();
+
+    assertThat(channels.info(CHANNEL).orElseThrow().isActive()).isTrue();
+
+    assertThat(ended.getNumberOfDependents()).isEqualTo(before);
   }
 
   private void assertGoesOn() {

@@ -74,10 +74,7 @@ public final class ChannelManager implements AutoCloseable {
 
     /** Returns the failure that stopped the channel from committing blocks, if any. */
     public Optional<Throwable> failure() {
-      CompletableFuture<Void> closeAndAwait = follower.termination().toCompletableFuture();
-      return closeAndAwait.isCompletedExceptionally()
-          ? Optional.of(closeAndAwait.exceptionNow())
-          : Optional.empty();
+      return follower.failure();
     }
 
     /** Has a node apply the configurations that it skipped and has since backfilled. */
@@ -172,7 +169,7 @@ public final class ChannelManager implements AutoCloseable {
       if (!mayBeAdded && !wasRemoved) {
         committer.close();
         throw new SetupException(
-            "%s: %s is not a member of channel '%s'; start the node without this channel, or with a newer configuration block"
+            "%s: %s is not a member of channel '%s'; use a newer configuration block, or start the node without this channel"
                 .formatted(start.source(), org, start.channel()));
       }
       if (wasRemoved) {

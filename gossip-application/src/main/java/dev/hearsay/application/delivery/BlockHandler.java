@@ -121,7 +121,7 @@ public final class BlockHandler implements AutoCloseable {
   private Optional<String> append(long number, Bytes block, boolean isOld) {
     // When a node publishes a block, its own subscribers do not receive that block. This block can
     // therefore be stored only if the ledger is still running.
-    if (ledger.termination().toCompletableFuture().isDone()) {
+    if (ledger.hasStopped()) {
       throw new IllegalStateException("the ledger has stopped");
     }
     BlockLink link = crypto.linkOf(block);

@@ -422,6 +422,21 @@ public final class LedgerFollower implements AutoCloseable {
     return ended.minimalCompletionStage();
   }
 
+  /**
+   * Returns whether this follower has stopped. Use this method or {@link #failure} for polling,
+   * because every stage from {@link #termination} is retained until the follower stops.
+   */
+  @InternalApi
+  public boolean hasStopped() {
+    return ended.isDone();
+  }
+
+  /** Returns the failure that stopped this follower, if any. */
+  @InternalApi
+  public Optional<Throwable> failure() {
+    return ended.isCompletedExceptionally() ? Optional.of(ended.exceptionNow()) : Optional.empty();
+  }
+
   /** Stops this follower. Blocks that have not been stored yet are dropped. */
   @Override
   public void close() {
