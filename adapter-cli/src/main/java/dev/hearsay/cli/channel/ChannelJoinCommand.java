@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "join",
     description =
-        "Has a running node join a channel. The node stays in the channel after a restart.",
+        "Makes a running node join a channel. The node stays in the channel after a restart.",
     mixinStandardHelpOptions = true)
 public final class ChannelJoinCommand implements Callable<Integer> {
 
@@ -42,9 +42,13 @@ public final class ChannelJoinCommand implements Callable<Integer> {
             : ChannelFile.load(file);
     try (AdminClient client = node.connect()) {
       String outcome =
-          client.join(start.channel(), start.block())
-              ? "joined"
-              : "already joined, so this block was not used";
+          switch (client.join(start.channel(), start.block())) {
+            case JOINED -> "joined";
+            case ALREADY_JOINED -> "already joined, so this block was not used";
+            case AWAITING_ADMISSION ->
+                "waiting for a block that adds the node's organization; 'hearsay channels' shows"
+                    + " the progress";
+          };
       spec.commandLine().getOut().println(start.channel() + ": " + outcome);
       return ExitCodes.GOAL_MET;
     } catch (AdminException e) {

@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "leave",
     description =
-        "Has a running node leave a channel. The node keeps the channel's stored data, and stays"
-            + " out of the channel after a restart, until 'hearsay channel join' is run.",
+        "Makes a running node leave a channel. The node keeps the channel's stored data, and stays"
+            + " out of the channel, even after a restart, until 'hearsay channel join' is run.",
     mixinStandardHelpOptions = true)
 public final class ChannelLeaveCommand implements Callable<Integer> {
 

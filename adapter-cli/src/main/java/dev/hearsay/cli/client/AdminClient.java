@@ -4,6 +4,7 @@ package dev.hearsay.cli.client;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -71,7 +72,10 @@ public final class AdminClient implements AutoCloseable {
    * The proof derived from the node's {@link AdminToken}, or null if the node has not asked for
    * one.
    */
-  private volatile @Nullable String proof;
+  private volatile @Nullable Proof proof;
+
+  /** A value for {@link AdminToken#HEADER}, and the only address to which it may be sent. */
+  private record Proof(Endpoint server, String header) {}
 
   /** Creates a client for the node whose {@code hearsay.adminAddress} is the given endpoint. */
   public AdminClient(Endpoint node) {
@@ -221,51 +225,65 @@ public final class AdminClient implements AutoCloseable {
   }
 
   /**
-   * Has the node join a channel, now and after every restart.
+   * Makes the node join a channel, now and after every restart.
    *
-   * @return false if the node was already in the channel
    * @throws AdminException if the node does not respond or cannot join the channel
    */
-  public boolean join(ChannelId channel, Bytes block) throws InterruptedException {
-    // Settle access first, because a server that refuses a large request resets the connection.
+  public JoinOutcome join(ChannelId channel, Bytes block) throws InterruptedException {
+    // Check access first, because a server that refuses a large request resets the connection.
     var ignored = get("/node");
-    return change(request("/channels/" + channel).PUT(BodyPublishers.ofByteArray(block.toArray())));
+    Map<String, Object> json =
+        send(
+            request("/channels/" + channel)
+                .PUT(BodyPublishers.ofByteArray(block.toArray()))
+                .build());
+    if (!flag(json, "member")) {
+      return JoinOutcome.AWAITING_ADMISSION;
+    }
+    return flag(json, "changed") ? JoinOutcome.JOINED : JoinOutcome.ALREADY_JOINED;
   }
 
   /**
-   * Has the node leave a channel, now and after every restart.
+   * Makes the node leave a channel, now and after every restart.
    *
    * @return false if the node had already left the channel
    * @throws AdminException if the node does not respond or has never joined the channel
    */
   public boolean leave(ChannelId channel) throws InterruptedException {
-    return change(request("/channels/" + channel).DELETE());
+    return flag(send(request("/channels/" + channel).DELETE().build()), "changed");
   }
 
-  private boolean change(HttpRequest.Builder request) throws InterruptedException {
-    Map<String, Object> json = send(request.build());
+  private boolean flag(Map<String, Object> json, String name) {
     try {
-      return field(json, "changed", Boolean.class);
+      return field(json, name, Boolean.class);
     } catch (IllegalArgumentException e) {
       throw malformed(e);
     }
   }
 
+  /**
+   * Adds the proof to a request, and directs the request to the IP address that the proof is for.
+   * If the host name were resolved again, another server could receive the proof and reuse it.
+   */
   private HttpRequest authorized(HttpRequest request) {
-    String known = proof;
+    Proof known = proof;
     return known == null
         ? request
         : HttpRequest.newBuilder(request, (name, value) -> true)
-            .header(AdminToken.HEADER, known)
+            .uri(uri(known.server(), request.uri().getRawPath()))
+            .header(AdminToken.HEADER, known.header())
             .build();
   }
 
   /** Reads the token file that a refusal points to. Returns whether that yields a new proof. */
   private boolean learnProof(Map<String, Object> refusal) {
-    String before = proof;
+    Proof before = proof;
     if (refusal.get(AdminToken.FILE_FIELD) instanceof String file) {
+      InetSocketAddress server = new InetSocketAddress(urlAddress().host(), node.port());
       proof =
-          AdminToken.proofFrom(file, new InetSocketAddress(urlAddress().host(), node.port()))
+          AdminToken.proofFrom(file, server)
+              .map(header ->
+                  new Proof(Endpoint.of(server.getAddress().getHostAddress(), node.port()), header))
               .orElse(before);
     }
     return !Objects.equals(proof, before);
@@ -276,7 +294,11 @@ public final class AdminClient implements AutoCloseable {
   }
 
   private URI uri(String path) {
-    String url = scheme + "://" + urlAddress() + path;
+    return uri(urlAddress(), path);
+  }
+
+  private URI uri(Endpoint server, String path) {
+    String url = scheme + "://" + server + path;
     try {
       return new URI(url).parseServerAuthority();
     } catch (URISyntaxException e) {
@@ -363,10 +385,10 @@ public final class AdminClient implements AutoCloseable {
       return switch (response.statusCode()) {
         case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_NO_CONTENT -> json;
         case HttpURLConnection.HTTP_PRECON_FAILED ->
-            throw new AdminException.Overtaken(node + ": " + json.get("error"));
+            throw new AdminException.Overtaken(errorOf(response, json));
         case HttpURLConnection.HTTP_UNAVAILABLE ->
-            throw new AdminException.Unavailable(node + ": " + json.get("error"));
-        default -> throw new AdminException(PrintableText.of(node + ": " + json.get("error")));
+            throw new AdminException.Unavailable(errorOf(response, json));
+        default -> throw new AdminException(errorOf(response, json));
       };
     } catch (ConnectException | HttpConnectTimeoutException e) {
       throw noResponse(e);
@@ -383,6 +405,13 @@ public final class AdminClient implements AutoCloseable {
               .formatted(node, e),
           e);
     }
+  }
+
+  private String errorOf(HttpResponse<?> response, Map<String, Object> json) {
+    return json.get("error") instanceof String error
+        ? PrintableText.of(node + ": " + error)
+        : "%s: the request failed with status %s; check the node's log"
+            .formatted(node, response.statusCode());
   }
 
   private static byte[] read(HttpResponse<InputStream> response, Duration timeout)

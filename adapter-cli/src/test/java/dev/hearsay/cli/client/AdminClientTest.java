@@ -5,24 +5,32 @@ package dev.hearsay.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.http.admin.AdminToken;
+import dev.hearsay.http.operations.JsonResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -185,6 +193,63 @@ class AdminClientTest {
           .isInstanceOf(AdminException.class)
           .hasMessageContaining("sent a malformed response");
     }
+  }
+
+  @Test
+  void failureWithoutAMessageIsReportedWithItsStatus() {
+    answer(text("HTTP/1.1 500 Internal Server Error\r\nContent-Length: 0\r\n\r\n"));
+
+    try (AdminClient client = client(LONG)) {
+      assertThatThrownBy(() -> client.leave(ChannelId.of("mychannel")))
+          .hasMessageContaining("failed with status 500");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {409, 412, 503})
+  void errorMessagesCannotControlTheTerminal(int status) {
+    String body = "{\"error\":\"\\u001b[2Jcleared\"}";
+    answer(
+        text(
+            "HTTP/1.1 %s No\r\nContent-Length: %s\r\n\r\n%s"
+                .formatted(status, body.length(), body)));
+
+    try (AdminClient client = client(LONG)) {
+      assertThatThrownBy(() -> client.get("/node"))
+          .hasMessageContaining("cleared")
+          .hasMessageNotContaining("\u001b");
+    }
+  }
+
+  /** A host name may resolve to another server later, which could then reuse the proof. */
+  @Test
+  void proofIsSentToAnIpAddressInsteadOfTheHostName(@TempDir Path directory) throws Exception {
+    Path token = Files.write(directory.resolve("admin.token"), new byte[32]);
+    List<String> hostsWithProof = new CopyOnWriteArrayList<>();
+    HttpServer node =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            if (exchange.getRequestHeaders().containsKey(AdminToken.HEADER)) {
+              hostsWithProof.add(exchange.getRequestHeaders().getFirst("Host"));
+              JsonResponse.send(exchange, 200, Map.of());
+            } else {
+              JsonResponse.send(exchange, 403, Map.of(AdminToken.FILE_FIELD, token.toString()));
+            }
+          }
+        });
+    node.start();
+    int port = node.getAddress().getPort();
+
+    try (AdminClient client = new AdminClient(Endpoint.of("localhost", port))) {
+      assertThat(client.get("/node")).isEmpty();
+    } finally {
+      node.stop(0);
+    }
+
+    assertThat(hostsWithProof).containsExactly("127.0.0.1:" + port);
   }
 
   @Test

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -32,7 +33,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -46,8 +46,9 @@ import java.util.function.UnaryOperator;
  *                                status 409, or with 412 if the block does not continue the
  *                                chain (read the ledger again)
  * PUT    /channels/NAME          takes a join block and joins the channel; returns
- *                                {"changed": true}, or {"error": "…"} with status 409
- * DELETE /channels/NAME          leaves the channel; responds like PUT
+ *                                {"changed": true, "member": true}, or {"error": "…"} with
+ *                                status 409
+ * DELETE /channels/NAME          leaves the channel; returns {"changed": true}, or fails like PUT
  * </pre>
  *
  * <p>Without TLS, the first two routes have no authentication, so only the operator should be able
@@ -103,10 +104,9 @@ public final class AdminServer implements AutoCloseable {
     /**
      * Joins a channel, now and after every restart.
      *
-     * @return false if the node was already in the channel
      * @throws SetupException if the node cannot join the channel with this block
      */
-    boolean join(ChannelId channel, Bytes block);
+    JoinOutcome join(ChannelId channel, Bytes block);
 
     /**
      * Leaves a channel, now and after every restart.
@@ -151,7 +151,7 @@ public final class AdminServer implements AutoCloseable {
     }
     Map<String, HttpHandler> handlers = new HashMap<>();
     state.forEach((path, handler) -> handlers.put(path, restrict.apply(handler)));
-    HttpHandler change = restrict.apply(this::joinOrLeave);
+    HttpHandler change = restrict.apply(LocalRequests.withoutOrigin(this::joinOrLeave));
     handlers.put(
         CHANNELS, LocalRequests.withoutForeignOrigin(exchange -> handle(exchange, change)));
     this.server = OperationsServer.start(address, tls, TIME_LIMIT, handlers);
@@ -237,22 +237,32 @@ public final class AdminServer implements AutoCloseable {
   }
 
   private static String notJoined(ChannelId channel) {
-    return "the node has not joined channel '" + channel + "'; run 'hearsay channel join'";
+    return "the node has not joined channel '"
+        + channel
+        + "'; check 'hearsay channels', or run 'hearsay channel join'";
   }
 
   private void joinOrLeave(HttpExchange exchange) throws IOException {
     ChannelId channel = ChannelId.of(pathOf(exchange));
     if (exchange.getRequestMethod().equals("PUT")) {
-      receiveBlock(exchange, block -> sendChange(exchange, () -> backend.join(channel, block)));
+      receiveBlock(
+          exchange, block -> sendChange(exchange, () -> toJson(backend.join(channel, block))));
     } else {
-      sendChange(exchange, () -> backend.leave(channel));
+      sendChange(exchange, () -> Map.of("changed", backend.leave(channel)));
     }
   }
 
-  private static void sendChange(HttpExchange exchange, BooleanSupplier change) throws IOException {
+  private static Map<String, Object> toJson(JoinOutcome outcome) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("changed", outcome != JoinOutcome.ALREADY_JOINED);
+    json.put("member", outcome != JoinOutcome.AWAITING_ADMISSION);
+    return json;
+  }
+
+  private static void sendChange(HttpExchange exchange, Supplier<Map<String, Object>> change)
+      throws IOException {
     try {
-      JsonResponse.send(
-          exchange, HttpURLConnection.HTTP_OK, Map.of("changed", change.getAsBoolean()));
+      JsonResponse.send(exchange, HttpURLConnection.HTTP_OK, change.get());
     } catch (SetupException | CommException | IllegalStateException refused) {
       JsonResponse.sendError(
           exchange, HttpURLConnection.HTTP_CONFLICT, String.valueOf(refused.getMessage()));

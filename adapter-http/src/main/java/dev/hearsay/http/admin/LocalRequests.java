@@ -57,6 +57,22 @@ final class LocalRequests {
     };
   }
 
+  /**
+   * Wraps a handler so that all requests from web pages are rejected with status 403. Unlike {@link
+   * #withoutForeignOrigin}, this also stops DNS rebinding on a server that accepts any host name.
+   * Browsers send an origin with every method except GET and HEAD.
+   */
+  static HttpHandler withoutOrigin(HttpHandler handler) {
+    return exchange -> {
+      if (exchange.getRequestHeaders().containsKey("Origin")) {
+        JsonResponse.sendError(
+            exchange, HttpURLConnection.HTTP_FORBIDDEN, "web pages may not make this request");
+      } else {
+        handler.handle(exchange);
+      }
+    };
+  }
+
   private static void refuse(HttpExchange exchange) throws IOException {
     JsonResponse.sendError(
         exchange,

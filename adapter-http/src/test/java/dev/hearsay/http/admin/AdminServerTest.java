@@ -5,6 +5,7 @@ package dev.hearsay.http.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.http.operations.HttpSecurity;
@@ -79,8 +80,8 @@ class AdminServerTest {
     }
 
     @Override
-    public boolean join(ChannelId channel, Bytes block) {
-      return ledger(channel).isEmpty();
+    public JoinOutcome join(ChannelId channel, Bytes block) {
+      return ledger(channel).isEmpty() ? JoinOutcome.JOINED : JoinOutcome.ALREADY_JOINED;
     }
 
     @Override
@@ -108,6 +109,20 @@ class AdminServerTest {
       })
   void requestsAreAnsweredByMethodAndPath(String method, String path, int status) throws Exception {
     assertThat(send(method, path, 10).statusCode()).isEqualTo(status);
+  }
+
+  /** After DNS rebinding, a page's origin matches the host name that it sends. */
+  @ParameterizedTest
+  @ValueSource(strings = {"PUT", "DELETE"})
+  void webPagesCannotJoinOrLeaveEvenFromTheSameOrigin(String method) throws Exception {
+    String origin = "http://127.0.0.1:" + server.port();
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(origin + "/channels/mychannel"))
+            .header("Origin", origin)
+            .method(method, BodyPublishers.noBody())
+            .build();
+
+    assertThat(client.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(403);
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.participation.ChannelParticipation;
+import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.application.startup.FullNode;
@@ -89,16 +90,16 @@ final class AdminBackend implements AdminServer.Backend {
   }
 
   @Override
-  public boolean join(ChannelId channel, Bytes block) {
+  public JoinOutcome join(ChannelId channel, Bytes block) {
     JoinBlock start = ChannelFile.parse("the join block", block);
     if (!start.channel().equals(channel)) {
       throw new SetupException(
           "the join block belongs to channel '%s', not to '%s'"
               .formatted(start.channel(), channel));
     }
-    boolean changed = participation.join(node.channels(), start);
+    JoinOutcome outcome = participation.join(node.channels(), start);
     afterJoin.run();
-    return changed;
+    return outcome;
   }
 
   @Override

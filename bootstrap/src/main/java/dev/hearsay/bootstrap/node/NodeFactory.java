@@ -11,6 +11,7 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodePorts;
@@ -126,7 +127,10 @@ final class NodeFactory implements AutoCloseable {
             directory == null ? JoinBlockSource.none() : new JoinBlockDirectory(directory),
             options::requireRoomFor);
     this.initialChannels = participation.atStartup(options.channels());
-    this.channels = closer.register(new ChannelManager(initialChannels));
+    // The blocks are kept in memory, because operators overwrite their files with newer blocks.
+    this.channels =
+        closer.register(
+            new ChannelManager(initialChannels.stream().map(LoadedJoinBlock::of).toList()));
   }
 
   private LedgerModule ledgers(boolean keepsLedgers) {

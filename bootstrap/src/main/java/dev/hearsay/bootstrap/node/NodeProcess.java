@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.ListenAddress;
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.participation.JoinOutcome;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.HeapLimits;
 import dev.hearsay.bootstrap.configuration.DataDirectory;
@@ -246,7 +247,7 @@ public final class NodeProcess implements NodeLauncher.Launched {
     }
 
     @Override
-    public boolean join(ChannelId channel, Bytes block) {
+    public JoinOutcome join(ChannelId channel, Bytes block) {
       var ignored = useDataDirectory();
       return withNode(admin -> admin.join(channel, block));
     }

@@ -29,12 +29,14 @@ import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import dev.hearsay.ledger.ChannelFile;
+import dev.hearsay.ledger.JoinBlockDirectory;
 import dev.hearsay.ledger.ParticipationFiles;
 import dev.hearsay.testkit.memory.RecordingMetrics;
 import dev.hearsay.wire.common.ConfigGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -298,6 +300,53 @@ class JoinAndLeaveTest {
   }
 
   @Test
+  void blockThatPredatesTheOrganizationLeavesTheNodeWaiting() throws IOException {
+    folder.with("peer.gossip.bootstrap", "127.0.0.1:" + TestPorts.next());
+    try (NodeProcess node = start()) {
+      CommandResult result = join(after(genesis, JoinAndLeaveTest::withoutFirstOrg).file());
+
+      assertThat(result.exitCode()).as(result.text()).isZero();
+      assertThat(result.out()).startsWith("mychannel: waiting for a block that adds");
+      assertThat(channelsOf(node)).isEmpty();
+      assertThat(run("channels").out()).contains("mychannel");
+      assertThat(leave("mychannel").out()).contains("mychannel: left");
+    }
+  }
+
+  @Test
+  void failedJoinKeepsAChannelThatIsWaitingForReadmission() throws Exception {
+    ChannelFile removal = after(genesis, JoinAndLeaveTest::withoutFirstOrg);
+    try (NodeProcess node = start(genesis);
+        AdminClient client = new AdminClient(admin)) {
+      client.publish(CHANNEL, removal.block());
+      awaitChannels(node);
+      Files.createDirectories(storedCommands().resolve("command.part"));
+
+      assertRefused(join(genesis.file()), 1, "would not survive a restart");
+      assertThat(run("channels").out()).contains("mychannel");
+    }
+  }
+
+  @Test
+  void blockOfAnotherChannelWithTheSameNameIsRefused() {
+    Path other = temporary.resolve("namesake");
+    ChannelFile.create(other, folder.newChannel("mychannel", folder.firstOrgInChannel()));
+    try (NodeProcess _ = start(genesis)) {
+      assertRefused(join(other), 1, "already in a different channel named 'mychannel'");
+    }
+  }
+
+  @Test
+  void configuredFileCanBeOverwrittenWithTheBlockForAJoin() throws IOException {
+    Bytes newer = after(genesis, NewConfigurations::addPolicy).block();
+    try (NodeProcess _ = start(genesis)) {
+      Files.write(genesis.file(), newer.toArray());
+
+      assertThat(join(genesis.file()).text()).contains("already joined");
+    }
+  }
+
+  @Test
   void commandsCarryOverToANodeWithRenewedCertificates() throws Exception {
     try (NodeProcess node = start(block("old"))) {
       join(genesis.file());
@@ -407,36 +456,55 @@ class JoinAndLeaveTest {
   @Test
   void blockThatTheNodeRefusesIsTriedOnceAndGivesWayToAnOlderOne() throws IOException {
     ChannelFile newer = after(genesis, NewConfigurations::addPolicy);
-    List<JoinBlock> attempts = new ArrayList<>();
-    ChannelHost refusing =
-        new ChannelHost() {
-          @Override
-          public Optional<ChannelInfo> find(ChannelId channel) {
-            return Optional.empty();
-          }
-
-          @Override
-          public void join(JoinBlock start) {
-            attempts.add(start);
-            throw new SetupException(start.source() + ": refused");
-          }
-
-          @Override
-          public void leave(ChannelId channel) {}
-        };
+    RefusingHost refusing = new RefusingHost();
     ChannelParticipation participation =
-        new ChannelParticipation(
-            new ParticipationFiles(temporary.resolve("commands")),
-            () -> new JoinBlockSource.Contents(List.of(genesis, newer), List.of()),
-            channel -> {});
+        participationWith(() -> new JoinBlockSource.Contents(List.of(genesis, newer), List.of()));
 
     try (LogCapture log = new LogCapture("hearsay.node")) {
       assertThat(participation.joinAvailable(refusing)).hasSize(2);
       assertThat(participation.joinAvailable(refusing)).hasSize(2);
 
-      assertThat(attempts).containsExactly(newer, genesis);
+      assertThat(refusing.attempts).containsExactly(newer, genesis);
       assertThat(log.lines()).filteredOn(line -> line.endsWith("refused")).hasSize(2);
     }
+  }
+
+  @Test
+  void refusedBlockIsTriedAgainWhenItsFileIsTouched() throws IOException {
+    Path file = Files.copy(genesis.file(), Files.createDirectory(directory).resolve("a"));
+    RefusingHost refusing = new RefusingHost();
+    ChannelParticipation participation = participationWith(new JoinBlockDirectory(directory));
+    assertThat(participation.joinAvailable(refusing)).hasSize(1);
+    assertThat(participation.joinAvailable(refusing)).hasSize(1);
+    assertThat(refusing.attempts).hasSize(1);
+
+    Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+
+    assertThat(participation.joinAvailable(refusing)).hasSize(1);
+    assertThat(refusing.attempts).hasSize(2);
+  }
+
+  private ChannelParticipation participationWith(JoinBlockSource blocks) {
+    return new ChannelParticipation(
+        new ParticipationFiles(temporary.resolve("commands")), blocks, channel -> {});
+  }
+
+  private static final class RefusingHost implements ChannelHost {
+    private final List<JoinBlock> attempts = new ArrayList<>();
+
+    @Override
+    public Optional<ChannelInfo> find(ChannelId channel) {
+      return Optional.empty();
+    }
+
+    @Override
+    public void join(JoinBlock start) {
+      attempts.add(start);
+      throw new SetupException(start.source() + ": refused");
+    }
+
+    @Override
+    public void leave(ChannelId channel) {}
   }
 
   @Test

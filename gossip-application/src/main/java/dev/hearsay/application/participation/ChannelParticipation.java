@@ -9,9 +9,10 @@ import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.application.participation.ParticipationStore.LastCommand;
 import dev.hearsay.domain.id.ChannelId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * channel directory, or joined by an operator's command. The rules are:
  *
  * <ul>
- *   <li>A command outlasts a restart and overrides the configuration and the directory. A channel
+ *   <li>A command survives a restart and overrides the configuration and the directory. A channel
  *       that was left stays left until an operator joins it again.
  *   <li>Only a command makes a running node leave a channel. Removing a block from the directory
  *       takes effect at the next start.
@@ -53,8 +54,11 @@ public final class ChannelParticipation {
   private final Consumer<ChannelId> precondition;
   private final Lock lock = new ReentrantLock();
 
-  /** The blocks with which the node could not join, and the reasons. They are not tried again. */
-  private final Map<JoinBlock, String> failures = new HashMap<>();
+  /**
+   * The blocks with which the node could not join, and the reasons. A block is tried again only
+   * when its source has read it again, for example because the file was touched.
+   */
+  private final IdentityHashMap<JoinBlock, String> failures = new IdentityHashMap<>();
 
   /** The problems that the last call to {@link #joinAvailable} found. */
   private Set<String> reported = Set.of();
@@ -65,7 +69,7 @@ public final class ChannelParticipation {
   /**
    * Creates an instance that has not read anything yet.
    *
-   * @param precondition throws a {@link SetupException} if the process cannot take a channel
+   * @param precondition throws a {@link SetupException} if the process cannot add a channel
    */
   public ChannelParticipation(
       ParticipationStore store, JoinBlockSource directory, Consumer<ChannelId> precondition) {
@@ -80,29 +84,38 @@ public final class ChannelParticipation {
    * Joins a channel, now and after every restart. If the channel had stopped, for example because
    * the organization was removed from it, the node starts over with the new block.
    *
-   * @return false if the node was already in the channel, in which case the block is not used
    * @throws SetupException if the channel cannot be joined or the command cannot be stored
    */
-  public boolean join(ChannelHost node, JoinBlock block) {
+  public JoinOutcome join(ChannelHost node, JoinBlock block) {
     return locked(() -> {
-      Optional<ChannelInfo> active = node.find(block.channel()).filter(ChannelInfo::isActive);
+      Optional<ChannelInfo> active = activeChannel(node, block.channel());
       if (active.isPresent()) {
-        if (store.lastCommand(block.channel()) != LastCommand.JOIN) {
-          store.recordJoin(active.get().start());
-        }
-        return false;
+        confirm(active.get().start(), block);
+        return JoinOutcome.ALREADY_JOINED;
       }
       // Join before recording, so that a crash cannot leave an unusable block in the store.
-      start(node, block);
-      try {
-        store.recordJoin(block);
-      } catch (SetupException unstored) {
-        node.leave(block.channel());
-        throw unstored;
-      }
+      start(node, block, () -> store.recordJoin(block));
       reportedAsLeft.remove(block.channel());
-      return true;
+      return activeChannel(node, block.channel()).isPresent()
+          ? JoinOutcome.JOINED
+          : JoinOutcome.AWAITING_ADMISSION;
     });
+  }
+
+  private static Optional<ChannelInfo> activeChannel(ChannelHost node, ChannelId channel) {
+    return node.find(channel).filter(ChannelInfo::isActive);
+  }
+
+  /** Records a join command for a channel that the node is already in. */
+  private void confirm(JoinBlock used, JoinBlock offered) {
+    if (areOfDifferentChannels(used, offered)) {
+      throw new SetupException(
+          "the node is already in a different channel named '%s'; to switch to this block, run 'hearsay channel leave %s' first"
+              .formatted(used.channel(), used.channel()));
+    }
+    if (store.lastCommand(used.channel()) != LastCommand.JOIN) {
+      store.recordJoin(used);
+    }
   }
 
   /**
@@ -129,10 +142,26 @@ public final class ChannelParticipation {
     });
   }
 
-  private void start(ChannelHost node, JoinBlock block) {
+  /**
+   * Joins a channel that is new or inactive, and then runs an action. If either step fails, an
+   * inactive channel goes back to its previous block, so that the node can still be readmitted.
+   */
+  private void start(ChannelHost node, JoinBlock block, Runnable whenJoined) {
     precondition.accept(block.channel());
+    Optional<JoinBlock> previous = node.find(block.channel()).map(ChannelInfo::start);
     node.leave(block.channel());
-    node.join(block);
+    try {
+      node.join(block);
+      whenJoined.run();
+    } catch (RuntimeException failed) {
+      try {
+        node.leave(block.channel());
+        previous.ifPresent(node::join);
+      } catch (RuntimeException unrestored) {
+        failed.addSuppressed(unrestored);
+      }
+      throw failed;
+    }
   }
 
   // ---- Configured, stored and discovered channels
@@ -172,7 +201,7 @@ public final class ChannelParticipation {
         blocks.addAll(contents.blocks());
         problems.addAll(contents.problems());
       }
-      failures.keySet().retainAll(blocks);
+      retainFailuresOf(blocks);
       byChannel(blocks).values().forEach(candidates -> joinWithOneOf(node, candidates));
       for (JoinBlock block : blocks) {
         Optional.ofNullable(failures.get(block))
@@ -182,6 +211,12 @@ public final class ChannelParticipation {
       report(problems);
       return problems.stream().map(PrintableText::of).toList();
     });
+  }
+
+  private void retainFailuresOf(List<JoinBlock> blocks) {
+    Set<JoinBlock> current = Collections.newSetFromMap(new IdentityHashMap<>());
+    current.addAll(blocks);
+    failures.keySet().retainAll(current);
   }
 
   /** Groups blocks by channel, newest first. Blocks that are equally new keep their order. */
@@ -200,7 +235,7 @@ public final class ChannelParticipation {
       }
       if (!failures.containsKey(block)) {
         try {
-          start(node, block);
+          start(node, block, () -> {});
           return;
         } catch (SetupException unusable) {
           failures.put(block, String.valueOf(unusable.getMessage()));
@@ -227,11 +262,15 @@ public final class ChannelParticipation {
   private static Optional<String> conflict(ChannelHost node, JoinBlock block) {
     return node.find(block.channel())
         .map(ChannelInfo::start)
-        .filter(
-            used -> NEWEST_FIRST.compare(used, block) == 0 && !used.config().equals(block.config()))
+        .filter(used -> areOfDifferentChannels(used, block))
         .map(used ->
             "%s: channel '%s' was joined with %s, which belongs to another channel of that name; remove the wrong block, and restart the node if that block is in use"
                 .formatted(block.source(), block.channel(), used.source()));
+  }
+
+  /** A channel has only one configuration for each sequence number. */
+  private static boolean areOfDifferentChannels(JoinBlock one, JoinBlock other) {
+    return NEWEST_FIRST.compare(one, other) == 0 && !one.config().equals(other.config());
   }
 
   /** Returns whether an operator has left a block's channel, and logs that the first time. */

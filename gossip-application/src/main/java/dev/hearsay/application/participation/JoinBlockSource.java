@@ -9,14 +9,14 @@ import java.util.List;
  * The port through which a node finds join blocks, for example in a directory. Calls are not
  * concurrent.
  *
- * <p>Not promised: that there is only one block per channel, or that a node can join with a block.
+ * <p>A source may have several blocks for one channel, and blocks that a node cannot join with.
  */
 @FunctionalInterface
 public interface JoinBlockSource {
 
   /**
-   * Returns the current contents. This method is called frequently and does not throw. Blocks and
-   * problems that have not changed are equal to those in the previous result.
+   * Returns the current contents. This method is called frequently and does not throw. A block
+   * whose entry has not changed is the same instance as in the previous result.
    */
   Contents scan();
 

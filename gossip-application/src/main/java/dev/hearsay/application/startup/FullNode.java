@@ -33,7 +33,7 @@ public final class FullNode implements AutoCloseable {
     channels.joinPlanned();
   }
 
-  /** Returns the means to join and leave channels while this node runs. */
+  /** Returns the interface for joining and leaving channels while this node runs. */
   @InternalApi
   public ChannelHost channels() {
     return channels;
