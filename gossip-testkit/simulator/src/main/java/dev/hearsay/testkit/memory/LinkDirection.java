@@ -68,6 +68,7 @@ final class LinkDirection {
 
   /** Returns the copies of an envelope that remain after applying all conditions. */
   List<Passage> pass(Envelope envelope) {
+    network.listener().transmitted(from, to, envelope);
     List<Passage> copies = List.of(Passage.of(envelope));
     for (Imposed imposed : conditions) {
       copies = copies.stream().flatMap(copy -> imposed.pass(copy).stream()).toList();

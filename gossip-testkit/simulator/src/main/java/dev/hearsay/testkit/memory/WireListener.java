@@ -18,4 +18,10 @@ public interface WireListener {
    * node {@code to}. Called once per direction.
    */
   Consumer<Envelope> between(String from, String to);
+
+  /**
+   * Called when the last byte of an envelope has left its sender, before link conditions apply.
+   * Unless the sender's uplink is limited, this happens as soon as the envelope is written.
+   */
+  default void transmitted(String from, String to, Envelope envelope) {}
 }

@@ -44,8 +44,10 @@ import java.util.TreeSet;
  *   <li>{@code forge:NODE} makes another node send a heartbeat that impersonates the given node.
  * </ul>
  *
- * Every other action changes one of the {@link #settings()}. Like Fabric peers, nodes restart when
- * their own settings change, and they keep their blocks.
+ * Every other action changes one of the {@link #settings()}. The setting {@code loss} is a
+ * percentage, {@code bandwidth} is each node's uplink in Mbit/s (0 for no limit), and {@code size}
+ * is the size of new blocks in KiB. Like Fabric peers, nodes restart when their own settings
+ * change, and they keep their blocks.
  */
 public final class InteractiveNetwork {
 
@@ -54,7 +56,11 @@ public final class InteractiveNetwork {
 
   private static final Duration SHORTEST_LATENCY = Duration.ofMillis(20);
   private static final Duration LONGEST_LATENCY = Duration.ofMillis(80);
-  private static final int BLOCK_BYTES = 1_024;
+  private static final int KIBIBYTE = 1_024;
+  private static final long BYTES_PER_MEGABIT = 125_000;
+
+  /** A limit cannot be removed from an uplink, so it is raised to a rate that no node reaches. */
+  private static final long UNLIMITED_BYTES_PER_SECOND = 1_000_000_000_000L;
 
   private final long seed;
   private final Simulation simulation;
@@ -104,7 +110,7 @@ public final class InteractiveNetwork {
 
   /**
    * Sets a callback for each message that will be lost. The callback runs after the listeners have
-   * been notified that the message was sent.
+   * been notified that the message was transmitted.
    */
   public void onLoss(Runnable listener) {
     links.onLoss(listener);
@@ -233,7 +239,7 @@ public final class InteractiveNetwork {
         receivers.putIfAbsent(node.org(), node);
       }
     }
-    channel.createBlock(BLOCK_BYTES, List.copyOf(receivers.values()));
+    channel.createBlock(rules.blockKibibytes() * KIBIBYTE, List.copyOf(receivers.values()));
   }
 
   private boolean isCutOff(SimulatedNode node) {
@@ -296,8 +302,11 @@ public final class InteractiveNetwork {
   private void change(NetworkRules next) {
     NetworkRules before = rules;
     rules = next;
-    links.change(next.lossPercent(), next.delay());
+    links.change(next.links().lossPercent(), next.links().delay());
     resize(before);
+    if (next.links().megabitsPerSecond() > 0 || before.links().megabitsPerSecond() > 0) {
+      limitUplinks(next.links().megabitsPerSecond());
+    }
     if (!next.hasSameNodeSettings(before)) {
       restart(simulation.nodes());
     }
@@ -309,6 +318,12 @@ public final class InteractiveNetwork {
       restart(readdressed);
       channel.update();
     }
+  }
+
+  private void limitUplinks(int megabitsPerSecond) {
+    long rate =
+        megabitsPerSecond == 0 ? UNLIMITED_BYTES_PER_SECOND : megabitsPerSecond * BYTES_PER_MEGABIT;
+    simulation.nodes().forEach(node -> simulation.limitUplink(node, rate));
   }
 
   /** Starts or stops nodes to match the new network size. */

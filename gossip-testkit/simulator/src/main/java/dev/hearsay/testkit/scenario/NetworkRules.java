@@ -14,26 +14,43 @@ import java.util.Map;
  * @param orgs the number of organizations
  * @param hidden the number of the organization whose nodes have no external endpoint, or 0 for none
  * @param heartbeats the heartbeat interval and expiration timeout
- * @param strategy the name of the strategy for pushing blocks
- * @param lossPercent the percentage of messages that are lost
- * @param delay the latency added to all links
+ * @param push the strategy for pushing blocks, and the fan-out
+ * @param links the quality of all links
+ * @param blockKibibytes the size of new blocks
  */
 record NetworkRules(
     int nodes,
     int orgs,
     int hidden,
     Heartbeats heartbeats,
-    String strategy,
-    int lossPercent,
-    Duration delay) {
+    PushSettings push,
+    Links links,
+    int blockKibibytes) {
+
+  /**
+   * The quality of all links.
+   *
+   * @param lossPercent the percentage of messages that are lost
+   * @param delay the added latency
+   * @param megabitsPerSecond each node's outgoing bandwidth, or 0 for no limit
+   */
+  record Links(int lossPercent, Duration delay, int megabitsPerSecond) {}
 
   static final NetworkRules DEFAULT =
       new NetworkRules(
-          8, 1, 0, Heartbeats.faster(1), PushSettings.defaults().strategy(), 0, Duration.ZERO);
+          8,
+          1,
+          0,
+          Heartbeats.faster(1),
+          PushSettings.defaults(),
+          new Links(0, Duration.ZERO, 0),
+          1);
 
   static final int MAX_ORGS = 3;
 
   private static final int MAX_NODES = 32;
+  private static final int MAX_MEGABITS_PER_SECOND = 10_000;
+  private static final int MAX_BLOCK_KIBIBYTES = 2_048;
   private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(500);
   private static final Duration LONGEST_DELAY = Duration.ofSeconds(10);
 
@@ -45,9 +62,12 @@ record NetworkRules(
     values.put("hidden", String.valueOf(hidden));
     values.put("heartbeat", Script.text(heartbeats.aliveTimeInterval()));
     values.put("timeout", Script.text(heartbeats.aliveExpirationTimeout()));
-    values.put("strategy", strategy);
-    values.put("loss", String.valueOf(lossPercent));
-    values.put("delay", Script.text(delay));
+    values.put("strategy", push.strategy());
+    values.put("fanout", String.valueOf(push.propagatePeerNum()));
+    values.put("loss", String.valueOf(links.lossPercent()));
+    values.put("delay", Script.text(links.delay()));
+    values.put("bandwidth", String.valueOf(links.megabitsPerSecond()));
+    values.put("size", String.valueOf(blockKibibytes));
     return values;
   }
 
@@ -64,17 +84,33 @@ record NetworkRules(
       case "hidden" -> with(nodes, orgs, number(name, value, 0, MAX_ORGS));
       case "heartbeat" -> with(Heartbeats.every(interval(name, value)));
       case "timeout" -> with(new Heartbeats(heartbeats.aliveTimeInterval(), interval(name, value)));
-      case "strategy" ->
+      case "strategy" -> with(push.withStrategy(value));
+      case "fanout" ->
+          with(
+              new PushSettings(push.strategy(), number(name, value, 1, MAX_NODES), push.emitter()));
+      case "loss" ->
+          with(new Links(number(name, value, 0, 100), links.delay(), links.megabitsPerSecond()));
+      case "delay" ->
+          with(
+              new Links(
+                  links.lossPercent(),
+                  time(name, value, Duration.ZERO, LONGEST_DELAY),
+                  links.megabitsPerSecond()));
+      case "bandwidth" ->
+          with(
+              new Links(
+                  links.lossPercent(),
+                  links.delay(),
+                  number(name, value, 0, MAX_MEGABITS_PER_SECOND)));
+      case "size" ->
           new NetworkRules(
               nodes,
               orgs,
               hidden,
               heartbeats,
-              PushSettings.defaults().withStrategy(value).strategy(),
-              lossPercent,
-              delay);
-      case "loss" -> with(number(name, value, 0, 100), delay);
-      case "delay" -> with(lossPercent, time(name, value, Duration.ZERO, LONGEST_DELAY));
+              push,
+              links,
+              number(name, value, 1, MAX_BLOCK_KIBIBYTES));
       default ->
           throw new IllegalArgumentException(
               "'%s' is not one of publish, stop, start, pause, resume, cut, heal, forge, %s"
@@ -84,15 +120,19 @@ record NetworkRules(
 
   private NetworkRules with(int otherNodes, int otherOrgs, int otherHidden) {
     return new NetworkRules(
-        otherNodes, otherOrgs, otherHidden, heartbeats, strategy, lossPercent, delay);
+        otherNodes, otherOrgs, otherHidden, heartbeats, push, links, blockKibibytes);
   }
 
   private NetworkRules with(Heartbeats other) {
-    return new NetworkRules(nodes, orgs, hidden, other, strategy, lossPercent, delay);
+    return new NetworkRules(nodes, orgs, hidden, other, push, links, blockKibibytes);
   }
 
-  private NetworkRules with(int otherLoss, Duration otherDelay) {
-    return new NetworkRules(nodes, orgs, hidden, heartbeats, strategy, otherLoss, otherDelay);
+  private NetworkRules with(PushSettings other) {
+    return new NetworkRules(nodes, orgs, hidden, heartbeats, other, links, blockKibibytes);
+  }
+
+  private NetworkRules with(Links other) {
+    return new NetworkRules(nodes, orgs, hidden, heartbeats, push, other, blockKibibytes);
   }
 
   private static int number(String name, String value, int least, int most) {
@@ -124,13 +164,11 @@ record NetworkRules(
 
   /** Returns whether both rule sets give nodes the same settings. */
   boolean hasSameNodeSettings(NetworkRules other) {
-    return heartbeats.equals(other.heartbeats) && strategy.equals(other.strategy);
+    return heartbeats.equals(other.heartbeats) && push.equals(other.push);
   }
 
   /** Returns the settings that every node uses. */
   NodeSettings node() {
-    return heartbeats
-        .in(NodeSettings.defaults())
-        .with(PushSettings.defaults().withStrategy(strategy));
+    return heartbeats.in(NodeSettings.defaults()).with(push);
   }
 }

@@ -19,6 +19,7 @@ import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.memory.Delivery;
 import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.memory.Transit;
+import dev.hearsay.testkit.memory.WireListener;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +72,7 @@ public final class Simulation {
     this.orgs = List.copyOf(orgs);
     this.randomness = new SeededRandomness(settings.seed());
     this.latencies = randomness.fork("latency");
-    network.listen((from, to) -> envelope -> sent(from, to, envelope));
+    network.listen(new Wire());
   }
 
   // ---- nodes
@@ -208,6 +210,19 @@ public final class Simulation {
 
   EventQueue eventQueue() {
     return events;
+  }
+
+  /** Reports the traffic between nodes to the listeners. */
+  private final class Wire implements WireListener {
+    @Override
+    public Consumer<Envelope> between(String from, String to) {
+      return envelope -> sent(from, to, envelope);
+    }
+
+    @Override
+    public void transmitted(String from, String to, Envelope envelope) {
+      listeners.forEach(listener -> listener.transmitted(from, to, envelope));
+    }
   }
 
   /** Delivers all traffic between nodes after a random latency. */

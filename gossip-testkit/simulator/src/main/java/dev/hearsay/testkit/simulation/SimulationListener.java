@@ -25,6 +25,15 @@ public interface SimulationListener {
   default void sent(SentMessage sent) {}
 
   /**
+   * Called when the last byte of a message has left its sender, before the link can lose it. On a
+   * limited uplink, this happens some time after the message was {@linkplain #sent written}.
+   *
+   * @param from the name of the sender
+   * @param to the name of the receiver
+   */
+  default void transmitted(String from, String to, Envelope envelope) {}
+
+  /**
    * Called when a message or a control signal departs for another node. A control signal has a size
    * of zero. A departing message is normally the one that was written most recently. On a limited
    * uplink, however, it may be an earlier one, because a message departs only when its last byte

@@ -154,6 +154,20 @@ class InteractiveNetworkTest {
   }
 
   @Test
+  void bandwidthLimitAppliesToLaterNodesAndCanBeLifted() {
+    InteractiveNetwork limited = started("0s=nodes:2&0s=bandwidth:1&0s=size:512&0s=orgs:2");
+    limited.run(FORMED);
+    limited.act("publish", "org2-peer0");
+    limited.run(Duration.ofSeconds(2));
+    assertThat(limited.heights()).containsEntry("org2-peer1", 1L);
+
+    limited.act("bandwidth", "0");
+    limited.run(Duration.ofSeconds(1));
+
+    assertThat(limited.heights()).containsEntry("org2-peer1", 2L);
+  }
+
+  @Test
   void scriptRepeatsTheRun() {
     network.run(Duration.ofNanos(2_999_123_456L));
     network.act("publish", "org1-peer3");
@@ -194,6 +208,9 @@ class InteractiveNetworkTest {
     "cut, 'org1-peer0,nobody', there is no node called 'nobody'",
     "nodes, 1000, nodes: '1000' is not a number from 2 to 32",
     "loss, much, loss: 'much' is not a number from 0 to 100",
+    "fanout, 0, fanout: '0' is not a number from 1 to 32",
+    "size, 9999, size: '9999' is not a number from 1 to 2048",
+    "bandwidth, -1, bandwidth: '-1' is not a number from 0 to 10000",
     "timeout, 1s, cannot be simulated",
     "strategy, magic, magic",
     "delay, 5, '5' is not a time such as 2.5s",
