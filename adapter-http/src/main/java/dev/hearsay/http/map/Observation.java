@@ -49,6 +49,19 @@ public record Observation(long number, long millis, PkiId node, Subject subject)
   public record Heartbeat(PkiId author, long number, PkiId from) implements Subject {}
 
   /**
+   * The node has accepted a newer heartbeat from a peer, which restarts the peer's expiration
+   * timeout.
+   */
+  public record Heard(PkiId peer) implements Subject {}
+
+  /**
+   * The node has written a message, which now waits for the node's limited uplink. A {@link Sent}
+   * with the same ID follows, unless the link closes first.
+   */
+  public record Queued(long id, PkiId to, String kind, Map<String, String> content)
+      implements Subject {}
+
+  /**
    * The node has sent a message.
    *
    * @param id the ID by which {@link Refused} refers to the message

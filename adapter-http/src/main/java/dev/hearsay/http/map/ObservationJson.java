@@ -57,6 +57,17 @@ public final class ObservationJson {
           json.put("from", id(from));
         }
       }
+      case Observation.Heard(var peer) -> {
+        json.put("type", "heard");
+        json.put("peer", id(peer));
+      }
+      case Observation.Queued queued -> {
+        json.put("type", "queued");
+        json.put("message", queued.id());
+        json.put("to", id(queued.to()));
+        json.put("kind", queued.kind());
+        json.put("content", queued.content());
+      }
       case Observation.Sent sent -> {
         json.put("type", "message");
         json.put("message", sent.id());

@@ -45,13 +45,27 @@ public final class MessageObserver implements SimulationListener {
    */
   private final Map<Route, Long> received = new HashMap<>();
 
-  /** The most recently written message, held until its arrival time is known. */
-  private @Nullable SentMessage written;
+  /** The messages that wait for each sender's limited uplink, by the sender's name. */
+  private final Map<String, List<Written>> queued = new HashMap<>();
+
+  /** The most recently written message, held until it is known whether it has to wait. */
+  private @Nullable Written written;
+
+  /** The most recently transmitted message, held until its arrival time is known. */
+  private @Nullable Written transmitted;
 
   private boolean isLost;
   private long last;
 
   private record Route(String from, String to) {}
+
+  private record Written(long id, SentMessage message, PkiId to) {
+    boolean is(String from, String receiver, Envelope envelope) {
+      return message.sender().name().equals(from)
+          && message.receiver().equals(receiver)
+          && message.envelope().equals(envelope);
+    }
+  }
 
   private record InFlight(long id, String from, Envelope envelope) {}
 
@@ -68,10 +82,28 @@ public final class MessageObserver implements SimulationListener {
   @Override
   public void sent(SentMessage message) {
     complete();
-    written = message;
+    PkiId to = simulation.find(message.receiver()).map(SimulatedNode::pkiId).orElse(PkiId.NONE);
+    written = new Written(++last, message, to);
   }
 
-  /** Marks the message that was just sent as lost in transit. */
+  @Override
+  public void transmitted(String from, String to, Envelope envelope) {
+    if (written != null && written.is(from, to, envelope)) {
+      transmitted = written;
+      written = null;
+      return;
+    }
+    complete();
+    List<Written> waiting = queued.getOrDefault(from, List.of());
+    for (int i = 0; i < waiting.size(); i++) {
+      if (waiting.get(i).is(from, to, envelope)) {
+        transmitted = waiting.remove(i);
+        return;
+      }
+    }
+  }
+
+  /** Marks the message that was just transmitted as lost in transit. */
   public void lost() {
     isLost = true;
   }
@@ -83,22 +115,27 @@ public final class MessageObserver implements SimulationListener {
     complete();
   }
 
-  /**
-   * Reports the pending message. If that message travels together with an earlier one, both have
-   * the same arrival time.
-   */
+  /** Reports the messages that are being held. */
   private void complete() {
-    SentMessage message = written;
-    if (message == null) {
-      return;
+    if (transmitted != null) {
+      reportSent(transmitted);
     }
-    last++;
-    PkiId to = simulation.find(message.receiver()).map(SimulatedNode::pkiId).orElse(PkiId.NONE);
+    if (written != null) {
+      reportQueued(written);
+    }
+    transmitted = null;
+    written = null;
+    isLost = false;
+  }
+
+  /** If the message travels together with an earlier one, both have the same arrival time. */
+  private void reportSent(Written sent) {
+    SentMessage message = sent.message();
     observer.add(
         message.sender().pkiId(),
         new Observation.Sent(
-            last,
-            to,
+            sent.id(),
+            sent.to(),
             arrivals.getOrDefault(new Route(message.sender().name(), message.receiver()), now()),
             isLost,
             text.kind(message.content()),
@@ -106,10 +143,20 @@ public final class MessageObserver implements SimulationListener {
     if (!isLost) {
       inFlight
           .computeIfAbsent(message.receiver(), ignored -> new ArrayList<>())
-          .add(new InFlight(last, message.sender().pkiId().toString(), message.envelope()));
+          .add(new InFlight(sent.id(), message.sender().pkiId().toString(), message.envelope()));
     }
-    isLost = false;
-    written = null;
+  }
+
+  private void reportQueued(Written waiting) {
+    SentMessage message = waiting.message();
+    queued.computeIfAbsent(message.sender().name(), ignored -> new ArrayList<>()).add(waiting);
+    observer.add(
+        message.sender().pkiId(),
+        new Observation.Queued(
+            waiting.id(),
+            waiting.to(),
+            text.kind(message.content()),
+            text.fields(message.message().message())));
   }
 
   private double now() {
@@ -122,6 +169,7 @@ public final class MessageObserver implements SimulationListener {
    */
   @Override
   public void received(SimulatedNode node, Envelope envelope) {
+    complete();
     List<InFlight> messages = inFlight.getOrDefault(node.name(), List.of());
     messages.stream()
         .filter(message -> message.envelope().equals(envelope))
@@ -135,7 +183,8 @@ public final class MessageObserver implements SimulationListener {
 
   /**
    * Attributes a rejection to the last message received from the peer that is named in the
-   * rejection. This works because rejections occur right after a message is received.
+   * rejection. This works because rejections occur right after a message is received. Also forgets
+   * the messages that were waiting for a link that has closed.
    */
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {
@@ -145,6 +194,8 @@ public final class MessageObserver implements SimulationListener {
         observer.add(
             node.pkiId(), new Observation.Refused(message, rejected.reason(), rejected.detail()));
       }
+    } else if (event instanceof GossipEvent.LinkClosed closed && queued.containsKey(node.name())) {
+      queued.get(node.name()).removeIf(waiting -> waiting.to().equals(closed.peer()));
     }
   }
 
@@ -156,5 +207,6 @@ public final class MessageObserver implements SimulationListener {
   @Override
   public void stopped(SimulatedNode node) {
     inFlight.remove(node.name());
+    queued.remove(node.name());
   }
 }

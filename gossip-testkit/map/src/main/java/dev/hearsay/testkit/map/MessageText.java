@@ -5,15 +5,20 @@ package dev.hearsay.testkit.map;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Decoded;
+import dev.hearsay.domain.message.Envelope;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.PullType;
+import dev.hearsay.domain.message.SignedMessage;
 import dev.hearsay.domain.parts.BlockParts;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Describes a simulation's messages in human-readable form. */
 final class MessageText {
@@ -54,15 +59,56 @@ final class MessageText {
         : fields(message.content());
   }
 
-  private static Map<String, String> fieldsOfParts(Content content) {
-    return Map.of(
-        "message",
-        switch (content) {
-          case Content.DataDigest digest ->
-              "Announcement: block " + Long.toUnsignedString(digest.nonce()) + " follows in parts";
-          case Content.DataUpdate update -> "Part " + update.nonce() + " of a block";
-          default -> "Status: the parts that I still need";
-        });
+  private Map<String, String> fieldsOfParts(Content content) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    switch (content) {
+      case Content.DataDigest digest ->
+          fields.put(
+              "message",
+              "DataDigest: block " + Long.toUnsignedString(digest.nonce()) + " follows in parts");
+      case Content.DataUpdate update -> {
+        // A part consists of the block's announcement, followed by the bytes of the part.
+        fields.put("message", "DataUpdate: here is one part of a block");
+        if (contentOf(update.data().getFirst()) instanceof Content.DataDigest announcement) {
+          fields.put("block", Long.toUnsignedString(announcement.nonce()));
+        }
+        fields.put("part", String.valueOf(update.nonce()));
+        fields.put("bytes", String.valueOf(update.data().getLast().payload().length()));
+      }
+      default -> fields.put("message", "DataRequest: these are the parts that I still need");
+    }
+    return fields;
+  }
+
+  private @Nullable Content contentOf(Envelope envelope) {
+    return simulation.codec().decode(envelope)
+            instanceof Decoded.Value<SignedMessage>(SignedMessage message)
+        ? message.content()
+        : null;
+  }
+
+  /** Describes the blocks in a response to a pull or to a state transfer request. */
+  private static void addBlocks(List<Content.Payload> blocks, Map<String, String> fields) {
+    fields.put(
+        "blocks",
+        blocks.isEmpty()
+            ? "none"
+            : blocks.stream()
+                .map(payload -> Long.toUnsignedString(payload.number()))
+                .collect(Collectors.joining(", ")));
+    fields.put(
+        "bytes",
+        String.valueOf(blocks.stream().mapToLong(payload -> payload.block().length()).sum()));
+  }
+
+  private List<Content.Payload> blocksIn(Content.DataUpdate update) {
+    List<Content.Payload> blocks = new ArrayList<>();
+    for (Envelope envelope : update.data()) {
+      if (contentOf(envelope) instanceof Content.DataMessage block) {
+        blocks.add(block.payload());
+      }
+    }
+    return blocks;
   }
 
   private Map<String, String> fields(Content content) {
@@ -102,7 +148,11 @@ final class MessageText {
       }
       case Content.DataUpdate update -> {
         fields.put("message", "DataUpdate: here are the " + items(update));
-        fields.put(items(update), String.valueOf(update.data().size()));
+        if (update.type() == PullType.BLOCK) {
+          addBlocks(blocksIn(update), fields);
+        } else {
+          fields.put("identities", String.valueOf(update.data().size()));
+        }
       }
       case Content.DataMessage block -> {
         fields.put("message", "DataMessage");
@@ -115,11 +165,7 @@ final class MessageText {
       }
       case Content.RemoteStateResponse response -> {
         fields.put("message", "RemoteStateResponse");
-        fields.put(
-            "blocks",
-            response.payloads().stream()
-                .map(payload -> Long.toUnsignedString(payload.number()))
-                .collect(Collectors.joining(", ")));
+        addBlocks(response.payloads(), fields);
       }
       case Content.ConnEstablish handshake -> {
         fields.put("message", "ConnEstablish: this is who I am");

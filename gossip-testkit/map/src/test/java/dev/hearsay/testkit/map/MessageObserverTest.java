@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.http.map.Observation;
+import dev.hearsay.http.map.Observation.Heard;
+import dev.hearsay.http.map.Observation.Queued;
 import dev.hearsay.http.map.Observation.Refused;
 import dev.hearsay.http.map.Observation.Sent;
 import dev.hearsay.testkit.memory.Traffic;
@@ -29,6 +31,7 @@ class MessageObserverTest {
     MessageObserver messages = new MessageObserver(network.simulation(), observer);
     network.simulation().listen(observer);
     network.simulation().listen(messages);
+    network.simulation().listen(new TimeoutObserver(observer));
     network.onLoss(messages::lost);
     network.start();
     network.run(Duration.ofSeconds(seconds));
@@ -71,6 +74,62 @@ class MessageObserverTest {
                 .filter(refused -> refused.reason() == Rejection.BAD_SIGNATURE)
                 .map(Refused::message))
         .containsExactlyInAnyOrderElementsOf(forged);
+  }
+
+  @Test
+  void messageOnALimitedUplinkIsQueuedAndArrivesAfterItsUpload() {
+    run("0s=nodes:2&0s=bandwidth:1&0s=size:32&3s=publish:org1-peer0", 4);
+
+    Queued queued =
+        subjects(Queued.class).filter(one -> one.kind().equals("block")).findFirst().orElseThrow();
+    // Uploading 32 KiB at 1 Mbit/s takes 262 ms, and the latency is 20 to 80 ms.
+    assertThat(subjects(Sent.class).filter(sent -> sent.id() == queued.id()))
+        .singleElement()
+        .satisfies(sent -> assertThat(sent.arrival()).isBetween(3_282.0, 3_400.0));
+  }
+
+  @Test
+  void lossOnALimitedUplinkIsAttributedToTheMessageThatWasLost() {
+    run("0s=nodes:2&0s=bandwidth:1&0s=size:32&3s=publish:org1-peer0&3.1s=loss:100", 4);
+
+    assertThat(subjects(Sent.class).filter(sent -> sent.kind().equals("block")))
+        .isNotEmpty()
+        .allMatch(Sent::lost);
+  }
+
+  @Test
+  void partsAndPulledCopiesSpecifyTheirBlock() {
+    run(
+        "0s=nodes:3&0s=size:64&2s=publish:org1-peer0&3s=size:1&3s=loss:100&3s=publish:org1-peer0&3.5s=loss:0",
+        20);
+
+    assertThat(subjects(Sent.class).map(Sent::content))
+        .anySatisfy(content -> assertThat(content).containsKey("part").containsEntry("block", "1"))
+        .anySatisfy(content -> assertThat(content).containsEntry("blocks", "2"));
+  }
+
+  @Test
+  void timeoutRestartsWithEachHeartbeatUntilItsAuthorFreezes() {
+    InteractiveNetwork network = run("0s=nodes:2&0s=heartbeat:1s&4.5s=pause:org1-peer1", 8);
+
+    Heard heard = new Heard(network.simulation().node("org1-peer1").pkiId());
+    assertThat(observations)
+        .filteredOn(
+            observation -> observation.subject().equals(heard) && observation.millis() >= 2_000)
+        .map(observation -> observation.millis() / 1_000)
+        .containsExactly(2L, 3L, 4L);
+  }
+
+  @Test
+  void observersDoNotChangeTheRun() {
+    String script = "0s=nodes:3&0s=bandwidth:5&2s=publish:org1-peer0";
+    InteractiveNetwork unobserved =
+        new InteractiveNetwork(Script.parse(script), new ProtobufCodec());
+    unobserved.start();
+    unobserved.run(Duration.ofSeconds(6));
+
+    assertThat(run(script, 6).simulation().traceHash())
+        .isEqualTo(unobserved.simulation().traceHash());
   }
 
   @Test
