@@ -6,6 +6,11 @@
  */
 
 const LINE = 15;
+const MIN_LABEL_WIDTH = 70;
+const MAX_ASPECT = 1.5;
+
+/** On a map that is narrower than this, labels at the sides would leave little room for the links. */
+const NARROW = 560;
 const SAMPLES = 720;
 const byName = new Intl.Collator("en", { numeric: true }).compare;
 
@@ -15,7 +20,7 @@ const byName = new Intl.Collator("en", { numeric: true }).compare;
  * @param nodes a list of {id, name, organization}, where name is the label to display
  * @param widthOf returns the width of a string in pixels
  * @return {centre, radius, labels, places: ID -> {x, y, normal}}, with places in order around the ellipse.
- *     labels is "beside" (horizontal), "turned" (rotated), or "none".
+ *     normal points from a node toward its label. labels is "beside" (horizontal), "turned" (rotated), or "none".
  */
 export function layout(nodes, width, height, widthOf) {
   const ordered = [...nodes].sort(
@@ -24,10 +29,18 @@ export function layout(nodes, width, height, widthOf) {
   const longest = Math.max(0, ...ordered.map((node) => widthOf(node.name)));
   const centre = { x: width / 2, y: height / 2 };
   const ring = (labels, marginX, marginY) => {
-    const radii = { x: Math.max(20, centre.x - marginX), y: Math.max(20, centre.y - marginY) };
+    const y = Math.max(20, centre.y - marginY);
+    const radii = { x: Math.max(20, Math.min(centre.x - marginX, MAX_ASPECT * y)), y };
     const { spacing, places } = around(ordered, centre, radii);
     return { centre, labels, places, spacing, radius: Math.max(3, Math.min(17, spacing * 0.36, radii.x / 4)) };
   };
+  if (width < NARROW) {
+    const stacked = ring("beside", Math.max(longest, MIN_LABEL_WIDTH) / 2 + 12, 2 * LINE + 31);
+    stacked.places.forEach((place) => (place.normal = { x: 0, y: place.y < centre.y - 1 ? -1 : 1 }));
+    if (!overlap(ordered, stacked, widthOf)) {
+      return stacked;
+    }
+  }
   const beside = ring("beside", longest + 35, 2 * LINE + 31);
   if (beside.centre.x - longest - 35 >= 60 && !overlap(ordered, beside, widthOf)) {
     return beside;
@@ -73,23 +86,41 @@ export function labelBox(place, radius, textWidth) {
   const away = radius + 14;
   const upright = Math.abs(normal.x) < 0.35;
   const left = upright ? x - textWidth / 2 : normal.x > 0 ? x + away : x - away - textWidth;
-  const middle = upright ? y + Math.sign(normal.y) * (away + LINE) : y + normal.y * away;
+  const middle = upright ? y + Math.sign(normal.y) * (away + LINE - 5) : y + normal.y * away;
   return { left, right: left + textWidth, top: middle - LINE, bottom: middle + LINE, middle };
 }
 
+/** Whether any label touches another label or a node. */
 function overlap(ordered, { places, radius }, widthOf) {
-  const boxes = ordered.map((node) => labelBox(places.get(node.id), radius, Math.max(70, widthOf(node.name))));
+  const boxes = ordered.map(({ id, name }) =>
+    labelBox(places.get(id), radius, Math.max(MIN_LABEL_WIDTH, widthOf(name))),
+  );
+  const nodes = [...places.values()].map(({ x, y }) => ({
+    left: x - radius,
+    right: x + radius,
+    top: y - radius,
+    bottom: y + radius,
+  }));
   const meet = (a, b) => a.left < b.right + 4 && b.left < a.right + 4 && a.top < b.bottom && b.top < a.bottom;
-  return boxes.length > 60 || boxes.some((a, i) => boxes.slice(i + 1).some((b) => meet(a, b)));
+  return boxes.length > 60 || boxes.some((a, i) => [...boxes.slice(i + 1), ...nodes].some((b) => meet(a, b)));
 }
 
 /**
  * Returns the control point of the curve between two nodes. The farther apart they are, the closer it is to the center.
+ *
+ * @param minDepth the least distance to move toward the center, which leaves room for an arrow between neighbors
  */
-export function bend(from, to, centre) {
-  const apart = Math.hypot(to.x - from.x, to.y - from.y) / Math.hypot(centre.x, centre.y);
-  return between(between(from, to, 0.5), centre, Math.min(0.5, apart * 0.6));
+export function bend(from, to, centre, minDepth = 0) {
+  const middle = between(from, to, 0.5);
+  const apart = distance(from, to) / Math.hypot(centre.x, centre.y);
+  return between(
+    middle,
+    centre,
+    Math.min(0.4, Math.max(apart * 0.6, minDepth / Math.max(1, distance(middle, centre)))),
+  );
 }
+
+export const distance = (from, to) => Math.hypot(to.x - from.x, to.y - from.y);
 
 export function pointOn(from, inner, to, part) {
   const a = between(from, inner, part);

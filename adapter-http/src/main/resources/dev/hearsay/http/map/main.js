@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { curveOf, showChart } from "./chart.js";
 import { Chooser } from "./chooser.js";
 import { connect } from "./connection.js";
 import { Controls } from "./controls.js";
-import { showPanels } from "./panels.js";
+import { showLegend } from "./legend.js";
+import { describeBlock, showPanels } from "./panels.js";
 import { Picture } from "./picture.js";
 import { Spread } from "./spread.js";
 import { apply, channels, nameOf, stateOf } from "./state.js";
@@ -92,7 +94,7 @@ function draw(now) {
   if (timeline) {
     controls.advance(now);
     scene.state = timeline.seek(controls.at);
-    scene.faulty = new Set(timeline.faultsAt(controls.at).flatMap((fault) => fault.nodes ?? []));
+    showFaults(timeline.faultsAt(controls.at));
     controls.show(scene.state);
   }
   const known = channels(scene.state);
@@ -107,6 +109,15 @@ function draw(now) {
   panelTimer ??= setTimeout(drawPanels, Math.max(0, panelsShown + PANEL_MILLIS - now));
 }
 
+/** Adds the active faults to the scene. Partitions and pauses have their own symbols. Other faults share one. */
+function showFaults(faults) {
+  const kindOf = ({ name }) => ["partition", "pause"].find((kind) => kind === name.toLowerCase());
+  const nodesOf = (kind) => faults.filter((fault) => kindOf(fault) === kind).map(({ nodes = [] }) => nodes);
+  scene.partitions = nodesOf("partition").map((nodes) => ({ nodes: new Set(nodes) }));
+  scene.paused = new Set(nodesOf("pause").flat());
+  scene.faulty = new Set(nodesOf(undefined).flat());
+}
+
 /**
  * Updates the panels less often than the canvas so that they stay readable. Nodes may have been removed since the
  * canvas was last drawn.
@@ -116,6 +127,14 @@ function drawPanels() {
   panelsShown = performance.now();
   const order = picture.order.filter((id) => scene.state.nodes.has(id));
   showPanels(scene, order, (id) => chooser.choose(id));
+  const {
+    state,
+    spread: { block },
+  } = scene;
+  $("block").textContent = describeBlock(state, block);
+  showLegend($("legend"), picture.symbols, { traced: block?.isHeartbeat ? "the heartbeat" : "the block" });
+  const previous = block && state.blocks.get(`${block.channel}/${block.number - 1}`);
+  showChart($("chart"), ...[block, previous].map((one) => one && curveOf(one, state.views.size, one.name)));
 }
 
 /** Announces events to screen readers in periodic batches, naming only the first few of each batch. */

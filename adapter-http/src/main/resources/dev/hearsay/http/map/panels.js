@@ -28,20 +28,23 @@ const MAX_NAMES = 4;
 const $ = (id) => document.getElementById(id);
 
 /**
- * @param scene the scene passed to Picture.draw
+ * @param scene the scene passed to Picture.draw. It may also have the fields {channels, traced, heightText}: the
+ *     options of the channel menu, the selected option, and a function that formats a ledger height.
  * @param order the node IDs in display order
  * @param onChosen called with the ID of the node that the user selects
  */
 export function showPanels(scene, order, onChosen) {
   const { state, observer } = scene;
   showOrganizations(state);
-  showChannels(state, scene.channel);
+  showChannels(scene.channels ?? channels(state), scene.traced ?? scene.channel);
   showTable(scene, order, onChosen);
-  showList($("disagreements"), disagreements(state).map((difference) => describe(state, difference)));
+  showList(
+    $("disagreements"),
+    disagreements(state).map((difference) => describe(state, difference)),
+  );
   $("viewer-name").textContent = observer ? `View from ${nameOf(state, observer)}` : "All nodes";
   $("viewer-text").textContent = observer ? describeView(state, observer) : summary(state);
   $("leave").hidden = !observer;
-  $("block").textContent = describeBlock(state, scene.spread.block);
 }
 
 /** Replaces the items only if they have changed, so that readers do not lose their place. */
@@ -76,15 +79,14 @@ function showOrganizations(state) {
   showItems($("organizations"), names, (name) => element("li", symbolElement(name), name || "unknown"));
 }
 
-function showChannels(state, chosen) {
-  const names = channels(state);
+function showChannels(names, chosen) {
   $("channel-choice").hidden = names.length < 2;
   showItems($("channel"), names, (name) => new Option(name, name));
   $("channel").value = chosen;
 }
 
 function showTable(scene, order, onChosen) {
-  const { state, observer, channel, spread } = scene;
+  const { state, observer, channel, spread, heightText = (height) => height } = scene;
   const body = $("nodes");
   showItems(body, order, (id) => {
     const button = element("button");
@@ -108,7 +110,7 @@ function showTable(scene, order, onChosen) {
     const role = leads(state, id, channel) ? ", leader" : "";
     setText(row.cells[1], stateText(state, observer, id, seen) + role);
     row.cells[1].className = ["dead", "stopped"].includes(seen) ? "dead" : "";
-    setText(row.cells[2], view?.heights.get(channel) ?? "");
+    setText(row.cells[2], heightText(view?.heights.get(channel)) ?? "");
     setText(row.cells[3], arrivalText(state, spread.block, id));
     setText(row.cells[4], view ? new Set(view.links.values()).size : "");
   }
@@ -158,7 +160,8 @@ function count(kinds) {
     .join(", ");
 }
 
-function describeBlock(state, block) {
+/** Returns a status line such as "Block 5 of mychannel: 6 of 6 nodes have it, the slowest after 15 ms". */
+export function describeBlock(state, block) {
   if (!block) {
     return "";
   }

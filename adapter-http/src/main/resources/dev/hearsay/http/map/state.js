@@ -5,9 +5,11 @@
  *
  * state.nodes   ID -> {id, name, organization, endpoint, running}
  * state.views   ID -> {members: ID -> {alive, reason}, links: link -> ID, heights: channel -> number,
+ *                      heard: ID -> when the member's expiration timeout last restarted (only in the browser page),
  *                      orderers: channel -> address of the orderer that delivers blocks to the node,
  *                      rejections: rejection reasons, most recent last}
- * state.blocks  "CHANNEL/NUMBER" -> {channel, number, name, of, published, arrivals: ID -> {millis, from, route}};
+ * state.blocks  "CHANNEL/NUMBER" -> {channel, number, name, of, isHeartbeat, published,
+ *                      arrivals: ID -> {millis, from, route}};
  *                      also holds each simulated node's heartbeats, under a pseudo-channel
  */
 
@@ -39,6 +41,7 @@ function newView() {
     members: new Map(),
     links: new Map(),
     heights: new Map(),
+    heard: new Map(),
     orderers: new Map(),
     rejections: new Set(),
   };
@@ -54,6 +57,7 @@ export function copyOf(state) {
       members: new Map(view.members),
       links: new Map(view.links),
       heights: new Map(view.heights),
+      heard: new Map(view.heard),
       orderers: new Map(view.orderers),
       rejections: new Set(view.rejections),
     })),
@@ -84,6 +88,9 @@ const changes = {
   alive(state, { node, peer, endpoint, reason }) {
     describe(state, peer, { endpoint });
     viewOf(state, node).members.set(peer, { alive: true, reason });
+  },
+  heard(state, { node, peer, millis }) {
+    viewOf(state, node).heard.set(peer, millis);
   },
   dead(state, { node, peer, reason }) {
     describe(state, peer, {});
@@ -119,7 +126,8 @@ const changes = {
   block(state, { node, millis, channel, block: number, name = `Block ${number}`, of = channel, from, route }) {
     const key = `${channel}/${number}`;
     if (!state.blocks.has(key)) {
-      state.blocks.set(key, { channel, number, name, of, published: undefined, arrivals: new Map() });
+      const isHeartbeat = channel.startsWith("heartbeats of ");
+      state.blocks.set(key, { channel, number, name, of, isHeartbeat, published: undefined, arrivals: new Map() });
       forgetOldest(state.blocks, channel);
     }
     const block = state.blocks.get(key);

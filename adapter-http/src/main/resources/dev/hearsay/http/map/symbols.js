@@ -5,9 +5,12 @@
  * in map.css as --organization-0 and so on.
  */
 
+export const CIRCLE = "M1 0A1 1 0 1 1 -1 0A1 1 0 1 1 1 0Z";
+export const HEART = "M0 1.1C-2 -.3 -1.1 -1.1 -.6 -1.1Q-.1 -1.1 0 -.5Q.1 -1.1 .6 -1.1C1.1 -1.1 2 -.3 0 1.1Z";
+
 const COLOURS = 7;
 const SHAPES = [
-  "M1 0A1 1 0 1 1 -1 0A1 1 0 1 1 1 0Z",
+  CIRCLE,
   "M-.9 -.9H.9V.9H-.9Z",
   "M0 -1.2L1.2 0L0 1.2L-1.2 0Z",
   "M0 -1.35L1.2 .8H-1.2Z",

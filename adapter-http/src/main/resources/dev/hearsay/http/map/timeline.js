@@ -15,14 +15,32 @@ export class Timeline {
   #applied = 0;
   /** The total number of events applied by all seeks so far. */
   work = 0;
+  /** The earliest time whose state is known. */
+  begin = 0;
 
-  /** @param begin the state before the first event */
-  constructor(begin, events) {
+  /**
+   * @param begin the state before the first event
+   * @param minDistance the minimum number of events between two saved states
+   */
+  constructor(begin, events, minDistance = MIN_DISTANCE) {
     this.#events = events.filter((event) => event.type !== "fault");
     this.faults = events.filter((event) => event.type === "fault");
-    this.#distance = Math.max(MIN_DISTANCE, Math.ceil(this.#events.length / MAX_CHECKPOINTS));
+    this.#distance = Math.max(minDistance, Math.ceil(this.#events.length / MAX_CHECKPOINTS));
     this.#checkpoints = [copyOf(begin)];
     this.state = copyOf(begin);
+  }
+
+  /**
+   * Adds events that are no earlier than the existing ones. To bound its size, the timeline then forgets its oldest
+   * events, and cannot seek to a time before `begin`.
+   */
+  append(events) {
+    events.forEach((event) => this.#events.push(event));
+    while (this.#checkpoints.length > MAX_CHECKPOINTS && this.#applied >= this.#distance) {
+      this.begin = this.#events.splice(0, this.#distance).at(-1).millis;
+      this.#checkpoints.shift();
+      this.#applied -= this.#distance;
+    }
   }
 
   /** Moves to the state after all events up to and including the given time, and returns that state. */

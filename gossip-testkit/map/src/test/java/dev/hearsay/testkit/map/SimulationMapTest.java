@@ -107,6 +107,43 @@ class SimulationMapTest {
   }
 
   @Test
+  void theLegendAndTheChartDescribeWhatIsDrawn() {
+    seek(2_004);
+    page.awaitText("legend", "does not have the block");
+    seek(4_100);
+    page.awaitText("legend", "partition");
+    assertThat(page.text("legend"))
+        .contains("has the block", "first copy")
+        .doesNotContain("does not have");
+    seek(10_000);
+    page.awaitText("chart", "Block 6: 5 of 5");
+    assertThat(page.text("chart")).contains("Block 5: 6 of 6");
+    assertThat(page.text("legend")).contains("stopped or dead").doesNotContain("partition");
+  }
+
+  @Test
+  void aGrowingTimelineForgetsItsOldestEventsButNotTheirEffects() {
+    Object result =
+        page.evaluate(
+            """
+            (async () => {
+              const { Timeline } = await import('/map/timeline.js');
+              const { stateOf } = await import('/map/state.js');
+              const timeline = new Timeline(stateOf({ nodes: [], views: [] }), [], 10);
+              timeline.append([{ type: 'started', node: 'a', name: 'first', millis: 0 }]);
+              for (let millis = 1; millis <= 1000; millis++) {
+                timeline.append([{ type: 'height', node: 'a', channel: 'c', height: millis, millis }]);
+                timeline.seek(millis);
+              }
+              const state = timeline.seek(700);
+              return [timeline.begin > 500, state.nodes.get('a').name, state.views.get('a').heights.get('c')];
+            })()
+            """);
+
+    assertThat(result).isEqualTo(List.of(true, "first", 700));
+  }
+
+  @Test
   void theSimulationPlaysForwardsToItsEndAndBackToItsBegin() {
     page.evaluate("document.getElementById('speed').value = '100'");
     page.evaluate("document.getElementById('forwards').click()");

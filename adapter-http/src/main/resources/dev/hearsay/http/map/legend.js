@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+
+import { drawArrow } from "./arrows.js";
+import { drawNode } from "./looks.js";
+import { Pen, polyline } from "./pen.js";
+import { CIRCLE, symbolOf } from "./symbols.js";
+import { drawWall } from "./walls.js";
+
+const HEIGHT = 26;
+const MIDDLE = HEIGHT / 2;
+const ACROSS = [
+  { x: 1, y: MIDDLE },
+  { x: 33, y: MIDDLE },
+];
+
+const node = (looks) => ({
+  width: HEIGHT,
+  draw: (pen) =>
+    drawNode(pen, { x: MIDDLE, y: MIDDLE }, 7.5, {
+      colour: "--organization-0",
+      shape: CIRCLE,
+      body: "empty",
+      ...looks,
+    }),
+});
+const line = (draw) => ({ width: 34, draw });
+const arrow = (kind, length = 32) =>
+  line((pen) => drawArrow(pen, (part) => ({ x: 1 + length * part, y: MIDDLE }), { kind }));
+
+/** The legend entries by name. Each symbol is drawn by the same code as on the map. */
+const ENTRIES = {
+  full: { ...node({ body: "full" }), text: ({ traced }) => `has ${traced}` },
+  empty: { ...node({}), text: ({ traced }) => `does not have ${traced}` },
+  first: { ...arrow("first"), text: () => "first copy" },
+  redundant: { ...arrow("redundant"), text: () => "redundant copy" },
+  part: { ...arrow("part"), text: () => "parts of a block" },
+  lost: { ...arrow("lost", 24), text: () => "lost on the way" },
+  pulled: { ...arrow("pulled"), text: () => "pulled (anti-entropy)" },
+  rejected: { ...arrow("rejected", 23), text: () => "forged heartbeat, rejected" },
+  verdict: { ...arrow("verdict"), text: () => "declares dead" },
+  mistake: { ...arrow("mistake"), text: () => "wrongly declares dead" },
+  link: { ...line((pen) => pen.stroke(polyline(ACROSS), "--link", 1)), text: () => "link" },
+  partition: { ...line((pen) => drawWall(pen, ACROSS, false)), text: () => "partition" },
+  healed: { ...line((pen) => drawWall(pen, ACROSS, true)), text: () => "healed partition" },
+  timeout: { ...node({ timeout: 0.7 }), text: ({ member }) => `time left before ${member} is declared dead` },
+  dead: { ...node({ body: "dead" }), text: () => "stopped or dead" },
+  unknown: { ...node({ body: "unknown" }), text: () => "unknown" },
+  paused: { ...node({ icon: "paused", isFaulty: true }), text: () => "frozen" },
+  forging: { ...node({ body: "forging" }), text: () => "attacker" },
+  faulty: { ...node({ isFaulty: true }), text: () => "injected fault" },
+  doubted: { ...node({ isDoubted: true }), text: () => "declared dead" },
+};
+
+/**
+ * Explains the symbols that are on the map.
+ *
+ * @param symbols the names of the entries to show. See Picture.symbols.
+ * @param words {traced, member, organizations}: what is being traced, such as "the block", whose timeouts are
+ *     shown, and the organizations to list, if any
+ */
+export function showLegend(list, symbols, words) {
+  const entries = [
+    ...(words.organizations ?? []).map((name) => ({ ...node({ ...symbolOf(name), body: "full" }), text: () => name })),
+    ...Object.entries(ENTRIES).flatMap(([name, entry]) => (symbols.has(name) ? [entry] : [])),
+  ];
+  const key = JSON.stringify([entries.map(({ text }) => text(words)), getComputedStyle(list).color]);
+  if (list.dataset.shown === key) {
+    return;
+  }
+  list.dataset.shown = key;
+  list.replaceChildren();
+  for (const { width, draw, text } of entries) {
+    const canvas = document.createElement("canvas");
+    canvas.ariaHidden = true;
+    canvas.style.width = `${width}px`;
+    list.appendChild(document.createElement("li")).append(canvas, text(words));
+    const pen = new Pen(canvas);
+    pen.clear(width, HEIGHT);
+    draw(pen);
+  }
+}
