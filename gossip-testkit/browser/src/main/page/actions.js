@@ -9,8 +9,11 @@ export class Actions {
   #network;
   #act;
 
-  /** @param act performs an action when called as act(action, value) */
-  constructor(network, act) {
+  /**
+   * @param act performs an action when called as act(action, value)
+   * @param onSelected called when the user selects another node
+   */
+  constructor(network, act, onSelected) {
     this.#network = network;
     this.#act = act;
     $("publish").onclick = () => act("publish", this.#publisher);
@@ -19,7 +22,10 @@ export class Actions {
     $("forge").onclick = () => act("forge", this.node);
     $("cut").onclick = () => this.#cut();
     $("heal").onclick = () => act("heal", "");
-    $("target").onchange = () => this.#label();
+    $("target").onchange = () => {
+      this.#label();
+      onSelected();
+    };
   }
 
   /** The name of the selected node. */

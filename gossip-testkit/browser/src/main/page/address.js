@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { stepsOf } from "./network.js";
-
 /*
  * The URL fragment contains a script (the seed and the actions taken), followed by the view settings:
  * #seed=1&3s=publish:org1-peer0&scene=publish&node=org1-peer3
  */
 
-/** Parses the URL fragment into {script, steps, scene, node, channel}. */
+/** The fragment that describes the current run. */
+let fragment = "";
+
+/** Parses the URL fragment into {script, scene, node, channel}. */
 export function readAddress() {
+  fragment = location.hash;
   const text = decoded(location.hash.slice(1));
   const named = new URLSearchParams(location.hash.slice(1));
   const script = text
@@ -17,7 +19,6 @@ export function readAddress() {
     .join("&");
   return {
     script,
-    steps: stepsOf(script),
     scene: named.get("scene") ?? undefined,
     node: named.get("node") ?? undefined,
     channel: named.get("channel") ?? undefined,
@@ -36,8 +37,18 @@ function decoded(text) {
 export function writeAddress(script, shown) {
   const named = Object.entries(shown).filter(([, value]) => value);
   const rest = new URLSearchParams(named).toString();
-  const hash = `#${script}${rest ? `&${rest}` : ""}`;
-  if (hash !== location.hash) {
-    history.replaceState(undefined, "", hash);
+  fragment = `#${script}${rest ? `&${rest}` : ""}`;
+  try {
+    if (fragment !== location.hash) {
+      history.replaceState(undefined, "", fragment);
+    }
+  } catch {
+    // A page without a URL of its own, such as one in a srcdoc frame, cannot change it. linkToRun still works.
   }
+}
+
+/** Returns a link to the run. If the page has no URL of its own, the link is relative to the page's usual file name. */
+export function linkToRun() {
+  const hasUrl = ["http:", "https:", "file:"].includes(location.protocol);
+  return (hasUrl ? location.href.split("#")[0] : "hearsay.html") + fragment;
 }

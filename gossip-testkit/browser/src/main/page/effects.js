@@ -1,23 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import {
-  allHave,
-  areUnited,
-  isDeadForOthers,
-  lastDeath,
-  reachable,
-  refusalOf,
-  reunionOf,
-  seconds,
-  silence,
-  spreadOf,
-} from "./facts.js";
+import { allHave, areUnited, isDeadForOthers, reachable, refusalOf, reunionOf, seconds, spreadOf } from "./facts.js";
 
 /*
- * The captions shown after each user action. Each entry is {look, why, kinds} as in scenes.js, except that the
- * functions also receive the step. If why is omitted, there is no outcome to wait for. If kinds is omitted, blocks are
- * shown.
+ * The captions shown after each user action. Each entry is {look, why, topic, member, kinds} as in scenes.js, except
+ * that the functions also receive the step. If why is omitted, there is no outcome to wait for.
  */
+
+const TIMEOUTS_OF_TARGET = { topic: "timeouts", member: (network, { value }) => value };
 
 const EFFECTS = {
   publish: {
@@ -34,10 +24,11 @@ const EFFECTS = {
     },
   },
   stop: {
+    ...TIMEOUTS_OF_TARGET,
     look: (network, { value }) => `${value} has stopped. Watch its peers detect the failure.`,
     why: (network, { value, millis }) =>
       isDeadForOthers(network, value)
-        ? `Every peer declared ${value} dead within ${seconds(lastDeath(network, value) - millis)} because it is ` +
+        ? `Every peer declared ${value} dead within ${seconds(network.millis - millis)} because it is ` +
           "unreachable. Publish a block and see who takes over."
         : undefined,
   },
@@ -50,15 +41,17 @@ const EFFECTS = {
         : undefined,
   },
   pause: {
+    ...TIMEOUTS_OF_TARGET,
     look: (network, { value }) =>
-      `${value} is frozen and sends no heartbeats. Its peers will declare it dead after ${timeout(network)} of silence.`,
-    why: (network, step) =>
-      isDeadForOthers(network, step.value)
-        ? `Every peer declared ${step.value} dead ${seconds(silence(network, step))} after its last heartbeat. A ` +
+      `${value} is frozen and sends no heartbeats. Peers will declare it dead after ${timeout(network)} of silence.`,
+    why: (network, { value, millis }) =>
+      isDeadForOthers(network, value)
+        ? `Every peer declared ${value} dead within ${seconds(network.millis - millis)}. A ` +
           "failure detector cannot tell a dead node from a slow one."
         : undefined,
   },
   resume: {
+    ...TIMEOUTS_OF_TARGET,
     look: (network, { value }) => `${value} has resumed. Watch its heartbeats reach its peers again.`,
     why: (network, { value }) =>
       areUnited(network) ? `All nodes see ${value} as alive again. One new heartbeat was enough.` : undefined,
@@ -80,10 +73,10 @@ const EFFECTS = {
         : undefined,
   },
   forge: {
+    topic: "forgery",
     kinds: () => ["heartbeat"],
-    look: (network, { value }) =>
-      `An attacker forges a heartbeat from ${value}. See if any node accepts it.`,
-    why: (network, { value }) => refusalOf(network, value),
+    look: (network, { value }) => `An attacker forges a heartbeat from ${value}. See if any node accepts it.`,
+    why: refusalOf,
   },
   loss: {
     look: (network, { value }) =>
@@ -94,6 +87,15 @@ const EFFECTS = {
   delay: {
     look: (network, { value }) =>
       `Messages now take ${value.replace("s", " s")} longer than usual. Publish a block and compare.`,
+  },
+  bandwidth: {
+    look: (network, { value }) =>
+      value === "0"
+        ? "The bandwidth is no longer limited. Publish a block and compare."
+        : `Each node can now upload ${value} Mbit/s. Publish a large block and compare.`,
+  },
+  size: {
+    look: () => "The block size matters if the bandwidth is limited. Publish a block and compare.",
   },
 };
 
@@ -115,5 +117,5 @@ function timeout(network) {
 /** Lists the node names, or gives their count if there are more than two. */
 function namesOf(value) {
   const names = value.split(",");
-  return names.length > 2 ? `the ${names.length} circled nodes` : names.join(" and ");
+  return names.length > 2 ? `${names.length} nodes` : names.join(" and ");
 }

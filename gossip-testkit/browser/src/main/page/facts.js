@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { countCopies } from "./copies.js";
+import { isRefused } from "./messages.js";
 import { delay, durationText, nameOf, opinions } from "./state.js";
 
 /* Queries about the network that the captions are built from. */
+
+/** A round of reconnection attempts is over within this time. */
+const ROUND_MILLIS = 1000;
 
 export const seconds = (millis) => `${(millis / 1000).toFixed(1)} s`;
 export const plural = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
@@ -22,9 +27,9 @@ export function lastDelay(network, block) {
   return Math.max(...network.running.map(({ id }) => delay(block, id) ?? 0));
 }
 
-/** Returns the number of nodes that had to pull a block. */
-export function pulled(network, number) {
-  return [...arrivals(network, number).values()].filter(({ route }) => route === "pulled").length;
+/** Whether every node has a block, and no more copies are on their way. */
+export function hasSettled(network, number) {
+  return allHave(network, number) && !network.messages.isUnderway("block");
 }
 
 /** Returns the running, unfrozen nodes on the same side of the partition as the given node. */
@@ -43,23 +48,26 @@ export function success(network, number) {
  * Explains how a block reached every node under the current settings. Returns undefined until all copies have arrived.
  */
 export function spreadOf(network, number) {
-  if (!allHave(network, number) || network.messages.isUnderway("block")) {
+  if (!hasSettled(network, number)) {
     return undefined;
   }
-  const { all, lost } = network.history.copies(`block ${number}`);
-  const asked = pulled(network, number);
-  const rescue = asked > 0 ? `${plural(asked, "node")} pulled it through anti-entropy` : "other copies got through";
+  const { all, parts, redundant, lost, pulled } = countCopies(network, network.block(number));
+  const result = success(network, number);
+  const rescue = pulled > 0 ? `${plural(pulled, "node")} pulled it through anti-entropy` : "other copies got through";
+  if (parts > 0) {
+    return `${result}. It was split into parts, so that all nodes could upload at the same time.`;
+  }
   if (lost > 0) {
-    return `${success(network, number)}, though ${lost} of ${all} copies were lost: ${rescue}.`;
+    return `${result}, though ${lost} of ${all} copies were lost: ${rescue}.`;
   }
-  if (network.settings.strategy === "prefix-tree") {
-    return asked > 0
-      ? `${success(network, number)}: ${rescue}.`
-      : `${success(network, number)}. All nodes use the same tree, so ${all} copies were enough.`;
+  if (network.settings.strategy.startsWith("prefix-tree")) {
+    return pulled > 0
+      ? `${result}: ${rescue}.`
+      : `${result}. All nodes use the same tree, so ${all} copies were enough.`;
   }
-  const missed = asked > 0 ? `, and ${plural(asked, "node")} had to pull it` : "";
+  const missed = pulled > 0 ? `, and ${plural(pulled, "node")} had to pull it through anti-entropy` : "";
   const least = network.running.length - network.settings.orgs;
-  return `${success(network, number)} with ${all} copies${missed}. A tree needs only ${least} copies if all nodes agree on it.`;
+  return `${result} with ${all} copies, ${redundant} of them redundant${missed}. A tree needs only ${least}.`;
 }
 
 const isAwake = (network, id) => !network.hanging.has(nameOf(network.state, id));
@@ -91,18 +99,36 @@ export function areUnited(network) {
 
 /** Whether any link connects the two sides of the last partition. */
 function haveMet(network) {
-  const side = new Set(network.step("cut")?.value.split(",").map((name) => network.idOf(name)));
+  const side = new Set(
+    network
+      .step("cut")
+      ?.value.split(",")
+      .map((name) => network.idOf(name)),
+  );
   const isOther = (id) => network.state.views.has(id) && !side.has(id);
   return [...side].some((id) => [...(network.state.views.get(id)?.links.values() ?? [])].some(isOther));
+}
+
+/**
+ * Returns the time until the next round of reconnection attempts, or undefined unless the sides of a healed partition
+ * are waiting for one. A node starts a round at every multiple of the expiration timeout. The result is an upper bound,
+ * because nodes also try to reach a dead seed between rounds. It is 0 while a round is in progress.
+ */
+export function reconnectionIn(network) {
+  if (network.steps.at(-1)?.action !== "heal" || !network.step("cut") || haveMet(network)) {
+    return undefined;
+  }
+  const interval = timeoutMillis(network);
+  const sinceRounds = network.running.map(({ id }) => network.uptimeOf(id) % interval);
+  const isInRound = sinceRounds.some((millis) => millis < Math.min(ROUND_MILLIS, since(network, "heal")));
+  return isInRound ? 0 : interval - Math.max(0, ...sinceRounds);
 }
 
 /** Returns the caption and the relevant message kinds after a partition has healed, as {look, kinds}. */
 export function reunionOf(network) {
   if (!haveMet(network)) {
     return {
-      look:
-        "The partition has healed, but each side considers the other dead and retries only occasionally. " +
-        "Watch the clock until they reconnect.",
+      look: "The partition has healed, but each side considers the other dead until its next attempt to reconnect.",
       kinds: ["block"],
     };
   }
@@ -111,34 +137,45 @@ export function reunionOf(network) {
     : { look: "The sides are in contact. Watch handshakes restore the links.", kinds: ["block", "other"] };
 }
 
-/** Returns the false positives: live nodes that some peers have declared dead. */
-export function wronglyDead(network) {
-  return network.running.filter(({ id }) => isAwake(network, id) && observers(network, id, "dead").length > 0);
+export const timeoutMillis = (network) => 1000 * parseFloat(network.settings.timeout);
+
+/** Returns the time since a node last accepted a heartbeat from a member. */
+export function silentFor(network, id, member) {
+  return network.millis - (network.state.views.get(id).heard.get(member) ?? 0);
 }
 
-/** Returns the time at which the last peer declared the node dead. */
-export function lastDeath(network, name) {
-  const id = network.idOf(name);
-  return Math.max(...network.history.deaths.filter(({ peer }) => peer === id).map(({ millis }) => millis));
+/**
+ * Returns who has declared whom dead, as a list of {from, to, isFalse}. A verdict is a false positive if its subject is
+ * running and reachable.
+ */
+export function verdicts(network) {
+  const isBeyond = (a, b) => network.cutOff.includes(a) !== network.cutOff.includes(b);
+  return [...network.state.nodes.values()]
+    .filter((node) => network.includes(node))
+    .flatMap(({ id: to, name }) =>
+      observers(network, to, "dead").map((from) => ({
+        from,
+        to,
+        isFalse: network.state.views.has(to) && isAwake(network, to) && !isBeyond(name, nameOf(network.state, from)),
+      })),
+    );
 }
 
-/** Returns the time of a node's last heartbeat before it froze, or the time it froze if it had sent none. */
-export function silentSince(network, { value, millis }) {
-  return Math.min(millis, network.heartbeat(value)?.published ?? millis);
-}
-
-/** Returns the time from a frozen node's last heartbeat until the last peer declared it dead. */
-export function silence(network, pause) {
-  return lastDeath(network, pause.value) - silentSince(network, pause);
+/** Returns the most recent forgery: {victim, copies, rejected}. */
+export function forgeryOf(network) {
+  const { millis = Infinity, value: victim } = network.step("forge") ?? {};
+  const copies = network.traces.forged(millis, network.millis);
+  return { victim, copies, rejected: copies.filter((copy) => copy.arrival <= network.millis && isRefused(copy)) };
 }
 
 /** Describes how many nodes rejected a forged heartbeat, and why. Returns undefined while it is in flight. */
-export function refusalOf(network, name) {
-  const { millis } = network.step("forge");
-  const refused = network.history.refused.filter(({ reason, sent }) => reason === "bad signature" && sent >= millis);
-  const refusing = new Set(refused.map(({ to }) => to));
-  return refusing.size > 0 && since(network, "forge") > 150
-    ? `All ${refusing.size} recipients rejected it because ${name} did not sign it. Click a marker to inspect ` +
-        "the message."
-    : undefined;
+export function refusalOf(network) {
+  const { victim, copies, rejected } = forgeryOf(network);
+  if (since(network, "forge") <= 150 || copies.some(({ arrival }) => arrival + 20 > network.millis)) {
+    return undefined;
+  }
+  return rejected.length > 0
+    ? `All ${rejected.length} recipients rejected it because ${victim} did not sign it. Click the end of an arrow to ` +
+        "inspect the message."
+    : "The forged heartbeat did not reach any node.";
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { effectOf } from "./effects.js";
-import { SCENES } from "./scenes.js";
 
 /**
  * An outcome is shown no sooner than SHORTEST_MILLIS after the action, so that the user can read the first caption. The
@@ -10,42 +9,77 @@ import { SCENES } from "./scenes.js";
 const SHORTEST_MILLIS = 200;
 const LONGEST_MILLIS = 120_000;
 
+const SILENCE = { look: "", why: "", kinds: ["block"], topic: "block", isWaiting: false };
+
 /**
  * Provides the captions. During a scene, it also performs each step when it is due, unless a script has already
  * performed it. Outside a scene, it describes the most recent action.
  */
 export class Guide {
+  /** The scene that is playing at the end of the run, if any. */
   scene;
-  look = "";
-  why = "";
   /** The most recently completed scene. */
   finished;
   /** The time at which the nodes became ready. */
   #begin;
+  /** The message loss that sets in when the nodes are ready. */
+  #loss;
   /** The step being described when no scene is active. */
   #told;
+  #look = "";
+  #why = "";
+  /** Everything that has been said in this run, as a list of {millis, caption}. */
+  #said = [];
   #network;
 
   constructor(network) {
     this.#network = network;
   }
 
-  /** @param id the scene's ID. If the ID is unknown, no scene is active. */
-  begin(id) {
-    this.scene = SCENES.find((scene) => scene.id === id);
-    this.look = this.why = "";
-    this.#begin = this.#told = undefined;
+  /** Starts a new run, with a scene if one is given. */
+  begin(scene, loss = "0") {
+    this.leaveScene();
+    this.scene = scene;
+    this.#loss = loss;
+    this.#said = [];
   }
 
-  /** The message kinds that are currently relevant. */
-  get kinds() {
-    const { kinds } = this.scene ?? effectOf(this.#told?.action);
-    return kinds?.(this.#network) ?? ["block"];
+  leaveScene() {
+    this.#look = this.#why = "";
+    this.scene = this.#begin = this.#told = undefined;
   }
 
-  /** Whether an outcome is still pending, so that playback should speed up to reach it. */
-  get isWaiting() {
-    return !this.why && (Boolean(this.scene) || this.#isEffectToCome);
+  /**
+   * The caption at the network's current time: {scene, look, why, kinds, topic, member, isWaiting}. See scenes.js for
+   * the fields. isWaiting is set while an outcome is still pending, so that playback can speed up to reach it.
+   */
+  get caption() {
+    const said = this.#said.findLast(({ millis }) => millis <= this.#network.millis);
+    return said?.caption ?? { ...SILENCE, scene: this.scene };
+  }
+
+  /** Performs any steps that are due and updates the caption. Returns true if the outcome has just been reached. */
+  update() {
+    const isOver = this.scene ? this.#playScene() : this.#tellEffect();
+    const network = this.#network;
+    const source = this.scene ?? (this.#told ? effectOf(this.#told.action) : {});
+    const caption = {
+      scene: this.scene,
+      look: this.#look,
+      why: this.#why,
+      kinds: source.kinds?.(network) ?? SILENCE.kinds,
+      topic: source.topic ?? SILENCE.topic,
+      member: source.member?.(network, this.#told),
+      isWaiting: !this.#why && (Boolean(this.scene) || this.#isEffectToCome),
+    };
+    const last = this.#said.at(-1)?.caption;
+    if (!last || Object.keys(caption).some((key) => String(caption[key]) !== String(last[key]))) {
+      this.#said.push({ millis: network.millis, caption });
+    }
+    while (this.#said[1]?.millis <= network.begin) {
+      this.#said.shift();
+    }
+    return isOver;
   }
 
   get #isEffectToCome() {
@@ -53,25 +87,26 @@ export class Guide {
     return Boolean(action && effectOf(action).why) && this.#network.millis - millis < LONGEST_MILLIS;
   }
 
-  /** Performs any steps that are due and updates the captions. Returns true if the outcome has just been reached. */
-  update() {
-    return this.scene ? this.#playScene() : this.#tellEffect();
-  }
-
   #playScene() {
-    if (this.why) {
+    const network = this.#network;
+    if (this.#why) {
       return false;
     }
-    this.#begin ??= this.#network.millis;
-    for (let step = this.#next; this.#isDue(step); step = this.#next) {
-      this.#network.act(step.action, step.value(this.#network));
+    if (this.#begin === undefined && this.#loss !== "0") {
+      network.act("loss", this.#loss);
     }
-    this.look = this.scene.look(this.#network);
-    this.why = (!this.#next && this.scene.why(this.#network, this.#begin)) || "";
-    if (this.why) {
+    this.#begin ??= network.millis;
+    for (let step = this.#next; this.#isDue(step); step = this.#next) {
+      if (network.act(step.action, step.value(network))) {
+        break;
+      }
+    }
+    this.#look = this.scene.look(network);
+    this.#why = (!this.#next && this.scene.why(network, this.#begin)) || "";
+    if (this.#why) {
       this.finished = this.scene;
     }
-    return this.why !== "";
+    return this.#why !== "";
   }
 
   #isDue(step) {
@@ -92,16 +127,16 @@ export class Guide {
     const step = this.#network.steps.findLast(({ millis }) => millis > 0);
     if (step !== this.#told) {
       this.#told = step;
-      this.look = this.why = "";
+      this.#look = this.#why = "";
     }
-    if (!step || this.why) {
+    if (!step || this.#why) {
       return false;
     }
-    this.look = effectOf(step.action).look(this.#network, step);
+    this.#look = effectOf(step.action).look(this.#network, step);
     if (this.#network.millis - step.millis < SHORTEST_MILLIS) {
       return false;
     }
-    this.why = effectOf(step.action).why?.(this.#network, step) ?? "";
-    return this.why !== "" && this.#network.planned === 0;
+    this.#why = effectOf(step.action).why?.(this.#network, step) ?? "";
+    return this.#why !== "" && this.#network.planned === 0;
   }
 }

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { HEART, shapeElement } from "./symbols.js";
+
 /** The message kinds. Each has a color from page.css and a shape, so that the page does not rely on color alone. */
 export const KINDS = {
   block: {
@@ -12,7 +14,7 @@ export const KINDS = {
     plural: "heartbeats",
     meaning: "I am alive",
     colour: "--heartbeat",
-    shape: "M0 1.1C-2 -.3 -1.1 -1.1 -.6 -1.1Q-.1 -1.1 0 -.5Q.1 -1.1 .6 -1.1C1.1 -1.1 2 -.3 0 1.1Z",
+    shape: HEART,
   },
   "state info": {
     plural: "StateInfo",
@@ -39,3 +41,55 @@ export const KINDS = {
     shape: "M.6 0A.6 .6 0 1 1 -.6 0A.6 .6 0 1 1 .6 0Z",
   },
 };
+
+/** The checkboxes that select the kinds to show. The caption suggests kinds, and the user can add or remove any. */
+export class KindChoice {
+  shown = new Set();
+  /** The kinds that the caption last suggested, and those of them that are shown only for that reason. */
+  #suggested;
+  #automatic = new Set();
+  #boxes = [];
+
+  constructor(parent, onChanged) {
+    for (const [kind, { plural, meaning, shape, colour }] of Object.entries(KINDS)) {
+      const box = document.createElement("input");
+      box.type = "checkbox";
+      box.value = kind;
+      box.onchange = () => {
+        this.choose(kind, box.checked);
+        onChanged();
+      };
+      const label = document.createElement("label");
+      label.append(box, shapeElement(shape, colour), plural);
+      label.title = meaning;
+      parent.append(label);
+      this.#boxes.push(box);
+    }
+  }
+
+  /** Forgets the user's choices. */
+  reset() {
+    this.shown.clear();
+    this.#suggested = undefined;
+  }
+
+  choose(kind, isShown) {
+    this.#automatic.delete(kind);
+    isShown ? this.shown.add(kind) : this.shown.delete(kind);
+    this.#show();
+  }
+
+  suggest(kinds) {
+    if (kinds.join() !== this.#suggested) {
+      this.#suggested = kinds.join();
+      this.#automatic.forEach((kind) => this.shown.delete(kind));
+      this.#automatic = new Set(kinds.filter((kind) => !this.shown.has(kind)));
+      this.#automatic.forEach((kind) => this.shown.add(kind));
+      this.#show();
+    }
+  }
+
+  #show() {
+    this.#boxes.forEach((box) => (box.checked = this.shown.has(box.value)));
+  }
+}

@@ -2,198 +2,99 @@
 
 import { Actions } from "./actions.js";
 import { readAddress, writeAddress } from "./address.js";
+import { showChart } from "./chart.js";
 import { Chooser } from "./chooser.js";
-import { pulled } from "./facts.js";
-import { Guide } from "./guide.js";
-import { KINDS } from "./kinds.js";
+import { curveOfBlock, drawingOf, frozen } from "./drawing.js";
+import { Figure } from "./figure.js";
+import { KindChoice } from "./kinds.js";
 import { showLegend } from "./legend.js";
 import { Marks } from "./marks.js";
-import { CHANNEL, Network } from "./network.js";
-import { notesOf } from "./notes.js";
+import { CHANNEL } from "./network.js";
 import { setText, showPanels } from "./panels.js";
-import { Picture } from "./picture.js";
-import { Player } from "./player.js";
 import { Reader } from "./reader.js";
+import { Rewind } from "./rewind.js";
 import { Rules } from "./rules.js";
 import { SCENES } from "./scenes.js";
+import { Session } from "./session.js";
 import { Sharing } from "./sharing.js";
-import { channels, nameOf, newestBlock } from "./state.js";
-import { shapeElement } from "./symbols.js";
+import { nameOf } from "./state.js";
+import { Story } from "./story.js";
+
+/* Connects the session to the elements of the page. */
 
 const PANEL_MILLIS = 250;
 
 /** The interval between redraws while the simulation runs at full speed. */
 const HASTY_MILLIS = 250;
 
-/** The time by which all nodes have discovered each other. */
-const READY_MILLIS = 3000;
-
-/** Changing these settings starts or restarts nodes, which then need time to discover each other. */
-const RESTARTING = ["nodes", "orgs", "hidden", "heartbeat", "timeout", "strategy"];
-const RESTART_MILLIS = 2000;
-
-/** Playback of a script starts this long before its first step. */
-const BEFORE_STEP_MILLIS = 200;
-
-/** Playback pauses after this long without user input. */
-const IDLE_MILLIS = 60_000;
-
-const WELCOME =
-  "These nodes keep copies of the same ledger in sync by gossip, with no central coordinator. Publish a block and " +
-  "watch it spread.";
+/** Playback pauses after this many minutes without user input, so that a forgotten tab does not drain the battery. */
+const IDLE_MINUTES = 10;
 
 const $ = (id) => document.getElementById(id);
 const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 const canvas = $("picture");
-const picture = new Picture(canvas);
-const marks = new Marks(canvas, picture);
-const kinds = new Set();
-/** The shown kinds that the page selected automatically, as opposed to those the user selected. */
-const automaticKinds = new Set();
-/** The kinds that were most recently relevant to the caption. */
-let shownKinds;
-const network = new Network(kinds);
-const guide = new Guide(network);
-const player = new Player(network, guide);
+const figure = new Figure($("now"));
+const earlierFigure = new Figure($("before"));
+const marks = new Marks(figure.picture);
+const kinds = new KindChoice($("kinds"), redraw);
+const session = new Session(kinds.shown, { onOpened, onActed, onRecorded: () => rewind.extend() });
+const { network, guide, player } = session;
+const story = new Story(session, (scene) => session.beginScene(scene));
+const rewind = new Rewind($("time"), network, (millis) => change(() => session.seek(millis)));
+const reader = new Reader(network, redraw);
+const actions = new Actions(network, (action, value) => change(() => session.act(action, value)), redraw);
+const rules = new Rules((name, value) => change(() => session.change(name, value)));
 
-/** The scene to draw (see Picture.draw). The simulation is slow enough for each hop to be drawn as it happens. */
-const shown = { state: undefined, spread: { block: undefined, progress: () => 1, isWhole: true }, faulty: new Set() };
-const chooser = new Chooser(canvas, picture, shown, redraw);
+/** The state, and the nodes that the user has selected in it: {state, observer, focused, hovered}. */
+const selection = {};
+const chooser = new Chooser(canvas, figure.picture, selection, redraw);
 /** The most recently selected node, which also becomes the target of the action buttons. */
 let chosen;
-const reader = new Reader(network, redraw);
-const actions = new Actions(network, act);
-const rules = new Rules($("rules"), act);
+/** What the user has chosen to trace: CHANNEL, or "heartbeats of NODE". */
 let chosenChannel;
-/** A user action that is deferred until the nodes are ready. */
-let pending;
+/** The current drawing, and the one of an earlier moment that the scene compares it with. */
+let drawing;
+let earlier;
 let frame;
 let drawn = -Infinity;
 let panelTimer;
 let panelsShown = -Infinity;
-
-// ---- simulation
+let lastInput = performance.now();
+let isIdle = false;
 
 /** Starts the run that the URL fragment describes. */
 function followAddress() {
-  const { script, steps, scene, node, channel } = readAddress();
-  const known = SCENES.find(({ id }) => id === scene);
-  if (known && steps.length === 0) {
-    beginScene(known, script);
-  } else {
-    const first = steps.find(({ millis }) => millis >= BEFORE_STEP_MILLIS);
-    const ready = first ? first.millis - BEFORE_STEP_MILLIS : READY_MILLIS;
-    open(script, known, ready, steps.length > 0 || !stillness.matches);
-  }
-  chosenChannel = channel ?? chosenChannel;
-  shown.observer = network.idOf(node);
+  const { script, scene, node, channel } = readAddress();
+  session.follow(
+    script,
+    SCENES.find(({ id }) => id === scene),
+    !stillness.matches,
+  );
+  chosenChannel = channel;
+  selection.observer = network.idOf(node);
 }
 
-/** Starts a scene in a new network of the current size, or reuses the current network if it is still untouched. */
-function beginScene(scene, seed = /^seed=-?\d+/.exec(network.script ?? "")?.[0]) {
-  const { nodes = "8", orgs = "1", hidden = "0" } = network.settings;
-  const size = [`nodes:${nodes}`, `orgs:${orgs}`, `hidden:${hidden}`];
-  const changed = size.filter((setting) => !["nodes:8", "orgs:1", "hidden:0"].includes(setting));
-  const settings = [...changed, ...(scene.settings ?? [])].map((setting) => `0s=${setting}`);
-  const script = [seed || "seed=1", ...settings].join("&");
-  if (script === network.script && network.planned === 0) {
-    show(scene, READY_MILLIS, true);
-  } else {
-    open(script, scene, READY_MILLIS, true);
-  }
-}
-
-function open(script, scene, ready, isPlaying) {
-  const problem = network.open(script);
-  if (problem) {
-    network.open("");
-  }
-  show(scene, ready, isPlaying);
-  $("problem").textContent = problem;
-}
-
-/** Shows a scene, if one is given, in the current network as soon as the network is ready. */
-function show(scene, ready, isPlaying) {
-  $("problem").textContent = "";
-  guide.begin(scene?.id);
-  pending = undefined;
-  chosenChannel = scene?.path && `heartbeats of ${scene.path}`;
-  kinds.clear();
-  showKinds();
-  reader.chosen = shown.observer = undefined;
-  player.hurry(ready, isPlaying);
-  showStory();
+function onOpened() {
+  kinds.reset();
+  rewind.reset();
+  chosenChannel = earlier = reader.chosen = selection.observer = undefined;
+  queueMicrotask(() => story.show());
   redraw();
-}
-
-/** Shows the currently relevant message kinds, plus the kinds that the user has selected. */
-function showKinds() {
-  const wanted = guide.kinds;
-  shownKinds = wanted.join();
-  automaticKinds.forEach((kind) => kinds.delete(kind));
-  automaticKinds.clear();
-  for (const kind of wanted.filter((one) => !kinds.has(one))) {
-    kinds.add(kind);
-    automaticKinds.add(kind);
-  }
-}
-
-/** Performs a user action as soon as the nodes are ready. */
-function act(action, value) {
-  if (player.isHurrying && !(action in network.settings)) {
-    guide.begin(undefined);
-    pending = { action, value };
-    player.isPlaying = true;
-  } else {
-    actNow(action, value);
-  }
-  showStory();
-  redraw();
-}
-
-/** Performs an action, which ends the current scene, and resumes playback. */
-function actNow(action, value) {
-  const problem = network.act(action, value);
-  $("problem").textContent = problem;
-  if (!problem) {
-    guide.begin(undefined);
-    chosenChannel = reader.chosen = undefined;
-    leaveViewOf(String(value).split(","));
-    if (RESTARTING.includes(action)) {
-      player.hurry(network.millis + RESTART_MILLIS, true);
-    } else {
-      player.play(true);
-    }
-    guide.update();
-    showKinds();
-  }
 }
 
 /** Returns to the overview if an action affects the node whose view is shown, so that the effect is visible. */
-function leaveViewOf(names) {
-  if (names.some((name) => network.idOf(name) === shown.observer)) {
-    shown.observer = undefined;
+function onActed(value) {
+  chosenChannel = reader.chosen = undefined;
+  if (value.split(",").some((name) => network.idOf(name) === selection.observer)) {
+    selection.observer = undefined;
   }
 }
 
-function passed() {
-  if (player.isHurrying) {
-    return;
-  }
-  if (pending) {
-    const { action, value } = pending;
-    pending = undefined;
-    actNow(action, value);
-    return;
-  }
-  const isOver = guide.update();
-  if (guide.kinds.join() !== shownKinds) {
-    showKinds();
-  }
-  const isIdle = network.planned === 0 && !guide.isWaiting && network.millis - player.begin > IDLE_MILLIS;
-  if (isOver || isIdle) {
-    player.play(false);
-  }
+/** Applies a user's change and shows its effect. */
+function change(apply) {
+  apply();
+  story.show();
+  redraw();
 }
 
 // ---- rendering
@@ -207,33 +108,21 @@ function draw(now) {
   frame = undefined;
   player.isPatient = !stillness.matches;
   const { isMoving: wasMoving, isStepping: wasStepping } = player;
-  const problem = player.advance(now, passed);
-  if (problem) {
-    $("problem").textContent = problem;
-  }
+  session.advance(now);
+  kinds.suggest(guide.caption.kinds);
   if (wasStepping && !player.isStepping) {
-    reader.choose(network.latest?.id);
+    reader.choose(network.messages.latest?.id);
+  }
+  if (player.isPlaying && now - lastInput > IDLE_MINUTES * 60_000) {
+    isIdle = true;
+    player.play(false);
   }
   if (player.isHasty && now - drawn < HASTY_MILLIS) {
     redraw();
     return;
   }
-  shown.state = present(network.state);
-  const known = channels(shown.state);
-  shown.channel = known.includes(chosenChannel) ? chosenChannel : known[0];
-  shown.spread.block = newestBlock(shown.state, shown.channel);
-  shown.faulty = new Set([...network.cutOff, ...network.hanging].map((name) => network.idOf(name)));
-  shown.notes = notesOf(network);
-  if (shown.observer && shown.observer !== chosen) {
-    actions.node = nameOf(shown.state, shown.observer);
-  }
-  if (!shown.state.views.has(shown.observer)) {
-    shown.observer = undefined;
-  }
-  chosen = shown.observer;
-  network.messages.author = /^heartbeats of (.+)/.exec(chosenChannel)?.[1];
-  picture.draw(shown);
-  marks.draw(player.isSlow ? network.messages.visible : [], network.millis, reader.chosen);
+  drawFigures();
+  rewind.show();
   $("clock").textContent = `${(network.millis / 1000).toFixed(3)} s`;
   drawn = performance.now();
   if (player.isMoving) {
@@ -244,95 +133,103 @@ function draw(now) {
   panelTimer ??= setTimeout(showTexts, Math.max(0, panelsShown + PANEL_MILLIS - now));
 }
 
-/** Returns the state without the nodes that were removed when the network shrank. */
-function present(state) {
-  const { nodes, orgs } = network.settings;
-  const isWanted = ([, { name = "" }]) => {
-    const [, org, peer] = /^org(\d+)-peer(\d+)$/.exec(name) ?? [];
-    return Number(org) <= Number(orgs) && Number(peer) < Number(nodes);
+function drawFigures() {
+  const { scene, why } = guide.caption;
+  if (!network.state.views.has(selection.observer)) {
+    selection.observer = undefined;
+  }
+  if (selection.observer && selection.observer !== chosen) {
+    actions.node = nameOf(network.state, selection.observer);
+    $("node-details").open = true;
+  }
+  chosen = selection.observer;
+  const { topic, member } = subject();
+  network.messages.author = topic === "heartbeat" ? member : undefined;
+  drawing = drawingOf(network, topic, member);
+  selection.state = drawing.state;
+  const before = earlierDrawing(scene);
+  earlierFigure.draw(before);
+  drawing = { ...drawing, ...(topic === guide.caption.topic && scene?.annotate?.(network, drawing)), ...selection };
+  figure.draw(
+    chosen ? { ...drawing, title: `${drawing.title} (view from ${nameOf(network.state, chosen)})` } : drawing,
+  );
+  const isFinal = scene && why && !player.isMoving && !reader.chosen;
+  marks.draw(network, player.isSlow && !isFinal ? network.messages.visible : [], drawing.arrows ?? [], reader.chosen);
+}
+
+/** Returns what to draw, as {topic, member}. The user's choices take precedence over the caption. */
+function subject() {
+  const { scene, topic, member } = guide.caption;
+  const author = /^heartbeats of (.+)/.exec(chosenChannel)?.[1];
+  if (network.idOf(author)) {
+    return { topic: "heartbeat", member: author };
+  }
+  const selected = selection.observer && nameOf(network.state, selection.observer);
+  return {
+    topic: chosenChannel === CHANNEL ? "block" : topic,
+    member: member ?? selected ?? (scene ? undefined : actions.node),
   };
-  return { ...state, nodes: new Map([...state.nodes].filter(isWanted)) };
+}
+
+/** Returns the drawing that a scene keeps next to the current one, once its time has passed. */
+function earlierDrawing(scene) {
+  const millis = scene?.before?.(network);
+  if (!(millis >= network.begin && millis < network.millis)) {
+    return undefined;
+  }
+  earlier ??= network.at(millis, () => {
+    const then = drawingOf(network, scene.topic ?? "block", scene.member?.(network));
+    return frozen({ ...then, ...scene.annotate?.(network, then) });
+  });
+  return earlier;
 }
 
 /** Updates the panels less often than the canvas so that they stay readable. */
 function showTexts() {
   panelTimer = undefined;
   panelsShown = performance.now();
-  const order = picture.order.filter((id) => shown.state.nodes.has(id));
-  showPanels(shown, order, (id) => chooser.choose(id));
-  countCopies();
-  nameChannel();
-  showLegend(network, shown.spread.block);
-  actions.show(order.map((id) => nameOf(shown.state, id)));
+  const { state, spread, timeouts, observer } = drawing;
+  const order = figure.picture.order.filter((id) => state.nodes.has(id));
+  const names = order.map((id) => nameOf(state, id));
+  const channels = [CHANNEL, ...names.map((name) => `heartbeats of ${name}`)];
+  const traced = network.messages.author ? `heartbeats of ${network.messages.author}` : CHANNEL;
+  showPanels({ ...drawing, channels, traced, heightText: (height) => height - 1 || "" }, order, (id) =>
+    chooser.choose(id),
+  );
+  setText($("channel").options[0], "blocks");
+  const organizations = [...new Set(order.map((id) => state.nodes.get(id).organization))];
+  showLegend($("legend"), new Set([...figure.symbols, ...earlierFigure.symbols]), {
+    traced: spread.block?.isHeartbeat ? "the heartbeat" : "the block",
+    member: timeouts && nameOf(state, timeouts.member),
+    organizations: organizations.length > 1 ? organizations : [],
+  });
+  showCurves(spread.block);
+  actions.show(names);
   rules.show(network.settings);
   reader.show();
-  showStory();
-  $("play").textContent = player.isPlaying ? "Pause" : "Play";
-  for (const box of $("kinds").querySelectorAll("input")) {
-    box.checked = kinds.has(box.value);
-  }
-  const node = shown.observer && nameOf(shown.state, shown.observer);
-  if (network.planned === 0) {
-    writeAddress(network.script, { scene: guide.scene?.id, node, channel: chosenChannel });
-  }
-}
-
-/** Appends the number of pushed and pulled copies to the block's status line. */
-function countCopies() {
-  const { channel, number } = shown.spread.block ?? {};
-  const { all } = network.history.copies(`block ${number}`);
-  if (channel === CHANNEL && all > 0) {
-    const asked = pulled(network, number);
-    $("block").textContent += `; copies pushed: ${all}${asked > 0 ? `, pulled: ${asked}` : ""}`;
+  story.show();
+  setText($("play"), player.isPlaying ? "Pause" : "Play");
+  setText($("pace"), isIdle ? `Paused after ${IDLE_MINUTES} minutes without input` : player.paceText);
+  if (network.planned === 0 && !network.isPast) {
+    writeAddress(network.script, {
+      scene: guide.scene?.id,
+      node: observer && nameOf(state, observer),
+      channel: chosenChannel,
+    });
   }
 }
 
-/** Labels the network's only channel as the option that shows blocks. */
-function nameChannel() {
-  const option = [...$("channel").options].find(({ value }) => value === CHANNEL);
-  if (option && option.text === CHANNEL) {
-    option.text = `blocks (${CHANNEL})`;
-  }
-}
-
-function showStory() {
-  const { planned } = network;
-  const isComing = guide.scene || pending;
-  setText($("look"), guide.look || (isComing ? "The nodes are discovering each other." : WELCOME));
-  setText($("why"), guide.why);
-  const rest = planned === 1 ? "One more step will run" : `${planned} more steps will run`;
-  setText($("replay"), planned > 0 ? `${rest} automatically to replay this link. Use any action to take control.` : "");
-  const next = guide.scene && !guide.why ? undefined : SCENES[SCENES.indexOf(guide.finished) + 1];
-  for (const button of $("scenes").children) {
-    button.ariaPressed = button.value === guide.scene?.id;
-    button.classList.toggle("next", button.value === next?.id);
-  }
+/** Compares a block with the one before it, or with the last block of the previous run. */
+function showCurves(block) {
+  const before = block && network.block(block.number - 1);
+  const previous = before ? curveOfBlock(network, before) : session.previous;
+  showChart($("chart"), block && curveOfBlock(network, block), block && !block.isHeartbeat ? previous : undefined);
 }
 
 // ---- user input
 
-for (const scene of SCENES) {
-  const button = document.createElement("button");
-  button.type = "button";
-  button.value = scene.id;
-  button.textContent = scene.title;
-  button.onclick = () => beginScene(scene);
-  $("scenes").append(button);
-}
-
-for (const [kind, { plural, meaning, shape, colour }] of Object.entries(KINDS)) {
-  const box = document.createElement("input");
-  box.type = "checkbox";
-  box.value = kind;
-  box.onchange = () => {
-    automaticKinds.delete(kind);
-    box.checked ? kinds.add(kind) : kinds.delete(kind);
-    redraw();
-  };
-  const label = document.createElement("label");
-  label.append(box, shapeElement(shape, colour), plural);
-  label.title = meaning;
-  $("kinds").append(label);
+function play(isPlaying) {
+  change(() => player.play(isPlaying));
 }
 
 canvas.onclick = ({ offsetX, offsetY }) => {
@@ -340,45 +237,33 @@ canvas.onclick = ({ offsetX, offsetY }) => {
   if (message) {
     reader.choose(message);
   } else {
-    chooser.choose(picture.nodeAt(offsetX, offsetY));
+    chooser.choose(figure.picture.nodeAt(offsetX, offsetY));
   }
 };
-
-function play(isPlaying) {
-  player.play(isPlaying);
-  redraw();
-}
-
 $("play").onclick = () => play(!player.isPlaying);
-$("step").onclick = () => {
-  player.step();
-  redraw();
-};
-$("restart").onclick = () => {
-  guide.finished = undefined;
-  open("", undefined, READY_MILLIS, !stillness.matches);
-};
-$("speed").onchange = () => {
-  const { value } = $("speed");
-  player.speed = value ? Number(value) : undefined;
-  redraw();
-};
+$("step").onclick = () => change(() => player.step());
+$("restart").onclick = () => session.reset(!stillness.matches);
+$("speed").onchange = () => change(() => (player.speed = Number($("speed").value) || undefined));
 $("leave").onclick = () => chooser.choose(undefined);
 $("channel").onchange = () => {
   chosenChannel = $("channel").value;
-  if (chosenChannel.startsWith("heartbeats")) {
-    kinds.add("heartbeat");
+  if (chosenChannel !== CHANNEL) {
+    kinds.choose("heartbeat", true);
   }
   redraw();
 };
 document.onkeydown = (event) => {
-  if (event.key === " " && event.target === document.body) {
+  if (event.key === " " && (event.target === document.body || event.target === $("time"))) {
     event.preventDefault();
     play(!player.isPlaying);
   }
 };
+for (const type of ["click", "keydown", "input"]) {
+  document.addEventListener(type, () => ([lastInput, isIdle] = [performance.now(), false]), { capture: true });
+}
 window.onhashchange = followAddress;
-new Sharing(network, () => play(false));
+new Sharing(network, () => change(() => session.seek(network.end)));
 new ResizeObserver(redraw).observe(canvas);
 matchMedia("(prefers-color-scheme: dark)").onchange = redraw;
 followAddress();
+document.documentElement.classList.add("started");

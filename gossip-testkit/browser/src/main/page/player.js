@@ -21,14 +21,18 @@ const AFTER_STEP = 1 / 2;
 const SOON = 8;
 const REAL = 1;
 
+/** At higher speeds, messages are too fast to be seen. */
+const FASTEST_VISIBLE = 0.45;
+
+/** At automatic speed, uploading one copy of a large block takes this long on the screen. */
+const SHOWN_UPLOAD_MILLIS = 1200;
+
 /** Peers detect a stopped node within this time. */
 const STEP_MILLIS = 800;
 
 /** Advances the network's simulated time. */
 export class Player {
   isPlaying = false;
-  /** The time at which the user last started playback. */
-  begin = 0;
   /** The speed multiplier, or undefined for automatic speed. */
   speed;
   /** Whether automatic speed slows down so that the user can follow the animation. */
@@ -36,6 +40,7 @@ export class Player {
   #network;
   #guide;
   #last;
+  #hurryFrom = 0;
   #hurryUntil = 0;
   /** The deadline of the single step in progress, if any. */
   #stepEnd;
@@ -49,12 +54,18 @@ export class Player {
 
   /** Runs at full speed up to the given time, then plays from there if isPlaying is set. */
   hurry(millis, isPlaying) {
+    this.#hurryFrom = this.#network.millis;
     this.#hurryUntil = millis;
     this.play(isPlaying);
   }
 
   get isHurrying() {
     return this.#network.millis < this.#hurryUntil;
+  }
+
+  /** The fraction of the hurry that is done. */
+  get progress() {
+    return (this.#network.millis - this.#hurryFrom) / (this.#hurryUntil - this.#hurryFrom);
   }
 
   get isStepping() {
@@ -67,7 +78,6 @@ export class Player {
 
   play(isPlaying) {
     this.isPlaying = isPlaying;
-    this.begin = this.#network.millis;
     this.#stepEnd = undefined;
     this.#last = undefined;
   }
@@ -87,17 +97,32 @@ export class Player {
       return this.speed;
     }
     const { messages, millis, planned, steps } = this.#network;
-    const { scene, isWaiting } = this.#guide;
+    const { scene, isWaiting } = this.#guide.caption;
     if (this.isPatient && scene?.isResult?.(this.#network)) {
       return RESULT;
     }
     if (this.isPatient && messages.visible.length > 0) {
-      return scene?.slow ?? SLOW;
+      return scene?.slow ?? this.#slow;
     }
     if (this.isPatient && millis - steps.at(-1)?.millis < STEP_MILLIS) {
       return AFTER_STEP;
     }
     return isWaiting || planned > 0 ? (scene?.soon ?? SOON) : REAL;
+  }
+
+  /** The speed while messages travel. It is higher when blocks take long to upload. */
+  get #slow() {
+    const { size, bandwidth } = this.#network.settings;
+    const uploadMillis = bandwidth > 0 ? (8 * size) / bandwidth : 0;
+    return Math.max(SLOW, Math.min(FASTEST_VISIBLE, uploadMillis / SHOWN_UPLOAD_MILLIS));
+  }
+
+  /** Says how the automatic speed relates to real time. */
+  get paceText() {
+    if (!this.isPlaying || this.isHurrying || this.speed) {
+      return "";
+    }
+    return this.pace > REAL ? "fast-forward" : this.pace < REAL ? "slow motion" : "real time";
   }
 
   /** Whether the simulation is running at full speed. */
@@ -107,16 +132,17 @@ export class Player {
 
   /** Whether messages are slow enough to be seen. */
   get isSlow() {
-    return !this.isMoving || this.pace < 0.5;
+    return !this.isMoving || this.pace <= FASTEST_VISIBLE;
   }
 
   /**
    * Advances the simulation in proportion to the time since the last frame, or by less if it exceeds its budget.
    *
-   * @param onTick called at each multiple of TICK_MILLIS, and may stop playback
+   * @param onPassed called after each increment that extends the run, with whether the time is a multiple of
+   *     TICK_MILLIS. It may stop playback.
    * @return an error message if a script step failed, or "" otherwise
    */
-  advance(now, onTick) {
+  advance(now, onPassed) {
     const deadline = performance.now() + BUDGET_MILLIS;
     let left = Math.min(now - (this.#last ?? now), MAX_FRAME_MILLIS);
     let problem = "";
@@ -125,17 +151,20 @@ export class Player {
       const { pace } = this;
       const most = this.isStepping ? 1 : pace === Infinity ? LONG_MILLIS : SHORT_MILLIS;
       const millis = Math.min(left * pace, most, this.#portion);
-      const { changes, millis: from } = this.#network;
+      const { changes, millis: from, isPast } = this.#network;
+      const goal = this.isHurrying ? this.#hurryUntil : Infinity;
       const tick = (Math.floor(from / TICK_MILLIS) + 1) * TICK_MILLIS;
       const begin = performance.now();
-      problem = this.#network.runUntil(Math.min(from + millis, tick)) || problem;
+      problem = this.#network.runUntil(Math.min(from + millis, tick, goal)) || problem;
       this.#adapt(performance.now() - begin);
       left -= (this.#network.millis - from) / pace;
       if (this.#network.changes !== changes) {
         this.#stepEnd = undefined;
       }
-      if (from + millis >= tick) {
-        onTick();
+      if (!isPast) {
+        onPassed(this.#network.millis >= tick);
+      } else if (!this.#network.isPast && this.#guide.caption.why) {
+        this.play(false);
       }
     }
     return problem;

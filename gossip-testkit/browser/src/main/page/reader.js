@@ -104,7 +104,10 @@ function textElement(name, text) {
 }
 
 function describe({ kind, content }) {
-  const { block, author } = content;
+  const { block, part, author } = content;
+  if (part) {
+    return `part ${part} of block ${block}`;
+  }
   return block ? `block ${block}` : author ? `${kind} from ${author}` : kind;
 }
 
@@ -115,6 +118,9 @@ function outcome(message) {
 /** Describes what has happened to a message so far. */
 function fate({ sent, arrival, lost, reason, detail }, millis) {
   const at = `Sent at ${(sent / 1000).toFixed(3)} s`;
+  if (arrival === Infinity) {
+    return `${at}, and still being uploaded.`;
+  }
   if (lost) {
     return `${at} and lost in transit.`;
   }

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { copiesOf, countCopies } from "./copies.js";
 import {
   allHave,
+  areUnited,
   arrivals,
+  hasSettled,
   isDeadForOthers,
   lastDelay,
   plural,
@@ -10,38 +13,46 @@ import {
   refusalOf,
   reunionOf,
   seconds,
-  silence,
   since,
   spreadOf,
   success,
-  wronglyDead,
+  timeoutMillis,
+  verdicts,
 } from "./facts.js";
-import { nameOf } from "./state.js";
+import { durationText, nameOf } from "./state.js";
 
 /*
- * A scene is {id, title, settings, kinds, path, slow, soon, isResult, steps, look, why}:
+ * A scene has the following fields. All functions receive the network.
  *
- * settings    the initial settings that differ from the defaults
- * kinds       a function of the network that returns the message kinds to show
- * path        the node whose heartbeats are traced instead of blocks, if any
- * slow, soon  the speed while those messages travel, and the speed while waiting for the next event
- * isResult    a function of the network that returns whether to give the user time to read before the next step
- * steps       {action, value(network), isDue(network)}. A step has the same effect in a scene as in a script.
- * look, why   functions of the network that return captions: what to watch, and why the outcome occurred.
- *             why also receives the scene's start time, and returns undefined until the outcome is known.
+ * id, title   the name in links, and the label of the button
+ * settings    the initial settings that differ from the defaults. The user can override them.
+ * steps       a list of {action, value(), isDue()}. A step has the same effect in a scene as in a script.
+ * look, why   functions that return captions: what to watch, and why the outcome occurred. why also receives the
+ *             scene's start time, and returns undefined until the outcome is known.
+ * topic       what the drawing is about (see drawing.js), if not blocks
+ * member      a function that returns the node whose heartbeat or timeouts are shown
+ * kinds       a function that returns the message kinds to show, if not blocks
+ * before      a function that returns an earlier time whose drawing is kept next to the current one
+ * annotate    a function that also receives a drawing, and returns the fields to replace in it
+ * slow, soon  the speed while messages travel, and the speed while waiting for the next event
+ * isResult    a function that returns whether to give the user time to read before the next step
  *
  * Every scene starts after the nodes have discovered each other, and its first block is number 1.
  */
 
 const AT_ONCE = () => true;
 const COURIER = "org1-peer0";
+const PUBLISH = { action: "publish", value: () => COURIER, isDue: AT_ONCE };
+
+/** Returns the last moment before a step. */
+const justBefore = (step) => step?.millis - 1;
 
 /** Returns the node that forwarded the most copies of block 1, excluding nodes that received it from the orderer. */
 function busiest(network) {
-  const { senders } = network.history.copies("block 1");
-  const relays = [...senders].filter(([id]) => arrivals(network, 1).get(id)?.from);
-  const [id] = relays.sort(([, a], [, b]) => b - a)[0] ?? [network.running.at(-1).id];
-  return nameOf(network.state, id);
+  const senders = copiesOf(network, network.block(1)).map(({ from }) => from);
+  const count = (id) => senders.filter((sender) => sender === id).length;
+  const relays = senders.filter((id) => arrivals(network, 1).get(id)?.from).sort((a, b) => count(b) - count(a));
+  return nameOf(network.state, relays[0] ?? network.running.at(-1).id);
 }
 
 /** Returns the second half of each organization's nodes. */
@@ -55,28 +66,55 @@ function isAtCut(network) {
   return network.cutOff.length > 0 && allHave(network, 1, reachable(network, COURIER));
 }
 
+/** Returns the step in which the scene about large blocks turns splitting on. */
+const splitting = (network) => network.steps.find(({ action, millis }) => action === "strategy" && millis > 0);
+
 export const SCENES = [
   {
     id: "publish",
-    title: "Publish a block",
-    kinds: () => ["block"],
-    steps: [{ action: "publish", value: () => COURIER, isDue: AT_ONCE }],
-    look: () => `${COURIER} has a new block. Watch it push the block to a few peers, which forward it.`,
+    title: "Follow a block",
+    steps: [PUBLISH],
+    look: () => `The orderer gives ${COURIER} a new block. Watch the nodes gossip it from peer to peer.`,
+    why: (network) => spreadOf(network, 1),
+  },
+  {
+    id: "epidemic",
+    title: "Random gossip",
+    settings: { strategy: "fabric-push" },
+    steps: [PUBLISH],
+    look: ({ settings }) =>
+      settings.strategy === "fabric-push"
+        ? `In classic gossip, each node pushes the block to random peers, here with a fan-out of ${settings.fanout}. ` +
+          "Change the fan-out and compare."
+        : "Compare this way of spreading the block with random gossip.",
+    why: (network) => spreadOf(network, 1),
+  },
+  {
+    id: "loss",
+    title: "Lost messages",
+    settings: { loss: "33" },
+    steps: [PUBLISH],
+    look: ({ settings }) =>
+      `The network loses ${settings.loss}% of messages. See which nodes miss the block and how they recover.`,
     why: (network) => spreadOf(network, 1),
   },
   {
     id: "relay",
-    title: "Stop a busy node",
-    kinds: () => ["block"],
+    title: "Failed relay",
     steps: [
-      { action: "publish", value: () => COURIER, isDue: AT_ONCE },
+      PUBLISH,
       { action: "stop", value: busiest, isDue: (network) => allHave(network, 1) && since(network, "publish") > 200 },
-      {
-        action: "publish",
-        value: () => COURIER,
-        isDue: (network) => isDeadForOthers(network, network.step("stop").value),
-      },
+      { ...PUBLISH, isDue: (network) => isDeadForOthers(network, network.step("stop").value) },
     ],
+    before: (network) => justBefore(network.step("stop")),
+    annotate: (network, { notes, title }) => {
+      const stopped = network.step("stop")?.value;
+      if (stopped) {
+        return { title: network.block(2) ? `Block 2, after ${stopped} has failed` : `${stopped} has failed` };
+      }
+      const note = { text: "busiest relay", colour: "--ink", isBold: true };
+      return allHave(network, 1) ? { title, notes: new Map(notes).set(network.idOf(busiest(network)), note) } : {};
+    },
     look: (network) => {
       const stopped = network.step("stop")?.value;
       return stopped
@@ -84,28 +122,33 @@ export const SCENES = [
         : "See which node forwards the most copies of block 1. That node will be stopped.";
     },
     why: (network) =>
-      allHave(network, 2)
-        ? `${success(network, 2)}. The tree excludes dead nodes, so other nodes took over for ` +
-          `${network.step("stop").value}.`
+      hasSettled(network, 2)
+        ? `${success(network, 2)}. The tree skips dead nodes, so other nodes ` +
+          `took over for ${network.step("stop").value}.`
         : undefined,
   },
   {
     id: "partition",
-    title: "Partition the network",
+    title: "Partition",
     kinds: (network) => (network.step("heal") ? reunionOf(network).kinds : ["block"]),
     isResult: isAtCut,
     steps: [
       { action: "cut", value: oneSide, isDue: AT_ONCE },
-      { action: "publish", value: () => COURIER, isDue: (network) => since(network, "cut") > 600 },
+      { ...PUBLISH, isDue: (network) => since(network, "cut") > 600 },
       { action: "heal", value: () => "", isDue: (network) => isAtCut(network) && since(network, "publish") > 400 },
     ],
+    before: (network) => justBefore(network.step("heal")),
+    annotate: (network) => ({
+      title: network.step("heal") ? "After the partition has healed" : "During a network partition",
+    }),
     look: (network) => {
       if (network.step("heal")) {
         return reunionOf(network).look;
       }
       return isAtCut(network)
-        ? `Only ${arrivals(network, 1).size} of ${network.running.length} nodes have block 1. Nothing crosses the partition.`
-        : `A partition isolates the circled nodes. See how far block 1 spreads from ${COURIER}.`;
+        ? `Only ${arrivals(network, 1).size} of ${network.running.length} nodes have block 1. Nothing crosses ` +
+            "the partition."
+        : `A partition splits the network in two. See how far block 1 spreads from ${COURIER}.`;
     },
     why: (network) => {
       const late = [...arrivals(network, 1).values()].filter(({ millis }) => millis > network.step("heal").millis);
@@ -116,82 +159,105 @@ export const SCENES = [
     },
   },
   {
-    id: "epidemic",
-    title: "Gossip at random",
-    settings: ["strategy:fabric-push"],
-    kinds: () => ["block"],
-    steps: [{ action: "publish", value: () => COURIER, isDue: AT_ONCE }],
-    look: () =>
-      "Instead of using a tree, each node pushes the block to three random peers (a fan-out of 3). Watch the copy " +
-      "count below the map.",
-    why: (network) => spreadOf(network, 1),
+    id: "large",
+    title: "Large blocks",
+    settings: { strategy: "prefix-tree-whole", size: "1024", bandwidth: "20" },
+    steps: [
+      PUBLISH,
+      { action: "strategy", value: () => "prefix-tree", isDue: (network) => hasSettled(network, 1) },
+      { ...PUBLISH, isDue: (network) => since(network, "strategy") > 3000 && areUnited(network) },
+    ],
+    before: (network) => justBefore(splitting(network)),
+    look: (network) =>
+      splitting(network)
+        ? "Now the publisher splits the block and sends each peer different parts, which the peers exchange."
+        : "A node cannot forward a block until it has all of it. Until then, only the publisher is uploading.",
+    why: (network) => {
+      if (!hasSettled(network, 2)) {
+        return undefined;
+      }
+      const [whole, split] = [1, 2].map((number) => durationText(lastDelay(network, network.block(number))));
+      return countCopies(network, network.block(2)).parts > 0
+        ? `The whole block took ${whole} and the split block ${split}. With parts, all nodes upload at the same time.`
+        : `The blocks took ${whole} and ${split}. Blocks smaller than 64 KB are not split.`;
+    },
+  },
+  {
+    id: "organizations",
+    title: "Organizations",
+    settings: { nodes: "4", orgs: "3" },
+    steps: [PUBLISH],
+    look: () => "Several organizations share one ledger. See where each organization gets the block.",
+    why: (network) =>
+      hasSettled(network, 1)
+        ? `${success(network, 1)}. One node in each organization gets it from the orderer, and gossip never carries ` +
+          "it from one organization to another."
+        : undefined,
   },
   {
     id: "heartbeat",
-    title: "Follow a heartbeat",
+    title: "Heartbeats",
+    topic: "heartbeat",
+    member: () => COURIER,
     kinds: () => ["heartbeat"],
-    path: COURIER,
     slow: 0.05,
     steps: [],
     look: () =>
-      `A node that stays silent too long is declared dead, so ${COURIER} sends a heartbeat to three peers. Watch ` +
-      "it spread.",
+      `The rings show how long each node will still wait for ${COURIER} before declaring it dead. Watch a heartbeat ` +
+      "spread by gossip and refill them.",
     why: (network, begin) => {
       const heartbeat = network.heartbeat(COURIER);
-      const heard = heartbeat?.arrivals.size;
-      const isOver = heartbeat?.published >= begin && network.messages.visible.length === 0;
-      const { all } = network.history.copies(`heartbeat ${heartbeat?.number} of ${COURIER}`);
+      const isOver = heartbeat?.published >= begin && hasDiedDown(network, heartbeat);
       return isOver
-        ? `${heard} of ${network.running.length} nodes knew within ${lastDelay(network, heartbeat)} ms that ` +
-            `${COURIER} is alive. Each immediately told three peers, for a total of ${all} copies.`
+        ? `${heartbeat.arrivals.size} of ${network.running.length} nodes knew within ` +
+            `${lastDelay(network, heartbeat)} ms that ${COURIER} is alive. With a fan-out of ` +
+            `${network.settings.fanout}, that took ${heartbeat.copies.length} copies.`
         : undefined;
     },
   },
   {
     id: "timeout",
-    title: "Dead or just slow?",
-    settings: ["heartbeat:2s", "timeout:5s"],
+    title: "Dead or slow?",
+    settings: { heartbeat: "2s", timeout: "5s", loss: "40" },
+    topic: "timeouts",
+    member: (network) => network.step("pause")?.value,
     kinds: () => ["heartbeat"],
-    slow: 0.3,
-    soon: 1,
-    steps: [
-      { action: "loss", value: () => "40", isDue: AT_ONCE },
-      { action: "pause", value: (network) => network.running.at(-2).name, isDue: AT_ONCE },
-    ],
+    slow: 0.45,
+    soon: 2,
+    steps: [{ action: "pause", value: (network) => network.running.at(-2).name, isDue: AT_ONCE }],
+    before: (network) => network.step("pause")?.millis + timeoutMillis(network) / 3,
+    annotate: (network, { title }) => ({
+      title: network.step("pause") ? `${title}, after ${seconds(since(network, "pause"))}` : title,
+    }),
     look: (network) =>
-      `${network.step("pause")?.value ?? "A node"} is frozen, 40% of messages are lost, and the failure detector ` +
-      "times out after 5 s. See who is declared dead.",
+      `${network.step("pause")?.value ?? "A node"} is frozen, and ${network.settings.loss}% of messages are lost. ` +
+      "The failure detector declares a node dead when its timeout runs out. Watch the rings.",
     why: (network) => {
-      const pause = network.step("pause");
-      const { millis, value } = pause;
-      const [living] = wronglyDead(network);
-      const wrong = living ? `some also declared ${living.name} dead, a false positive` : "no false positives occurred";
-      return isDeadForOthers(network, value) && (living || network.millis - millis > 90_000)
-        ? `Every peer declared ${value} dead ${seconds(silence(network, pause))} after its last heartbeat; ${wrong}. ` +
-            "A longer timeout is safer but slower."
+      const { value } = network.step("pause");
+      const mistake = verdicts(network).find(({ isFalse }) => isFalse);
+      const wrong = mistake
+        ? `Lost heartbeats also got ${nameOf(network.state, mistake.to)} declared dead: a false positive`
+        : "There was no false positive";
+      return isDeadForOthers(network, value) && (mistake || since(network, "pause") > 30_000)
+        ? `Every peer declared ${value} dead when its timeout ran out. ${wrong}. A longer timeout is safer but slower.`
         : undefined;
     },
   },
   {
-    id: "loss",
-    title: "Lose messages",
-    kinds: () => ["block"],
-    steps: [
-      { action: "loss", value: () => "33", isDue: AT_ONCE },
-      { action: "publish", value: () => COURIER, isDue: AT_ONCE },
-    ],
-    look: () => "The network loses 33% of messages (×). See which nodes miss the block and how they recover.",
-    why: (network) => spreadOf(network, 1),
-  },
-  {
     id: "forgery",
-    title: "Forge a heartbeat",
+    title: "Forgery",
+    topic: "forgery",
     kinds: () => ["heartbeat"],
     steps: [{ action: "forge", value: (network) => network.running[3 % network.running.length].name, isDue: AT_ONCE }],
     look: (network) => {
       const author = network.step("forge")?.value ?? "another node";
       return `An attacker forges a heartbeat from ${author}. See if any node accepts it.`;
     },
-    why: (network) => refusalOf(network, network.step("forge").value),
+    why: refusalOf,
   },
 ];
+
+/** Whether all copies of a heartbeat have arrived, and the nodes have had time to forward it. */
+function hasDiedDown(network, heartbeat) {
+  return heartbeat.copies.every(({ arrival }) => arrival + 20 < network.millis);
+}

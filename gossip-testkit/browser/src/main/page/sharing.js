@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
+import { linkToRun } from "./address.js";
+
 /** How long the copied text stays visible. */
 const SHOWN_MILLIS = 8000;
 
@@ -11,10 +13,10 @@ const $ = (id) => document.getElementById(id);
 export class Sharing {
   #network;
 
-  /** @param stop pauses playback, so that the run has a fixed duration */
+  /** @param stop pauses playback at the end of the run, so that the run has a fixed duration */
   constructor(network, stop) {
     this.#network = network;
-    $("copy-link").onclick = () => copy("The link", location.href, "Anyone who opens it sees the same run.");
+    $("copy-link").onclick = () => copy("The link", linkToRun(), "Anyone who opens it sees the same run.");
     $("copy-command").onclick = () => {
       stop();
       this.#copyCommand();

@@ -5,6 +5,7 @@ import dev.hearsay.http.map.Observation;
 import dev.hearsay.http.map.ObservationJson;
 import dev.hearsay.testkit.map.MessageObserver;
 import dev.hearsay.testkit.map.SimulationObserver;
+import dev.hearsay.testkit.map.TimeoutObserver;
 import dev.hearsay.testkit.scenario.InteractiveNetwork;
 import dev.hearsay.testkit.scenario.Script;
 import dev.hearsay.wire.ProtobufCodec;
@@ -38,6 +39,7 @@ final class PageNetwork {
     MessageObserver messages = new MessageObserver(network.simulation(), observer);
     network.simulation().listen(observer);
     network.simulation().listen(messages);
+    network.simulation().listen(new TimeoutObserver(observer));
     network.onLoss(messages::lost);
     network.start();
   }

@@ -22,6 +22,8 @@ final class RandomScripts {
           List.of("nodes:3", "nodes:5"),
           List.of("orgs:2", "hidden:2"),
           List.of("strategy:flood"),
+          List.of("fanout:2"),
+          List.of("bandwidth:5", "size:70", "bandwidth:0"),
           List.of("heartbeat:0.5s"),
           List.of("forge:org1-peer3"));
 

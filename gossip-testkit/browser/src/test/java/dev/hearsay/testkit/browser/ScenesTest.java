@@ -2,14 +2,19 @@
 package dev.hearsay.testkit.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.testkit.map.Chromium;
 import dev.hearsay.testkit.map.WithChromium;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -30,14 +35,30 @@ class ScenesTest {
 
   static {
     ENDS.put("publish", "Block 1 reached all 8 nodes in \\d+ ms.*7 copies were enough.");
+    ENDS.put("epidemic", "Block 1 reached all 8 nodes .*A tree needs only 7.*");
+    ENDS.put("loss", "Block 1 reached all 8 nodes in .* were lost.*");
     ENDS.put("relay", "Block 2 reached all 7 nodes in \\d+ ms.*took over for org1-peer\\d.");
     ENDS.put("partition", "After [\\d.]+ s, the 4 other nodes had block 1 too.*");
-    ENDS.put("epidemic", "Block 1 reached all 8 nodes .*A tree needs only 7.*");
+    ENDS.put("large", "The whole block took [\\d.]+ s and the split block \\d+ ms.*");
+    ENDS.put("organizations", "Block 1 reached all 12 nodes .*gets it from the orderer.*");
     ENDS.put("heartbeat", "\\d of 8 nodes knew within \\d+ ms.*");
-    ENDS.put("timeout", "Every peer declared org1-peer6 dead [\\d.]+ s after its last heartbeat.*");
-    ENDS.put("loss", "Block 1 reached all 8 nodes in .* were lost.*");
+    ENDS.put("timeout", "Every peer declared org1-peer6 dead when its timeout ran out.*");
     ENDS.put("forgery", "All 7 recipients rejected it because org1-peer3 did not sign it.*");
   }
+
+  /** The text of each scene's final figures and legend. The legend lists only what was drawn. */
+  private static final Map<String, String> PICTURES =
+      Map.of(
+          "publish", "7 copies sent: none wasted has the block first copy Play",
+          "epidemic", "copies sent: \\d first, \\d+ redundant.* first copy redundant copy",
+          "loss", "33% loss .* \\d+ lost.* lost on the way",
+          "relay", "Block 1: .* 8 of 8 .* Block 2, after .* 7 of 7 .* stopped or dead",
+          "partition", "4 of 8 .* 8 of 8 .* does not have the block .*pulled .* healed partition",
+          "large", "sent whole.* split into parts.* \\d+ small parts sent.* parts of a block",
+          "organizations", "Organization 1 Organization 2 Organization 3",
+          "heartbeat", "has the heartbeat .* time left before org1-peer0 is declared dead",
+          "timeout", "No node has declared .* 7 nodes have declared .* declares dead .* frozen",
+          "forgery", "7 of 7 recipients rejected it forged heartbeat, rejected attacker");
 
   @BeforeAll
   static void startBrowser() throws IOException {
@@ -70,13 +91,17 @@ class ScenesTest {
   }
 
   private static void hurry() {
+    choose("#speed", "Infinity");
+  }
+
+  private static void choose(String selector, String value) {
     page.evaluate(
-        "{ const speed = document.getElementById('speed'); speed.value = 'Infinity';"
-            + " speed.dispatchEvent(new Event('change')); }");
+        "{ const menu = document.querySelector('%s'); menu.value = '%s'; menu.dispatchEvent(new Event('change')); }"
+            .formatted(selector, value));
   }
 
   @Test
-  void eachSceneSaysWhyItEndedLikeThis() {
+  void eachSceneEndsWithAnExplanationAndAPictureOfTheOutcome() {
     page.resize(1280, 800);
     page.prefer("prefers-reduced-motion", "reduce");
     open("");
@@ -85,6 +110,9 @@ class ScenesTest {
     for (String scene : ENDS.keySet()) {
       page.evaluate("document.querySelector('" + button(scene) + "').click()");
       assertEnd(scene);
+      assertThat(page.text("network").replaceAll("\\s+", " "))
+          .as(scene)
+          .containsPattern(PICTURES.get(scene));
     }
   }
 
@@ -105,6 +133,7 @@ class ScenesTest {
       assertThat(page.text("problem")).as(scene).isEmpty();
     }
     assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(width());
+    assertThat(page.evaluate("document.getElementById('look').checkVisibility()")).isEqualTo(true);
   }
 
   private static @Nullable Object width() {
@@ -141,6 +170,142 @@ class ScenesTest {
     page.evaluate("document.getElementById('stop').click()");
     page.awaitText("why", "declared org1-peer5 dead");
     page.awaitText("viewer-name", "All nodes");
+  }
+
+  @Test
+  void rewindingRestoresAnEarlierPictureAndPlayingReturnsToTheSameEnd() {
+    finish("publish");
+    int filled = pixelsOfNodesWithTheBlock();
+    String end = page.text("result");
+
+    rewindTo("0");
+    page.awaitText("result", "Reached 1 of 8 nodes");
+    page.awaitText("legend", "does not have the block");
+    assertThat(page.text("why")).isEmpty();
+    assertThat(pixelsOfNodesWithTheBlock()).isBetween(filled / 10, filled / 6);
+
+    page.evaluate("document.getElementById('play').click()");
+    assertEnd("publish");
+    assertThat(page.text("result")).isEqualTo(end);
+  }
+
+  @Test
+  void anActionInThePastReplacesTheRestOfTheRun() {
+    finish("relay");
+    rewindTo("2");
+    page.awaitText("clock", "3.010 s");
+
+    choose("#target", "org1-peer5");
+    page.evaluate("document.getElementById('stop').click()");
+
+    page.awaitText("why", "declared org1-peer5 dead");
+    assertThat(page.evaluate("location.hash"))
+        .isEqualTo("#seed=1&3s=publish:org1-peer0&3.01s=stop:org1-peer5");
+  }
+
+  @Test
+  void aChangedSettingRunsTheSceneAgainAndTheChartComparesBothRuns() {
+    finish("epidemic");
+
+    choose("[name=fanout]", "7");
+
+    page.awaitText("why", "Block 1 reached");
+    page.awaitText("chart", "Block 1 (random gossip with fan-out 7): 8 of 8");
+    page.awaitText("chart", "Previous run (random gossip with fan-out 3): 8 of 8");
+    assertThat(
+            page.evaluate(
+                "document.querySelectorAll('#chart path.current, #chart path.previous').length"))
+        .isEqualTo(2);
+  }
+
+  @Test
+  void waitingForTheSidesOfAPartitionToReconnectHasACountdown() {
+    open("#0s=nodes:3&1s=cut:org1-peer2&2s=publish:org1-peer0&3s=heal");
+    hurry();
+    page.awaitText("why", "reconnected");
+
+    // Scans the recording, so that the test does not depend on when the page happens to draw.
+    Object countdown =
+        page.evaluate(
+            """
+            (async () => {
+              const time = document.getElementById('time');
+              const seen = new Set();
+              for (let position = 0; position < time.max; position += 10) {
+                time.value = position;
+                time.dispatchEvent(new Event('input'));
+                await new Promise(requestAnimationFrame);
+                seen.add(/reconnect within (\\d+) s/.exec(document.getElementById('detail').textContent)?.[1]);
+              }
+              return [...seen].filter((seconds) => seconds).map(Number);
+            })()
+            """);
+
+    assertThat(countdown)
+        .asInstanceOf(InstanceOfAssertFactories.list(Integer.class))
+        .hasSizeGreaterThan(1)
+        .isSortedAccordingTo(Comparator.reverseOrder());
+  }
+
+  @Test
+  void aLargeNetworkShowsProgressWhileItStarts() {
+    open("#0s=nodes:32&0s=orgs:3");
+
+    page.awaitText("progress", "Starting 96 nodes");
+
+    page.evaluate("document.getElementById('restart').click()");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> Boolean.TRUE.equals(page.evaluate("document.getElementById('progress').hidden")));
+  }
+
+  @Test
+  void theFastestSpeedDoesNotPause() {
+    page.prefer("prefers-reduced-motion", "no-preference");
+    open("#0s=nodes:2");
+    hurry();
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> Double.parseDouble(page.text("clock").replace(" s", "")) > 130);
+  }
+
+  @Test
+  void aLinkFromAnEarlierReleaseStillPlaysItsScene() {
+    open("#seed=1&0s=strategy:fabric-push&3s=publish:org1-peer0&scene=epidemic&node=org1-peer3");
+    hurry();
+
+    assertEnd("epidemic");
+  }
+
+  private static void finish(String scene) {
+    page.resize(1280, 800);
+    page.prefer("prefers-reduced-motion", "reduce");
+    open("#scene=" + scene);
+    hurry();
+    assertEnd(scene);
+  }
+
+  private static void rewindTo(String position) {
+    page.evaluate(
+        "{ const time = document.getElementById('time'); time.value = %s; time.dispatchEvent(new Event('input')); }"
+            .formatted(position));
+  }
+
+  private static int pixelsOfNodesWithTheBlock() {
+    return (Integer)
+        Objects.requireNonNull(
+            page.evaluate(
+                """
+                {
+                  const canvas = document.getElementById('picture');
+                  const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+                  const colour = getComputedStyle(canvas).getPropertyValue('--organization-0');
+                  const parts = [1, 3, 5].map((i) => parseInt(colour.slice(i, i + 2), 16));
+                  data.filter((_, i) => i % 4 === 0 && parts.every((part, j) => part === data[i + j])).length;
+                }
+                """));
   }
 
   @Test

@@ -5,19 +5,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Writes a self-contained page that can be opened from disk. Usage: {@code PageAssembler PAGE
  * FOLDER...}. The directories contain {@code index.html} and the files that it references. A file
  * in an earlier directory overrides files with the same name in later ones.
  *
- * <p>Browsers do not load ES modules from disk. Each module is therefore embedded as a data URL,
- * and an import map resolves module names to those URLs.
+ * <p>All scripts become inline scripts, so that the page also runs under a content security policy
+ * that allows nothing else. Unlike a module script, a bundled module runs as soon as it is parsed,
+ * so its tag belongs at the end of the body.
  */
 public final class PageAssembler {
 
@@ -25,7 +23,6 @@ public final class PageAssembler {
   private static final Pattern STYLE = reference("<link rel=\"stylesheet\" href=", ">");
   private static final Pattern SCRIPT = reference("<script src=", "></script>");
   private static final Pattern MODULE = reference("<script type=\"module\" src=", "></script>");
-  private static final Pattern IMPORT = Pattern.compile("\"\\./([^\"/]+\\.js)\"");
 
   private final PageFiles files;
 
@@ -52,7 +49,7 @@ public final class PageAssembler {
     page = replace(page, ICON, name -> iconTag(files.text(name)));
     page = replace(page, STYLE, name -> "<style>\n" + files.text(name) + "</style>");
     page = replace(page, SCRIPT, name -> scriptTag(files.text(name)));
-    return replace(page, MODULE, this::moduleTags);
+    return replace(page, MODULE, name -> scriptTag(ModuleBundle.of(name, files)));
   }
 
   @FunctionalInterface
@@ -82,38 +79,5 @@ public final class PageAssembler {
   private static String scriptTag(String script) {
     String text = script.replace("</script", "<\\/script").replace("<!--", "<\\!--");
     return "<script>" + text + "</script>";
-  }
-
-  private String moduleTags(String main) throws IOException {
-    Map<String, String> urls = new TreeMap<>();
-    addModule(main, urls);
-    String imports =
-        urls.entrySet().stream()
-            .map(module -> "\"%s\": \"%s\"".formatted(module.getKey(), module.getValue()))
-            .collect(Collectors.joining(",\n"));
-    return """
-    <script type="importmap">{"imports": {
-    %s
-    }}</script>
-      <script type="module">import "%s";</script>\
-    """
-        .formatted(imports, main);
-  }
-
-  /**
-   * Adds a module and everything it imports. Imports of {@code "./state.js"} are rewritten to
-   * {@code "state.js"}, the name in the import map, because they would otherwise resolve relative
-   * to the module's URL.
-   */
-  private void addModule(String name, Map<String, String> urls) throws IOException {
-    if (urls.containsKey(name)) {
-      return;
-    }
-    Matcher imports = IMPORT.matcher(files.text(name));
-    urls.put(name, DataUrl.of("text/javascript", imports.replaceAll("\"$1\"")));
-    imports.reset();
-    while (imports.find()) {
-      addModule(imports.group(1), urls);
-    }
   }
 }

@@ -36,10 +36,12 @@ final class PageAssemblerTest {
           <meta charset="utf-8">
           <link rel="icon" href="map/icon.svg">
           <link rel="stylesheet" href="map/page.css">
+        </head>
+        <body>
+          <p id="text"></p>
           <script src="nodes.js"></script>
           <script type="module" src="map/main.js"></script>
-        </head>
-        <body><p id="text"></p></body>
+        </body>
         </html>
         """);
     Files.writeString(
@@ -78,6 +80,20 @@ final class PageAssemblerTest {
       assertThat(browser.exceptions()).isEmpty();
       assertThat(browser.complaints()).isEmpty();
     }
+  }
+
+  @Test
+  void moduleSyntaxThatCannotBeBundledFailsTheBuild() throws IOException {
+    Files.writeString(own.resolve("text.js"), "export default 1;\n");
+
+    assertThatThrownBy(this::assemble).hasMessageContainingAll("text.js", "export default");
+  }
+
+  @Test
+  void circularImportFailsTheBuild() throws IOException {
+    Files.writeString(own.resolve("text.js"), "import { main } from \"./main.js\";\n");
+
+    assertThatThrownBy(this::assemble).hasMessageContaining("main.js imports itself");
   }
 
   @Test

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+
+import { curveOf } from "./chart.js";
+import { arrowOf, arrowsOfCopies, arrowsOfForgery, countCopies, inLanes } from "./copies.js";
+import { forgeryOf, plural, reconnectionIn, silentFor, timeoutMillis, verdicts } from "./facts.js";
+import { CHANNEL } from "./network.js";
+import { notesOfFaults, notesOfForgery, notesOfSpread, notesOfTimeouts } from "./notes.js";
+import { conditionsText, strategyText } from "./rules.js";
+import { copyOf, durationText, nameOf } from "./state.js";
+
+/*
+ * A drawing is a scene for Picture.draw, plus {title, result, detail}: the heading above the picture, and the two lines
+ * below it. Each drawing is about one topic.
+ */
+
+/** With more arrows than this, verdicts are left to the rings around the nodes. */
+const MAX_VERDICTS = 40;
+
+const TOPICS = { block: blockTopic, heartbeat: heartbeatTopic, timeouts: timeoutsTopic, forgery: forgeryTopic };
+
+/** The simulation is slow enough for each hop to be drawn as it happens, so there is nothing to animate. */
+const spreadOf = (block) => ({ block, progress: () => 1 });
+
+/**
+ * Returns a drawing of the network at its current time.
+ *
+ * @param topic "block", "heartbeat", "timeouts", or "forgery"
+ * @param member the name of the node whose heartbeat is traced and whose timeouts are shown, if any
+ */
+export function drawingOf(network, topic, member) {
+  const ids = (names) => new Set([...names].map((name) => network.idOf(name)));
+  const { notes = [], ...drawing } = TOPICS[topic](network, member);
+  return {
+    state: present(network),
+    channel: CHANNEL,
+    spread: spreadOf(undefined),
+    faulty: new Set(),
+    paused: ids(network.hanging),
+    partitions: partitionsOf(network).map(({ names, isHealed }) => ({ nodes: ids(names), isHealed })),
+    hidesDoubts: partitionsOf(network).length > 0,
+    timeouts: network.idOf(member) && timeoutsOf(network, network.idOf(member)),
+    sourceName: "Orderer",
+    ...drawing,
+    notes: new Map([...notes, ...notesOfFaults(network, new Map(notes), topic)]),
+    detail: countdown(network) ?? drawing.detail,
+  };
+}
+
+/** Returns a drawing that stays as it is while the network goes on. */
+export function frozen(drawing) {
+  const { block } = drawing.spread;
+  return {
+    ...drawing,
+    state: copyOf(drawing.state),
+    spread: spreadOf(block && { ...block, arrivals: new Map(block.arrivals) }),
+  };
+}
+
+/** Returns a block's curve for the chart. Its name includes the settings under which the block was published. */
+export function curveOfBlock(network, block, name = block.name) {
+  const { settings, cutOff } = network.periodAt(block.published ?? network.millis);
+  const conditions = [strategyText(settings), ...conditionsText(settings), cutOff.length > 0 && "partition"];
+  const details = block.isHeartbeat ? "" : ` (${conditions.filter((text) => text).join(", ")})`;
+  return curveOf(block, network.running.length, name + details);
+}
+
+function blockTopic(network) {
+  const block = network.newest;
+  if (!block) {
+    return { title: `${plural(network.running.length, "node")}, no block yet` };
+  }
+  const { settings } = network.periodAt(block.published ?? network.millis);
+  return spread(network, block, `${block.name}: ${[strategyText(settings), ...conditionsText(settings)].join(", ")}`);
+}
+
+function heartbeatTopic(network, member) {
+  const heartbeat = network.heartbeat(member);
+  const title = `A heartbeat of ${member} spreads by gossip, fan-out ${network.settings.fanout}`;
+  return heartbeat ? spread(network, heartbeat, title) : { title };
+}
+
+function spread(network, block, title) {
+  const { running } = network;
+  const times = running.map(({ id }) => block.arrivals.get(id)?.millis).filter((millis) => millis !== undefined);
+  const time = times.length > 1 ? ` in ${durationText(Math.max(...times) - block.published)}` : "";
+  return {
+    spread: spreadOf(block),
+    arrows: arrowsOfCopies(network, block),
+    notes: notesOfSpread(network, block),
+    title,
+    result: `Reached ${times.length} of ${plural(running.length, "node")}${time}`,
+    detail: copiesText(countCopies(network, block)),
+  };
+}
+
+function copiesText({ all, parts, flying, ...kinds }) {
+  const each = Object.entries({ ...kinds, "in flight": flying }).filter(([, count]) => count > 0);
+  const fates = kinds.first === all ? "none wasted" : each.map(([kind, count]) => `${count} ${kind}`).join(", ");
+  const texts = [
+    parts > 0 && `${plural(parts, "small part")} sent`,
+    all > 0 && `${all} ${all === 1 ? "copy" : "copies"} sent: ${fates}`,
+  ];
+  return texts.filter((text) => text).join("; ");
+}
+
+/** Draws who has declared whom dead. For a false positive, also draws the lost heartbeats that caused it. */
+function timeoutsTopic(network, member) {
+  const all = verdicts(network);
+  const wrong = all.filter(({ isFalse }) => isFalse);
+  const lost = wrong.flatMap(({ from, to }) =>
+    network.traces
+      .heartbeatCopies(nameOf(network.state, to), network.millis - silentFor(network, from, to), network.millis)
+      .filter((copy) => copy.to === from && copy.lost && copy.arrival <= network.millis),
+  );
+  const arrows = [
+    ...all.map(({ from, to, isFalse }) => ({ from, to, kind: isFalse ? "mistake" : "verdict" })),
+    ...lost.map((copy) => arrowOf(network, copy, "lost")),
+  ];
+  const agreeing = all.filter(({ to }) => to === network.idOf(member)).length;
+  const declared = ["No node has", "1 node has"][agreeing] ?? `${agreeing} nodes have`;
+  const conditions = [`${timeoutMillis(network) / 1000} s timeout`, ...conditionsText(network.settings)];
+  return {
+    arrows: arrows.length > MAX_VERDICTS ? [] : inLanes(arrows),
+    notes: notesOfTimeouts(network, network.idOf(member), wrong),
+    title: `Failure detector: ${conditions.join(", ")}`,
+    result: `${declared} declared ${member} dead`,
+    detail: wrong.length > 0 ? `${plural(wrong.length, "false positive")}: a live node was declared dead` : "",
+  };
+}
+
+function forgeryTopic(network) {
+  const { victim, copies, rejected } = forgeryOf(network);
+  const forger = copies[0]?.from;
+  return {
+    forger,
+    arrows: arrowsOfForgery(network, copies),
+    notes: notesOfForgery(forger, network.idOf(victim), rejected),
+    title: forger
+      ? `${nameOf(network.state, forger)} sends a heartbeat in the name of ${victim}`
+      : "A forged heartbeat",
+    result: `${rejected.length} of ${plural(copies.length, "recipient")} rejected it`,
+  };
+}
+
+/** Returns the current partition, or the one that the newest block had to wait for, as a list of {names, isHealed}. */
+function partitionsOf(network) {
+  if (network.cutOff.length > 0) {
+    return [{ names: network.cutOff }];
+  }
+  const last = network.steps.at(-1);
+  const cut = network.step("cut");
+  return cut && last.action === "heal" ? [{ names: cut.value.split(","), isHealed: true }] : [];
+}
+
+/** Returns how much is left of each node's timeout for a member. A frozen node's timers stand still, so it has none. */
+function timeoutsOf(network, member) {
+  const left = new Map();
+  for (const { id, name } of network.running) {
+    const known = network.state.views.get(id).members.get(member);
+    if (known && !network.hanging.has(name)) {
+      left.set(id, known.alive ? Math.max(0, 1 - silentFor(network, id, member) / timeoutMillis(network)) : 0);
+    }
+  }
+  return { member, left };
+}
+
+function countdown(network) {
+  const millis = reconnectionIn(network);
+  if (millis === undefined) {
+    return undefined;
+  }
+  return millis === 0 ? "Trying to reconnect" : `Next attempt to reconnect within ${Math.ceil(millis / 1000)} s`;
+}
+
+/** Returns the state without the nodes that were removed when the network shrank. */
+function present(network) {
+  const { state } = network;
+  return { ...state, nodes: new Map([...state.nodes].filter(([, node]) => network.includes(node))) };
+}

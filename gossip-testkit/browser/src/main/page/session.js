@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+
+import { curveOfBlock } from "./drawing.js";
+import { Guide } from "./guide.js";
+import { Network, stepsOf } from "./network.js";
+import { Player } from "./player.js";
+
+/** The time by which all nodes have discovered each other. */
+export const READY_MILLIS = 3000;
+
+/** Changing these settings starts or restarts nodes, which then need time to discover each other. */
+const RESTARTING = ["nodes", "orgs", "hidden", "heartbeat", "timeout", "strategy", "fanout"];
+const RESTART_MILLIS = 2000;
+
+/** These settings carry over from one scene to the next. */
+const SIZES = ["nodes", "orgs", "hidden"];
+
+/** Playback of a script starts this long before its first step. */
+const BEFORE_STEP_MILLIS = 200;
+
+/** Decides which run the page shows, and applies the user's actions to that run. */
+export class Session {
+  network;
+  guide;
+  player;
+  /** The most recent error message, or "". */
+  problem = "";
+  /** The chart's curve for the last block of the previous run. */
+  previous;
+  /** A user action that is deferred until the nodes are ready: {action, value}. */
+  pending;
+  #seed = "seed=1";
+  /** The settings that the user has chosen, which override those of the scene. */
+  #chosen = {};
+  /** The time from which the user can follow the run. */
+  #shownFrom = READY_MILLIS;
+  #listener;
+
+  /**
+   * @param kinds the message kinds to show, as a shared set
+   * @param listener {onOpened(), onActed(value), onRecorded()}, called when a new run starts, when a user action has
+   *     been performed, and when the part of the run that the user can follow has grown
+   */
+  constructor(kinds, listener) {
+    this.network = new Network(kinds);
+    this.guide = new Guide(this.network);
+    this.player = new Player(this.network, this.guide);
+    this.#listener = listener;
+  }
+
+  /** Starts the run that a link describes. */
+  follow(script, scene, mayPlay) {
+    const steps = stepsOf(script);
+    const isOwnChoice = ({ millis, action, value }) =>
+      (millis === 0 || action === "loss") && scene?.settings?.[action] !== value;
+    this.#seed = /seed=[^&]*/.exec(script)?.[0] ?? "seed=1";
+    this.#chosen = Object.fromEntries(steps.filter(isOwnChoice).map(({ action, value }) => [action, value]));
+    if (scene && steps.every(({ millis, action }) => millis === 0 && action !== "loss")) {
+      this.#play(scene);
+    } else {
+      const first = steps.find(({ millis }) => millis >= BEFORE_STEP_MILLIS);
+      this.#open(script, first ? first.millis - BEFORE_STEP_MILLIS : READY_MILLIS, steps.length > 0 || mayPlay);
+      this.guide.begin(this.problem ? undefined : scene);
+    }
+  }
+
+  /** Starts a scene in a network of the size that the user has chosen. */
+  beginScene(scene) {
+    const isKept = ([name]) => SIZES.includes(name) && !(name in (scene.settings ?? {}));
+    this.#chosen = Object.fromEntries(Object.entries(this.#chosen).filter(isKept));
+    this.#play(scene);
+  }
+
+  reset(mayPlay) {
+    this.follow("", undefined, mayPlay);
+    this.guide.finished = this.previous = undefined;
+  }
+
+  /** Plays a scene from its start. Message loss sets in later than the other settings, so that discovery is quick. */
+  #play(scene) {
+    const { loss, ...settings } = { ...scene.settings, ...this.#chosen };
+    const script = [this.#seed, ...Object.entries(settings).map(([name, value]) => `0s=${name}:${value}`)].join("&");
+    const { network } = this;
+    if (script === network.script && network.planned === 0 && network.end <= READY_MILLIS) {
+      this.#show(READY_MILLIS, true);
+    } else {
+      this.#open(script, READY_MILLIS, true);
+    }
+    this.guide.begin(scene, loss);
+  }
+
+  #open(script, ready, isPlaying) {
+    const { network } = this;
+    const block = network.state && network.newest;
+    this.previous = block?.arrivals.size > 1 ? curveOfBlock(network, block, "Previous run") : this.previous;
+    const problem = network.open(script);
+    if (problem) {
+      this.#seed = "seed=1";
+      this.#chosen = {};
+      network.open("");
+    }
+    this.#show(ready, isPlaying);
+    this.problem = problem;
+  }
+
+  #show(ready, isPlaying) {
+    this.problem = "";
+    this.pending = undefined;
+    this.#shownFrom = Math.min(ready, READY_MILLIS);
+    this.player.hurry(ready, isPlaying);
+    this.#listener.onOpened();
+  }
+
+  /** Changes a setting. During a scene, this runs the scene again with the new setting. */
+  change(name, value) {
+    const { scene } = this.guide;
+    if (name === "heartbeat") {
+      // A new interval comes with its own default timeout, as it does in a running network.
+      this.#chosen.timeout = `${5 * parseFloat(value)}s`;
+    }
+    const { timeout, ...others } = { ...this.#chosen, [name]: value };
+    this.#chosen = timeout ? { ...others, timeout } : others;
+    scene ? this.#play(scene) : this.act(name, value);
+  }
+
+  /**
+   * Performs a user action as soon as the nodes are ready. The nodes cannot run backward, so an action in the past
+   * first repeats the run up to that time.
+   */
+  act(action, value) {
+    const { network, player } = this;
+    if (network.isPast) {
+      this.#open(network.script, Math.ceil(network.millis), true);
+      this.guide.begin(undefined);
+    } else if (!player.isHurrying || action in network.settings) {
+      this.#actNow(action, value);
+      return;
+    }
+    this.guide.leaveScene();
+    this.pending = { action, value };
+    player.isPlaying = true;
+  }
+
+  /** Performs an action, which ends the current scene, and resumes playback. */
+  #actNow(action, value) {
+    this.problem = this.network.act(action, value);
+    if (!this.problem) {
+      this.guide.leaveScene();
+      if (RESTARTING.includes(action)) {
+        this.player.hurry(this.network.millis + RESTART_MILLIS, true);
+      } else {
+        this.player.play(true);
+      }
+      this.guide.update();
+      this.#listener.onActed(String(value));
+    }
+  }
+
+  /** Pauses, and moves to a time that has been recorded unless the nodes are still starting. */
+  seek(millis) {
+    this.player.play(false);
+    if (!this.player.isHurrying) {
+      this.player.hurry(0, false);
+      this.network.seek(millis);
+    }
+  }
+
+  /** Advances the run for the frame at the given time. */
+  advance(now) {
+    this.problem = this.player.advance(now, (isTick) => this.#passed(isTick)) || this.problem;
+  }
+
+  #passed(isTick) {
+    const { network, player, guide } = this;
+    if (this.pending && !player.isHurrying) {
+      const { action, value } = this.pending;
+      this.pending = undefined;
+      this.#actNow(action, value);
+    } else if (isTick && !player.isHurrying && guide.update()) {
+      player.play(false);
+    }
+    if (isTick && network.millis >= this.#shownFrom) {
+      this.#listener.onRecorded();
+    }
+  }
+}

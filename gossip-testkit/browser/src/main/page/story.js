@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+
+import { plural } from "./facts.js";
+import { setText } from "./panels.js";
+import { SCENES } from "./scenes.js";
+import { READY_MILLIS } from "./session.js";
+
+const WELCOME =
+  "These nodes keep copies of a ledger in sync by gossip, with no central coordinator. Choose a scene above, or " +
+  "publish a block and watch it spread.";
+
+const $ = (id) => document.getElementById(id);
+
+/** Shows the scene buttons, the captions, and whatever the user is waiting for. */
+export class Story {
+  #session;
+
+  /** @param onChosen called with the scene that the user selects */
+  constructor(session, onChosen) {
+    this.#session = session;
+    for (const scene of SCENES) {
+      const button = document.createElement("button");
+      button.type = "button";
+      button.value = scene.id;
+      button.textContent = scene.title;
+      button.onclick = () => onChosen(scene);
+      $("scenes").append(button);
+    }
+  }
+
+  show() {
+    const { network, guide, pending, problem } = this.#session;
+    const { scene, look, why } = guide.caption;
+    setText($("look"), look || (scene || pending ? "The nodes are discovering each other." : WELCOME));
+    setText($("why"), why);
+    setText($("problem"), problem);
+    const rest = `${plural(network.planned, "more step")} will run automatically to replay this link.`;
+    setText(
+      $("replay"),
+      network.planned > 0 && !this.#session.player.isHurrying ? `${rest} Use any action to take control.` : "",
+    );
+    const next = scene && !why ? undefined : SCENES[SCENES.indexOf(guide.finished) + 1];
+    for (const button of $("scenes").children) {
+      button.ariaPressed = button.value === scene?.id;
+      button.classList.toggle("next", button.value === next?.id);
+    }
+    this.#showProgress();
+  }
+
+  #showProgress() {
+    const { network, player, pending } = this.#session;
+    $("progress").hidden = !player.isHurrying;
+    if (player.isHurrying) {
+      const nodes = network.settings.nodes * network.settings.orgs;
+      const starting = network.millis > 0 ? `Starting ${nodes} nodes` : "Starting the nodes";
+      const task = network.millis > READY_MILLIS && pending ? "Repeating the run" : starting;
+      setText($("progress-text"), `${task}: ${Math.floor(100 * player.progress)}%`);
+      $("progress-bar").value = player.progress;
+    }
+  }
+}
