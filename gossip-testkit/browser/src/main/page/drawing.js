@@ -124,8 +124,15 @@ function timeoutsTopic(network, member) {
     notes: notesOfTimeouts(network, network.idOf(member), wrong),
     title: `Failure detector: ${conditions.join(", ")}`,
     result: `${declared} declared ${member} dead`,
-    detail: wrong.length > 0 ? `${plural(wrong.length, "false positive")}: a live node was declared dead` : "",
+    detail: wrong.length > 0 ? mistakesText(network, wrong) : "",
   };
+}
+
+function mistakesText(network, mistakes) {
+  const [victim, ...others] = new Set(mistakes.map(({ to }) => nameOf(network.state, to)));
+  return others.length > 0
+    ? `${others.length + 1} live nodes were wrongly declared dead`
+    : `${victim} is alive, but ${plural(mistakes.length, "node")} missed its heartbeats`;
 }
 
 function forgeryTopic(network) {

@@ -44,6 +44,7 @@ export function notesOfTimeouts(network, member, falseVerdicts) {
   const left = (id) => Math.max(0, timeoutMillis(network) - silentFor(network, id, member));
   return [
     ...waiting.map(({ id }) => [id, { text: `waits ${(left(id) / 1000).toFixed(1)} s`, colour: "--timeout" }]),
+    ...falseVerdicts.map(({ from }) => [from, { text: "heard nothing", colour: "--dead" }]),
     ...falseVerdicts.map(({ to }) => [to, alarm("false positive")]),
   ];
 }

@@ -200,6 +200,7 @@ function showTexts() {
   const organizations = [...new Set(order.map((id) => state.nodes.get(id).organization))];
   showLegend($("legend"), new Set([...figure.symbols, ...earlierFigure.symbols]), {
     traced: spread.block?.isHeartbeat ? "the heartbeat" : "the block",
+    lost: spread.block ? "copy" : "heartbeat",
     member: timeouts && nameOf(state, timeouts.member),
     organizations: organizations.length > 1 ? organizations : [],
   });

@@ -143,7 +143,9 @@ export const SCENES = [
     }),
     look: (network) => {
       if (network.step("heal")) {
-        return reunionOf(network).look;
+        return allHave(network, 1)
+          ? "The partition kept block 1 from one side until it healed."
+          : reunionOf(network).look;
       }
       return isAtCut(network)
         ? `Only ${arrivals(network, 1).size} of ${network.running.length} nodes have block 1. Nothing crosses ` +

@@ -41,7 +41,12 @@ export class Story {
     );
     const next = scene && !why ? undefined : SCENES[SCENES.indexOf(guide.finished) + 1];
     for (const button of $("scenes").children) {
-      button.ariaPressed = button.value === scene?.id;
+      const isCurrent = button.value === scene?.id;
+      if (isCurrent && button.ariaPressed !== "true") {
+        // On a phone, the buttons scroll sideways.
+        $("scenes").scrollLeft = button.offsetLeft - button.offsetWidth / 2;
+      }
+      button.ariaPressed = isCurrent;
       button.classList.toggle("next", button.value === next?.id);
     }
     this.#showProgress();

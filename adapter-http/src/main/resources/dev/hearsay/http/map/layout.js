@@ -7,7 +7,11 @@
 
 const LINE = 15;
 const MIN_LABEL_WIDTH = 70;
+const MAX_REMARK_WIDTH = 125;
 const MAX_ASPECT = 1.5;
+
+/** Up to this many nodes keep their labels even if that makes the ellipse narrow. */
+const FEW = 10;
 
 /** On a map that is narrower than this, labels at the sides would leave little room for the links. */
 const NARROW = 560;
@@ -36,13 +40,14 @@ export function layout(nodes, width, height, widthOf) {
   };
   if (width < NARROW) {
     const stacked = ring("beside", Math.max(longest, MIN_LABEL_WIDTH) / 2 + 12, 2 * LINE + 31);
-    stacked.places.forEach((place) => (place.normal = { x: 0, y: place.y < centre.y - 1 ? -1 : 1 }));
+    stacked.places.forEach((place) => (place.normal = { x: 0, y: place.y < centre.y - stacked.radius ? -1 : 1 }));
     if (!overlap(ordered, stacked, widthOf)) {
       return stacked;
     }
   }
-  const beside = ring("beside", longest + 35, 2 * LINE + 31);
-  if (beside.centre.x - longest - 35 >= 60 && !overlap(ordered, beside, widthOf)) {
+  const remarkWidth = Math.min(MAX_REMARK_WIDTH, (width - NARROW) / 2);
+  const beside = ring("beside", Math.max(longest, remarkWidth) + 35, 2 * LINE + 31);
+  if (beside.centre.x - longest - 35 >= (ordered.length > FEW ? 100 : 60) && !overlap(ordered, beside, widthOf)) {
     return beside;
   }
   const turned = ring("turned", longest + 24, longest + 24);

@@ -34,7 +34,7 @@ const ENTRIES = {
   first: { ...arrow("first"), text: () => "first copy" },
   redundant: { ...arrow("redundant"), text: () => "redundant copy" },
   part: { ...arrow("part"), text: () => "parts of a block" },
-  lost: { ...arrow("lost", 24), text: () => "lost on the way" },
+  lost: { ...arrow("lost", 24), text: ({ lost = "copy" }) => `lost ${lost}` },
   pulled: { ...arrow("pulled"), text: () => "pulled (anti-entropy)" },
   rejected: { ...arrow("rejected", 23), text: () => "forged heartbeat, rejected" },
   verdict: { ...arrow("verdict"), text: () => "declares dead" },
@@ -55,8 +55,8 @@ const ENTRIES = {
  * Explains the symbols that are on the map.
  *
  * @param symbols the names of the entries to show. See Picture.symbols.
- * @param words {traced, member, organizations}: what is being traced, such as "the block", whose timeouts are
- *     shown, and the organizations to list, if any
+ * @param words {traced, lost, member, organizations}: what is being traced, such as "the block", what lost arrows
+ *     carried, whose timeouts are shown, and the organizations to list. Only traced is required.
  */
 export function showLegend(list, symbols, words) {
   const entries = [

@@ -163,8 +163,8 @@ export class Picture {
   }
 
   /**
-   * Draws the block's source as a box. A single source is in the corner, because arrows cross the center. The center is
-   * free if each organization has its own source, because blocks do not leave their organization.
+   * Draws the block's source as a box. With a single publisher, the box is in the nearest corner, because arrows cross
+   * the center. If each organization has a publisher, the center is free, because blocks do not leave their organization.
    */
   #drawSource({ name, nodes }) {
     const { places, centre } = this.#layout;
@@ -173,7 +173,12 @@ export class Picture {
       return;
     }
     const half = { x: this.pen.widthOf(name, true) / 2 + 8, y: 12 };
-    const corner = { x: Math.max(half.x + 2, Math.min(...[...places.values()].map(({ x }) => x)) - 40), y: 16 };
+    const reach = Math.max(...[...places.values()].map(({ x }) => Math.abs(x - centre.x))) + 40;
+    const side = { x: targets[0].x > centre.x + 1 ? 1 : -1, y: targets[0].y > centre.y + 1 ? 1 : -1 };
+    const corner = {
+      x: centre.x + side.x * Math.min(reach, centre.x - half.x - 2),
+      y: centre.y + side.y * (centre.y - half.y - 4),
+    };
     const box = targets.length > 1 ? centre : corner;
     for (const target of targets) {
       const way = (part) => between(box, target, part * (1 - (this.radius + 7) / distance(box, target)));

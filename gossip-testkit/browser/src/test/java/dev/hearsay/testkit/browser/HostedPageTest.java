@@ -84,6 +84,13 @@ final class HostedPageTest {
   }
 
   @Test
+  void explainsThatAPolicyBlocksItsStyles() throws IOException {
+    open("/unstyled", "default-src 'none'; script-src 'unsafe-inline'", Files.readString(FILE), "");
+
+    assertThat(page.text("unstarted")).contains("style-src");
+  }
+
+  @Test
   void explainsThatABrowserCannotRunItsScripts() throws IOException {
     String unparsable = Files.readString(FILE).replace("const modules = {};", "const modules = @;");
 

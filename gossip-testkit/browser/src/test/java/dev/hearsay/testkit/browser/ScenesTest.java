@@ -10,11 +10,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +49,7 @@ class ScenesTest {
       Map.of(
           "publish", "7 copies sent: none wasted has the block first copy Play",
           "epidemic", "copies sent: \\d first, \\d+ redundant.* first copy redundant copy",
-          "loss", "33% loss .* \\d+ lost.* lost on the way",
+          "loss", "33% loss .* \\d+ lost.* lost copy",
           "relay", "Block 1: .* 8 of 8 .* Block 2, after .* 7 of 7 .* stopped or dead",
           "partition", "4 of 8 .* 8 of 8 .* does not have the block .*pulled .* healed partition",
           "large", "sent whole.* split into parts.* \\d+ small parts sent.* parts of a block",
@@ -220,31 +218,19 @@ class ScenesTest {
 
   @Test
   void waitingForTheSidesOfAPartitionToReconnectHasACountdown() {
-    open("#0s=nodes:3&1s=cut:org1-peer2&2s=publish:org1-peer0&3s=heal");
-    hurry();
-    page.awaitText("why", "reconnected");
+    open("#0s=nodes:3&1s=cut:org1-peer2&2s=publish:org1-peer0&3s=loss:100&3s=heal");
+    choose("#speed", "1");
 
-    // Scans the recording, so that the test does not depend on when the page happens to draw.
-    Object countdown =
+    page.awaitText("detail", "Next attempt to reconnect within");
+
+    // The nodes try to reconnect every 25 seconds.
+    Object secondOfAttempt =
         page.evaluate(
             """
-            (async () => {
-              const time = document.getElementById('time');
-              const seen = new Set();
-              for (let position = 0; position < time.max; position += 10) {
-                time.value = position;
-                time.dispatchEvent(new Event('input'));
-                await new Promise(requestAnimationFrame);
-                seen.add(/reconnect within (\\d+) s/.exec(document.getElementById('detail').textContent)?.[1]);
-              }
-              return [...seen].filter((seconds) => seconds).map(Number);
-            })()
+            Math.floor(parseFloat(document.getElementById('clock').value)
+                + Number(/\\d+/.exec(document.getElementById('detail').textContent)))
             """);
-
-    assertThat(countdown)
-        .asInstanceOf(InstanceOfAssertFactories.list(Integer.class))
-        .hasSizeGreaterThan(1)
-        .isSortedAccordingTo(Comparator.reverseOrder());
+    assertThat(secondOfAttempt).isEqualTo(25);
   }
 
   @Test
