@@ -25,7 +25,8 @@ class HiddenStateInfoTest {
     "2, false, true",
     "3, false, true",
     "5, false, false",
-    "10, false, false",
+    "9, false, false",
+    "18, false, false",
     "-1, true, true"
   })
   void onlyTheHiddenFlagChangesLeftChannel(long nonce, boolean hasLeft, boolean onTheWire) {

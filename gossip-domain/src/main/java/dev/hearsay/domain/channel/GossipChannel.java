@@ -5,7 +5,6 @@ import dev.hearsay.domain.block.BlockAdmission;
 import dev.hearsay.domain.block.BlockMemory;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.ChannelBlocks;
-import dev.hearsay.domain.channel.DiscoveryListing.Visibility;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.connection.Rejections;
 import dev.hearsay.domain.event.GossipEvent;
@@ -205,10 +204,14 @@ final class GossipChannel implements ChannelAudience {
     }
   }
 
-  /** Returns whether the visibility changed. A node that advertises chaincodes wants clients. */
+  /** Returns whether the StateInfo changed. A node that advertises chaincodes never hides. */
   private boolean updateVisibility(Now now) {
     boolean hides = !alwaysListed && !own.hasChaincodes() && !hasLeft();
-    return own.visibility(hides ? listing.visibility() : Visibility.LISTED, now);
+    Visibility visibility = hides ? listing.visibility() : Visibility.LISTED;
+    if (visibility != own.visibility()) {
+      changes++;
+    }
+    return own.visibility(visibility, now);
   }
 
   private void reviewListing(Now now) {
@@ -464,7 +467,9 @@ final class GossipChannel implements ChannelAudience {
               blocks.provenHeight(),
               blocks.pushedBlocks(),
               own.latest().orElse(null),
-              peers());
+              peers(),
+              own.visibility(),
+              peers.fabricOfOwnOrg());
       view = current;
       viewVersion = version();
     }

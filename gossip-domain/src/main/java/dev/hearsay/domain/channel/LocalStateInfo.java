@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.channel;
 
-import dev.hearsay.domain.channel.DiscoveryListing.Visibility;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.PkiId;
@@ -104,14 +103,18 @@ final class LocalStateInfo {
     return !properties.chaincodes().isEmpty();
   }
 
-  /** Sets the visibility to service discovery, and returns whether it changed. */
+  Visibility visibility() {
+    return visibility;
+  }
+
+  /** Sets the visibility to service discovery, and returns whether the StateInfo changed. */
   boolean visibility(Visibility changed, Now now) {
-    if (changed == visibility) {
-      return false;
-    }
+    boolean hasOtherFlags = changed.flags() != visibility.flags();
     visibility = changed;
-    recordChange(now);
-    return true;
+    if (hasOtherFlags) {
+      recordChange(now);
+    }
+    return hasOtherFlags;
   }
 
   /** Marks this node as having left the channel. */
@@ -181,7 +184,7 @@ final class LocalStateInfo {
     long drafted = change;
     session.sign(
         GossipMessage.of(
-            (session.node().inTree() ? StateInfoFlag.IN_TREE.bit() : 0) | visibility.flags,
+            (session.node().inTree() ? StateInfoFlag.IN_TREE.bit() : 0) | visibility.flags(),
             new StateInfo(time, self, mac, properties)),
         (message, now) -> {
           signing = false;

@@ -20,7 +20,9 @@ import java.time.Duration;
  * with a lower PKI-ID. As a result, peers that can reach each other converge on a single leader.
  *
  * <p>Unlike a Fabric peer, a Hearsay node ignores a leader that does not forward blocks. In that
- * case, a second leader is elected alongside the first.
+ * case, a second leader is elected alongside the first. A leader also does not step down for a peer
+ * that ignores it. Such a peer declares itself the leader even if it has just yielded because it
+ * cannot reach the orderers, and the organization would be left without blocks.
  *
  * <p>This class is not thread-safe.
  */
@@ -128,16 +130,16 @@ public final class LeaderElection {
       BlockProgress progress = peers.blocks();
       silent.recordDeclaration(message.pkiId(), progress);
       if (!silent.contains(message.pkiId(), progress)) {
-        declared(precedes);
+        declared(precedes && !peers.isIgnoredBy(message.pkiId()));
       }
     } else {
       outbid |= precedes;
     }
   }
 
-  private void declared(boolean precedes) {
+  private void declared(boolean takesOver) {
     leaderExists = true;
-    if (precedes) {
+    if (takesOver) {
       stopLeading();
     }
     if (state == State.PROPOSED || state == State.LEADER) {

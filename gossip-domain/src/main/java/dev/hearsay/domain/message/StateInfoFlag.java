@@ -20,9 +20,15 @@ public enum StateInfoFlag {
   HIDDEN(2),
 
   /** The author normally hides, but is listed while Fabric peers catch up from its ledger. */
-  TEMPORARILY_LISTED(4);
+  TEMPORARILY_LISTED(4),
 
-  private static final long ALL = 7;
+  /**
+   * The author has no external endpoint, so it does not need to hide. The flag distinguishes the
+   * author from Fabric peers and from versions that do not see hidden nodes.
+   */
+  INTERNAL(8);
+
+  private static final long ALL = 15;
 
   private final long bit;
 

@@ -2,12 +2,17 @@
 package dev.hearsay.domain.channel;
 
 import static dev.hearsay.domain.channel.ChannelFixture.CHANNEL;
-import static dev.hearsay.domain.channel.DiscoveryListing.INTERVALS_UNTIL_STUCK;
+import static dev.hearsay.domain.channel.FabricCatchUp.INTERVALS_UNTIL_FAILED;
+import static dev.hearsay.domain.channel.FabricCatchUp.INTERVALS_UNTIL_RETRY;
+import static dev.hearsay.domain.channel.FabricCatchUp.INTERVALS_UNTIL_STUCK;
+import static dev.hearsay.domain.channel.FabricCatchUp.INTERVALS_UNTIL_STUCK_DESPITE_SOURCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PeerTime;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Content.Chaincode;
+import dev.hearsay.domain.message.Content.StateInfo;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.StateInfoFlag;
 import dev.hearsay.domain.testing.TestIdentities;
@@ -60,6 +65,10 @@ class DiscoveryListingTest {
     return history().getLast();
   }
 
+  private ChannelView view() {
+    return fixture.state.views().getFirst();
+  }
+
   private void stallFabricPeer() {
     announce(first, FABRIC, 5);
     growTo(50);
@@ -103,14 +112,105 @@ class DiscoveryListingTest {
   }
 
   @Test
-  void stuckPeersOfOtherOrganizationsAndStuckNodesDoNotRevealTheNode() {
-    announce(foreign, FABRIC, 5);
+  void stuckNodesDoNotRevealTheNode() {
     announce(second, HIDDEN_NODE, 5);
     growTo(50);
 
     pass(3 * INTERVALS_UNTIL_STUCK);
 
     assertThat(history()).containsOnly(true);
+  }
+
+  @Test
+  void stuckPeerOfAnotherOrganizationRevealsTheNodeOnlyIfNoFabricPeerHasTheBlocks() {
+    ValidatedIdentity working = fixture.member("working", TestIdentities.ORG2);
+    announce(foreign, FABRIC, 5);
+    announce(working, FABRIC, 50);
+    growTo(50);
+    pass(2 * INTERVALS_UNTIL_STUCK_DESPITE_SOURCE);
+    assertThat(history()).containsOnly(true);
+
+    fixture.markDead(working);
+    pass(INTERVALS_UNTIL_STUCK + 1);
+
+    assertThat(isHidden()).isFalse();
+  }
+
+  @Test
+  void nodeWaitsLongerIfAnotherOrganizationHasTheBlocks() {
+    announce(foreign, FABRIC, 50);
+    announce(first, FABRIC, 5);
+    growTo(50);
+
+    pass(INTERVALS_UNTIL_STUCK_DESPITE_SOURCE);
+    assertThat(history()).containsOnly(true);
+
+    pass(1);
+    assertThat(isHidden()).isFalse();
+  }
+
+  @Test
+  void unusedListingEndsAndIsRetriedAfterEverLongerPauses() {
+    stallFabricPeer();
+
+    for (int pause : List.of(INTERVALS_UNTIL_RETRY, 2 * INTERVALS_UNTIL_RETRY)) {
+      pass(INTERVALS_UNTIL_FAILED);
+      assertThat(view().visibility()).isEqualTo(Visibility.HIDDEN_AFTER_FAILED_CATCH_UP);
+      pass(pause - 1);
+      assertThat(isHidden()).isTrue();
+      pass(1);
+      assertThat(isHidden()).isFalse();
+    }
+  }
+
+  @Test
+  void listingLastsAsLongAsThePeerMakesProgress() {
+    stallFabricPeer();
+
+    for (int height = 6; height < 10; height++) {
+      announce(first, FABRIC, height);
+      pass(INTERVALS_UNTIL_FAILED);
+      assertThat(isHidden()).isFalse();
+    }
+  }
+
+  @Test
+  void restartOfTheStuckPeerEndsThePause() {
+    stallFabricPeer();
+    pass(INTERVALS_UNTIL_FAILED);
+    StateInfo old = ChannelMessages.info(first, 1, 5);
+    StateInfo restarted =
+        new StateInfo(new PeerTime(2, 1), old.pkiId(), old.channelMac(), old.properties());
+
+    fixture.receive(first, fixture.signed(GossipMessage.of(FABRIC, restarted), first.pkiId()));
+    fixture.settle();
+    pass(INTERVALS_UNTIL_STUCK + 1);
+
+    assertThat(isHidden()).isFalse();
+  }
+
+  @Test
+  void internalNodeIsMistakenNeitherForAnEarlierVersionNorForAFabricPeer() {
+    announce(first, StateInfoFlag.INTERNAL.bit() | StateInfoFlag.IN_TREE.bit(), 1);
+    announce(second, StateInfoFlag.INTERNAL.bit(), 1);
+
+    pass(2);
+
+    assertThat(view().visibility()).isEqualTo(Visibility.HIDDEN);
+  }
+
+  @Test
+  void fabricPeersIgnoreTheNodeUnlessItIsListedOnRequest() {
+    announce(second, HIDDEN_NODE, 5);
+    announce(first, FABRIC, 5);
+    assertThat(view().isIgnoredBy(first.pkiId())).isTrue();
+    assertThat(view().isIgnoredBy(second.pkiId())).isFalse();
+
+    stallFabricPeer();
+    assertThat(view().isIgnoredBy(first.pkiId())).as("during a catch-up").isTrue();
+
+    fixture.state.listInServiceDiscovery(true, fixture.time.now());
+    assertThat(view().isIgnoredBy(first.pkiId())).isFalse();
   }
 
   @Test

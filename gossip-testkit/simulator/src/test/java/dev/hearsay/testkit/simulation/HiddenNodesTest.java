@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.testkit.simulation;
+
+import static dev.hearsay.testkit.simulation.Networks.ORG1;
+import static dev.hearsay.testkit.simulation.SimulatedChannel.CHANNEL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.domain.channel.ChannelView;
+import dev.hearsay.domain.channel.Visibility;
+import dev.hearsay.domain.routing.PushSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nodes that hide from Fabric's service discovery work together with listed and internal nodes. */
+class HiddenNodesTest {
+  private static final Duration SEVERAL_INTERVALS = Duration.ofSeconds(15);
+
+  private final Simulation simulation = Networks.empty(1);
+  private final SimulatedNode hidden = simulation.add("hidden", ORG1);
+  private final SimulatedNode alsoHidden = simulation.add("also-hidden", ORG1);
+  private final SimulatedNode internal = simulation.addInvisible("internal", ORG1);
+
+  private SimulatedChannel join() {
+    List<SimulatedNode> nodes = simulation.nodes();
+    nodes.forEach(SimulatedNode::start);
+    for (SimulatedNode node : List.of(hidden, alsoHidden, internal)) {
+      node.command(new Command.ListInServiceDiscovery(false));
+    }
+    nodes.stream().skip(1).forEach(node -> simulation.bootstrap(node, hidden));
+    SimulatedChannel channel = SimulatedChannel.join(simulation, nodes);
+    await(channel::isFormed);
+    simulation.run(SEVERAL_INTERVALS);
+    return channel;
+  }
+
+  /** Adds a listed node that sets no flags in its StateInfo, and so looks like a Fabric peer. */
+  private SimulatedNode addFabricLookalike() {
+    SimulatedNode node = simulation.add("lookalike", ORG1);
+    node.configure(Networks.pushing(PushSettings.defaults().withStrategy("fabric-push")));
+    return node;
+  }
+
+  private void await(BooleanSupplier condition) {
+    assertThat(simulation.runUntil(condition, Duration.ofMinutes(2))).isPresent();
+  }
+
+  private static ChannelView view(SimulatedNode node) {
+    return node.view().channel(CHANNEL).orElseThrow();
+  }
+
+  @Test
+  void internalNodeDoesNotRevealHiddenNodes() {
+    join();
+
+    assertThat(view(hidden).visibility()).isEqualTo(Visibility.HIDDEN);
+    assertThat(view(internal).visibility()).isEqualTo(Visibility.INTERNAL);
+  }
+
+  @Test
+  void nodesLookLikeAnEarlierVersionWhileOneMayBePresent() {
+    simulation.add("listed", ORG1);
+
+    join();
+
+    assertThat(view(hidden).visibility()).isEqualTo(Visibility.LISTED_FOR_EARLIER_VERSIONS);
+    assertThat(simulation.nodes())
+        .extracting(node -> view(node).ownStateInfo().orElseThrow().message().nonce())
+        .containsOnly(1L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"hidden", "internal", "listed", "lookalike"})
+  void blocksOfAnyKindOfNodeReachAllOthersEvenAfterAPartition(String name) {
+    simulation.add("listed", ORG1);
+    addFabricLookalike();
+    SimulatedChannel channel = join();
+    SimulatedNode publisher = simulation.node(name);
+    assertThat(view(alsoHidden).visibility()).isEqualTo(Visibility.HIDDEN_FROM_FABRIC);
+    simulation.nodes().stream()
+        .filter(node -> !node.equals(alsoHidden))
+        .forEach(node -> simulation.network().separate(alsoHidden.name(), node.name()));
+
+    for (long number = 1; number <= 30; number++) {
+      channel.publish(publisher, number);
+    }
+    simulation.run(Duration.ofSeconds(2));
+    assertThat(SimulatedChannel.deliveredTo(alsoHidden)).isEmpty();
+    simulation.network().rejoinAll();
+
+    await(() -> channel.haveAll(30, publisher));
+  }
+
+  @Test
+  void peersTellADepartureFromHiding() {
+    join();
+
+    alsoHidden.command(new Command.LeaveChannel(CHANNEL));
+
+    await(() -> view(hidden).peers().size() == 1 && view(internal).peers().size() == 1);
+    assertThat(view(internal).peers().getFirst().member().pkiId()).isEqualTo(hidden.pkiId());
+  }
+}
