@@ -9,7 +9,8 @@ enum Listing {
   NO_EXTERNAL_ENDPOINT("not listed, because peer.gossip.externalEndpoint is empty"),
   HIDDEN(
       "not listed, so that applications do not wait for this node. Fabric peers send it no private"
-          + " data and ignore it in leader elections (see hearsay.listInServiceDiscovery)"),
+          + " data, do not count it toward a collection's requiredPeerCount, and ignore it in"
+          + " leader elections (see hearsay.listInServiceDiscovery)"),
   LISTED(
       "listed (hearsay.listInServiceDiscovery). Applications that use service discovery through"
           + " Fabric's Node, Java or Go SDK can hang or fail; Gateway API clients are not"

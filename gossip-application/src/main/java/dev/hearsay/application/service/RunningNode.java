@@ -2,6 +2,7 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.log.EventLog;
+import dev.hearsay.application.log.VisibilityLog;
 import dev.hearsay.application.loop.InputQueue;
 import dev.hearsay.application.loop.NodeThread;
 import dev.hearsay.application.loop.SystemTime;
@@ -191,8 +192,15 @@ public final class RunningNode implements GossipService {
             this::onOutput);
     this.node = maker.make(settings, self, ports, environment, clock.get());
     node.readBlocksFrom(ledgers::of);
+    VisibilityLog visibility = new VisibilityLog();
     this.thread =
-        new NodeThread(self.identity().pkiId().toString(), node, queue, clock, this::onBug);
+        new NodeThread(
+            self.identity().pkiId().toString(),
+            node,
+            queue,
+            clock,
+            view -> visibility.update(view.channels()),
+            this::onBug);
   }
 
   private final class Inbox implements NodeInbox {
