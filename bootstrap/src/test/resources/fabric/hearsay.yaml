@@ -3,8 +3,6 @@
 hearsay:
   adminAddress: ${ADMIN}
   dissemination: ${STRATEGY}
-  # Most tests observe the node through the service discovery of a Fabric peer.
-  listInServiceDiscovery: true
 peer:
   localMspId: ${MSPID}
   mspConfigPath: ${MSP}

@@ -285,8 +285,15 @@ final class FabricNetwork implements NetworkPerClass.TestNetwork {
     orderer.order(channel, organization(1).admin());
   }
 
-  /** Waits until a node has all blocks, as a Fabric peer of the second organization sees. */
+  /**
+   * Waits until a node has all blocks. If the node is listed, a Fabric peer of the second
+   * organization must report that height.
+   */
   void awaitHeightOf(HearsayPeer node) {
+    if (!node.isListed()) {
+      node.awaitHeight(height);
+      return;
+    }
     await(node.member().name() + " has all blocks, as Fabric sees")
         .atMost(CATCH_UP_TIMEOUT)
         .until(() -> peer(2, 1).members().getOrDefault(node.endpoint(), 0L) == height);

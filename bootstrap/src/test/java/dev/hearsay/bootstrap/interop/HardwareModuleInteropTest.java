@@ -2,8 +2,6 @@
 
 package dev.hearsay.bootstrap.interop;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.crypto.generate.GeneratedNetwork.Member;
 import dev.hearsay.pkcs11.SoftHsm;
@@ -11,14 +9,12 @@ import dev.hearsay.pkcs11.WithSoftHsm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** Fabric's peers accept what a hardware module has signed. */
 @WithSoftHsm
 class HardwareModuleInteropTest {
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @FabricTest
   @Tag("fabric-core")
@@ -31,10 +27,7 @@ class HardwareModuleInteropTest {
       useModule(node.configuration());
       node.start();
 
-      await("the Fabric peer lists the node")
-          .atMost(TIMEOUT)
-          .until(() -> peer.members().containsKey(node.endpoint()));
-      network.addBlocks(1);
+      HiddenNodeInteropTest.awaitPush(network, node);
       network.awaitHeightOf(node);
     }
   }

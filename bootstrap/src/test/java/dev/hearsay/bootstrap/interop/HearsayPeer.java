@@ -50,6 +50,7 @@ final class HearsayPeer implements AutoCloseable {
   private final RecordingMetrics events = new RecordingMetrics();
   private final CommitTimes commits = new CommitTimes();
   private @Nullable NodeProcess node;
+  private boolean listed;
 
   /** How it gets blocks, beside those that other peers send. */
   enum Role {
@@ -105,18 +106,58 @@ final class HearsayPeer implements AutoCloseable {
     return of(network, org, PushSettings.defaults().strategy());
   }
 
-  /** Starts a node that pushes blocks by a strategy with this name. */
+  /** Starts a node that uses the named dissemination strategy. */
   static HearsayPeer of(FabricNetwork network, int org, String strategy) {
-    HearsayPeer peer =
-        new HearsayPeer(
-            network.organization(org),
-            network.genesis(),
-            network.unusedMember(org),
-            strategy,
-            Role.FOLLOWER,
-            List.of(network.peer(org, 0).endpoint(), network.peer(org, 1).endpoint()));
+    HearsayPeer peer = create(network, org, strategy, Role.FOLLOWER);
     peer.start();
     return peer;
+  }
+
+  /** Starts a node of organization 1 or 2 with the given role. */
+  static HearsayPeer of(FabricNetwork network, int org, Role role) {
+    HearsayPeer peer = create(network, org, PushSettings.defaults().strategy(), role);
+    peer.start();
+    return peer;
+  }
+
+  /** Starts a node of organization 1 or 2 that Fabric's service discovery lists. */
+  static HearsayPeer listed(FabricNetwork network, int org) {
+    HearsayPeer peer = create(network, org, PushSettings.defaults().strategy(), Role.FOLLOWER);
+    peer.listInServiceDiscovery().start();
+    return peer;
+  }
+
+  private static HearsayPeer create(FabricNetwork network, int org, String strategy, Role role) {
+    return new HearsayPeer(
+        network.organization(org),
+        network.genesis(),
+        network.unusedMember(org),
+        strategy,
+        role,
+        List.of(network.peer(org, 0).endpoint(), network.peer(org, 1).endpoint()));
+  }
+
+  /** Turns hiding off, starting with the node's next start. */
+  HearsayPeer listInServiceDiscovery() {
+    listInServiceDiscovery(configuration);
+    listed = true;
+    return this;
+  }
+
+  /** Turns hiding off in a configuration file. */
+  static void listInServiceDiscovery(Path configuration) {
+    try {
+      Files.writeString(
+          configuration,
+          Files.readString(configuration)
+              .replace("\nhearsay:\n", "\nhearsay:\n  listInServiceDiscovery: true\n"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  boolean isListed() {
+    return listed;
   }
 
   /**

@@ -7,31 +7,17 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.fixtures.LogCapture;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
 /** By default, a node takes part in gossip without being listed by Fabric's service discovery. */
 class HiddenNodeInteropTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
-  /** Starts a node of the first organization with the default listing, which is to hide. */
-  static HearsayPeer startNode(FabricNetwork network, Role role) throws IOException {
-    HearsayPeer node =
-        HearsayPeer.in(
-            network,
-            network.unusedMember(1),
-            role,
-            List.of(network.peer(1, 0).endpoint(), network.peer(1, 1).endpoint()));
-    String configuration = Files.readString(node.configuration());
-    Files.writeString(
-        node.configuration(), configuration.replace("listInServiceDiscovery: true", ""));
-    node.start();
-    return node;
-  }
 
   /**
    * Waits until the node receives a new block by push. Fabric pushes blocks only to peers whose
@@ -57,9 +43,9 @@ class HiddenNodeInteropTest {
 
   @FabricTest
   @Tag("fabric-core")
-  void hiddenNodesGossipWithEveryoneButAreNotListed(FabricNetwork network) throws IOException {
-    try (HearsayPeer first = startNode(network, Role.FOLLOWER);
-        HearsayPeer second = startNode(network, Role.FOLLOWER)) {
+  void hiddenNodesGossipWithEveryoneButAreNotListed(FabricNetwork network) {
+    try (HearsayPeer first = HearsayPeer.of(network, 1);
+        HearsayPeer second = HearsayPeer.of(network, 1)) {
       await("the node knows the other node and the other organization")
           .atMost(TIMEOUT)
           .until(() -> first.peers().containsAll(List.of(second.pkiId(), network.pkiIdOf(2, 1))));
@@ -71,23 +57,68 @@ class HiddenNodeInteropTest {
   }
 
   @FabricTest
-  void fabricPeerCatchesUpFromAHiddenNodeThatThenHidesAgain(FabricNetwork network)
-      throws IOException {
-    FabricPeer late = network.peer(1, 1);
-    late.stop();
-    try (HearsayPeer node = startNode(network, Role.STATIC_LEADER)) {
-      network.orderBlocks(40);
-      node.awaitHeight(network.height());
-      network.peers().forEach(FabricPeer::stop);
+  void fabricPeerCatchesUpFromAHiddenNodeThatThenHidesAgain(FabricNetwork network) {
+    catchUpFromHiddenNode(network, network.peer(1, 1));
+  }
 
-      late.start();
+  @FabricTest
+  void fabricPeerOfAnotherOrganizationCatchesUpIfItHasNoOtherSource(FabricNetwork network) {
+    catchUpFromHiddenNode(network, network.peer(2, 0));
+  }
+
+  private static void catchUpFromHiddenNode(FabricNetwork network, FabricPeer late) {
+    try (HearsayPeer node = HearsayPeer.of(network, 1, Role.STATIC_LEADER)) {
+      leaveBehind(network, late, node);
+
+      late.start(Map.of("CORE_PEER_GOSSIP_ORGLEADER", "false"));
 
       late.awaitHeight(FabricNetwork.CHANNEL, network.height());
-      await("the node hides again")
-          .atMost(TIMEOUT)
-          .until(() -> late.members().keySet().equals(Set.of(late.endpoint())));
+      awaitListing(late, Set.of(late.endpoint()));
     } finally {
-      network.peers().stream().filter(peer -> !peer.isAlive()).forEach(FabricPeer::start);
+      restore(network, late);
     }
+  }
+
+  @FabricTest
+  void nodeHidesAgainFromAStuckPeerUntilThePeerRestartsWithStateTransfer(FabricNetwork network) {
+    FabricPeer late = network.peer(1, 1);
+    try (LogCapture log = new LogCapture("hearsay.node");
+        HearsayPeer node = HearsayPeer.of(network, 1, Role.STATIC_LEADER)) {
+      leaveBehind(network, late, node);
+
+      late.start(Map.of("CORE_PEER_GOSSIP_STATE_ENABLED", "false"));
+      awaitListing(late, Set.of(late.endpoint(), node.endpoint()));
+      awaitListing(late, Set.of(late.endpoint()));
+      assertThat(late.members().get(late.endpoint())).isLessThan(network.height());
+      assertThat(log.lines())
+          .anyMatch(line -> line.contains("temporarily listed in service discovery"))
+          .anyMatch(line -> line.contains("Fabric peers are still stuck"));
+
+      late.stop();
+      late.start(Map.of());
+      late.awaitHeight(FabricNetwork.CHANNEL, network.height());
+    } finally {
+      restore(network, late);
+    }
+  }
+
+  /** Stops all Fabric peers, one of them so early that it cannot catch up by pull. */
+  private static void leaveBehind(FabricNetwork network, FabricPeer late, HearsayPeer node) {
+    late.stop();
+    network.orderBlocks(40);
+    node.awaitHeight(network.height());
+    network.peers().forEach(FabricPeer::stop);
+  }
+
+  private static void awaitListing(FabricPeer peer, Set<Endpoint> expected) {
+    await("service discovery lists " + expected)
+        .atMost(TIMEOUT)
+        .until(() -> peer.members().keySet(), expected::equals);
+  }
+
+  private static void restore(FabricNetwork network, FabricPeer late) {
+    late.stop();
+    network.peers().stream().filter(peer -> !peer.isAlive()).forEach(peer -> peer.start(Map.of()));
+    network.addBlocks(0);
   }
 }

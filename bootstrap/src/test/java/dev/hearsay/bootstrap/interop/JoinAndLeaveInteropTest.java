@@ -23,10 +23,11 @@ class JoinAndLeaveInteropTest {
     String channel = FabricNetwork.CHANNEL.toString();
     try (HearsayPeer node =
             HearsayPeer.in(
-                network,
-                network.unusedMember(1),
-                Role.STATIC_LEADER,
-                List.of(network.peer(1, 0).endpoint()));
+                    network,
+                    network.unusedMember(1),
+                    Role.STATIC_LEADER,
+                    List.of(network.peer(1, 0).endpoint()))
+                .listInServiceDiscovery();
         FabricProcess process = node.processWithoutChannels()) {
       network.addBlocks(3);
       start(process, node);

@@ -25,10 +25,10 @@ class LongRunTest {
   void fabricLogsNoWarningsAboutHearsayInTenMinutes(FabricNetwork network) {
     List<FabricLog> logs = network.peers().stream().map(peer -> peer.log().fromNow()).toList();
     try (HearsayPeer first = HearsayPeer.of(network, 1);
-        HearsayPeer second = HearsayPeer.of(network, 2)) {
+        HearsayPeer second = HearsayPeer.listed(network, 2)) {
       await("both are in the channel")
           .atMost(Duration.ofMinutes(2))
-          .until(() -> isAtHeight(network, first) && isAtHeight(network, second));
+          .until(() -> first.peers().size() == 5 && second.peers().size() == 5);
 
       await("ten minutes")
           .pollInterval(POLL_INTERVAL)
@@ -39,18 +39,12 @@ class LongRunTest {
             return first.peers().size() == 5 && second.peers().size() == 5;
           });
 
-      await("both have all blocks")
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> isAtHeight(network, first) && isAtHeight(network, second));
+      network.awaitHeightOf(first);
+      network.awaitHeightOf(second);
       List<String> names = new ArrayList<>(first.names());
       names.addAll(second.names());
       assertThat(logs).flatMap(log -> log.warningsAbout(names)).isEmpty();
     }
-  }
-
-  /** Whether a peer of Org2 sees the node at the height of the channel. */
-  private static boolean isAtHeight(FabricNetwork network, HearsayPeer node) {
-    return network.peer(2, 1).members().getOrDefault(node.endpoint(), 0L) == network.height();
   }
 
   /** Number 20 of pitfalls B.5. */

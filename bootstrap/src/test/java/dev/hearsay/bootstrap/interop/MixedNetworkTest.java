@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-/** One Hearsay node in each organization, beside two Fabric peers. */
+/**
+ * Each organization has two Fabric peers and one Hearsay node. The first organization's node hides
+ * from service discovery, which is the default, and the second organization's node is listed.
+ */
 @TestInstance(Lifecycle.PER_CLASS)
 class MixedNetworkTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -46,7 +49,7 @@ class MixedNetworkTest {
   private HearsayPeers join(FabricNetwork network) {
     HearsayPeers joined = hearsayPeers;
     if (joined == null) {
-      joined = new HearsayPeers(HearsayPeer.of(network, 1), HearsayPeer.of(network, 2));
+      joined = new HearsayPeers(HearsayPeer.of(network, 1), HearsayPeer.listed(network, 2));
       hearsayPeers = joined;
     }
     network.peers().stream().filter(peer -> !peer.isAlive()).forEach(FabricPeer::start);
@@ -63,23 +66,23 @@ class MixedNetworkTest {
 
   private void awaitAllPeers(FabricNetwork network) {
     HearsayPeers nodes = Objects.requireNonNull(hearsayPeers);
-    List<Endpoint> allPeers =
+    List<Endpoint> listedPeers =
         Stream.concat(
                 network.peers().stream().map(FabricPeer::endpoint),
-                nodes.all().map(HearsayPeer::endpoint))
+                Stream.of(nodes.second().endpoint()))
             .sorted()
             .toList();
     for (FabricPeer peer : network.peers()) {
-      await(peer.member().name() + " lists all peers in the channel")
+      await(peer.member().name() + " lists all peers except the hidden node")
           .atMost(TIMEOUT)
-          .until(() -> List.copyOf(peer.members().keySet()), allPeers::equals);
+          .until(() -> List.copyOf(peer.members().keySet()), listedPeers::equals);
     }
     nodes
         .all()
         .forEach(node ->
             await(node.member().name() + " lists all other peers in the channel")
                 .atMost(TIMEOUT)
-                .until(() -> node.peers().size(), size -> size == allPeers.size() - 1));
+                .until(() -> node.peers().size(), size -> size == network.peers().size() + 1));
   }
 
   @FabricTest
@@ -199,6 +202,7 @@ class MixedNetworkTest {
     node.start();
 
     awaitAllPeers(network);
+    HiddenNodeInteropTest.awaitPush(network, node);
   }
 
   @FabricTest
@@ -257,10 +261,10 @@ class MixedNetworkTest {
   @FabricTest
   void hearsayNodeUsesRenewedFilesWithoutARestart(FabricNetwork network) {
     HearsayPeers nodes = join(network);
-    HearsayPeer node = nodes.first();
+    HearsayPeer node = nodes.second();
     PkiId old = node.pkiId();
 
-    String certificate = RenewedFiles.renewIdentity(node.member(), network.organization(1));
+    String certificate = RenewedFiles.renewIdentity(node.member(), network.organization(2));
 
     for (FabricPeer peer : network.peers()) {
       await(peer.member().name() + " lists the node with its new certificate")
@@ -269,7 +273,7 @@ class MixedNetworkTest {
     }
     awaitAllPeers(network);
     assertThat(node.pkiId()).isNotEqualTo(old);
-    assertThat(nodes.second().peers()).contains(node.pkiId()).doesNotContain(old);
+    assertThat(nodes.first().peers()).contains(node.pkiId()).doesNotContain(old);
     network.addBlocks(3);
     network.awaitHeightOf(node);
     assertThat(node.blocksSkipped()).isZero();

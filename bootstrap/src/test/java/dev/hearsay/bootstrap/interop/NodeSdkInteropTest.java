@@ -3,10 +3,8 @@
 package dev.hearsay.bootstrap.interop;
 
 import static dev.hearsay.bootstrap.interop.HiddenNodeInteropTest.awaitPush;
-import static dev.hearsay.bootstrap.interop.HiddenNodeInteropTest.startNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import java.io.IOException;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -17,12 +15,12 @@ class NodeSdkInteropTest {
   @ExtendWith(NodeSdkApplication.Needed.class)
   void nodeSdkWorksWhileNodesAreAddedStoppedAndRestarted(FabricNetwork network) throws IOException {
     try (SecretsChaincode _ = SecretsChaincode.deploy(network);
-        HearsayPeer first = startNode(network, Role.FOLLOWER);
+        HearsayPeer first = HearsayPeer.of(network, 1);
         NodeSdkApplication application = new NodeSdkApplication(network)) {
       awaitPush(network, first);
       assertThat(application.exercise()).as("node present from the start").isEqualTo("ok");
 
-      try (HearsayPeer second = startNode(network, Role.FOLLOWER)) {
+      try (HearsayPeer second = HearsayPeer.of(network, 1)) {
         awaitPush(network, second);
         assertThat(application.exercise()).as("node added later").isEqualTo("ok");
 

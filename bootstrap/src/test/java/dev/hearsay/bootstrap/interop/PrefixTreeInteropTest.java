@@ -44,7 +44,10 @@ class PrefixTreeInteropTest {
         .atMost(TIMEOUT)
         .until(() ->
             nodes.stream().allMatch(node -> node.peers().size() == all - 1)
-                && network.peers().stream().allMatch(peer -> peer.members().size() == all));
+                && network.peers().stream()
+                    .allMatch(peer -> peer.members().size() == network.peers().size()));
+    nodes.forEach(node -> HiddenNodeInteropTest.awaitPush(network, node));
+    nodes.forEach(network::awaitHeightOf);
   }
 
   @AfterAll

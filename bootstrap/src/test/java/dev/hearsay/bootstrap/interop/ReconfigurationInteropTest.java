@@ -122,6 +122,7 @@ class ReconfigurationInteropTest {
                 false,
                 "BLOCK_GOSSIP",
                 false));
+    HearsayPeer.listInServiceDiscovery(configuration);
     return StartedNode.of(configuration, CHANNEL + "=" + block);
   }
 
