@@ -42,12 +42,15 @@ import org.jspecify.annotations.Nullable;
 final class HearsayPeer implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+  /** Enough to still have a leadership change after several minutes of gossip. */
+  private static final int MAX_EVENTS = 200_000;
+
   private final Member member;
   private final Endpoint endpoint;
   private final Endpoint admin = Endpoint.of("127.0.0.1", TestPorts.next());
   private final Path configuration;
   private final String channel;
-  private final RecordingMetrics events = new RecordingMetrics();
+  private final RecordingMetrics events = new RecordingMetrics(MAX_EVENTS);
   private final CommitTimes commits = new CommitTimes();
   private @Nullable NodeProcess node;
   private boolean listed;
