@@ -8,7 +8,7 @@ import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ final class ChannelPeers implements BlockPeers {
    *
    * @param ofOwnOrg the peers from which blocks are pulled
    * @param inTree the subset that participates in the prefix tree, starting after this node
-   * @param fabric the subset that may be Fabric peers, in no particular order
+   * @param fabric the subset that may be Fabric peers
    * @param roster the membership version
    * @param participation the participation version of the StateInfo store
    */
@@ -124,7 +124,7 @@ final class ChannelPeers implements BlockPeers {
   private Participants participating() {
     List<Reachable> ofOwnOrg = new ArrayList<>();
     List<Reachable> inTree = new ArrayList<>();
-    Set<PkiId> fabric = new HashSet<>();
+    Set<PkiId> fabric = new LinkedHashSet<>();
     for (NetworkMember member : node.members().roster()) {
       StateInfoEntry entry = store.get(member.pkiId()).orElse(null);
       if (entry != null && !entry.properties().leftChannel() && node.isOwn(entry.org())) {
@@ -140,7 +140,7 @@ final class ChannelPeers implements BlockPeers {
     return new Participants(
         List.copyOf(ofOwnOrg),
         List.copyOf(afterSelf(inTree)),
-        Set.copyOf(fabric),
+        Collections.unmodifiableSet(fabric),
         node.members().version(),
         store.participation());
   }
