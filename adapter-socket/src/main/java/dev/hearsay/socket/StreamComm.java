@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +47,14 @@ public final class StreamComm implements Comm, TlsTrust {
   private final Events events = new Events();
   private final Map<LinkId, StreamLink> links = new ConcurrentHashMap<>();
   private final Set<Session> sessions = ConcurrentHashMap.newKeySet();
+
+  /** For each session that has completed a TLS handshake, the check of the remote certificate. */
+  private final Map<Session, BooleanSupplier> trustChecks = new ConcurrentHashMap<>();
+
   private final AtomicLong inboundLinks = new AtomicLong();
   private final AtomicBoolean used = new AtomicBoolean();
   private volatile @Nullable Acceptor acceptor;
+  private volatile Set<Bytes> trusted;
 
   /** A connection after its TLS handshake. */
   private record Established(FrameStream stream, LinkInfo info) {}
@@ -73,6 +79,7 @@ public final class StreamComm implements Comm, TlsTrust {
     this.host = host;
     this.port = port;
     this.tls = tls == null ? null : new StreamTls(tls, settings.tlsVersions);
+    this.trusted = Set.copyOf(this.tls == null ? List.of() : this.tls.configured());
     this.codec = codec;
     this.settings = settings;
   }
@@ -110,10 +117,22 @@ public final class StreamComm implements Comm, TlsTrust {
     sessions.forEach(session -> session.end("the transport is closed"));
   }
 
+  /** {@inheritDoc} Links whose TLS certificates depend on a removed CA are closed. */
   @Override
   public void replaceTrusted(List<Bytes> certificates) {
     if (tls != null) {
+      Set<Bytes> before = trusted;
       tls.replaceTrusted(certificates);
+      trusted = Set.copyOf(certificates);
+      if (!trusted.containsAll(before)) {
+        trustChecks.forEach(StreamComm::requireTrust);
+      }
+    }
+  }
+
+  private static void requireTrust(Session session, BooleanSupplier isTrusted) {
+    if (!isTrusted.getAsBoolean()) {
+      session.end("the TLS certificate is no longer trusted");
     }
   }
 
@@ -162,7 +181,7 @@ public final class StreamComm implements Comm, TlsTrust {
     Connection connection = transport.dial(Endpoint.parse(endpoint.text()));
     Socket socket = session.attach(connection);
     Established established =
-        establish(tls == null ? socket : tls.connect(socket, endpoint), connection);
+        establish(session, tls == null ? socket : tls.connect(socket, endpoint), connection);
     established.stream().write(purpose);
     established.stream().flush();
     if (established.stream().readFirst() != purpose) {
@@ -181,7 +200,8 @@ public final class StreamComm implements Comm, TlsTrust {
       if (isClosedUnused(socket) && !session.hasEnded()) {
         return;
       }
-      Established established = establish(tls == null ? socket : tls.accept(socket), connection);
+      Established established =
+          establish(session, tls == null ? socket : tls.accept(socket), connection);
       reason = Rejection.HANDSHAKE_EXPECTED;
       FrameStream stream = established.stream();
       Signal purpose = stream.readFirst();
@@ -222,11 +242,19 @@ public final class StreamComm implements Comm, TlsTrust {
         .start(() -> {
           session.supervise();
           sessions.remove(session);
+          trustChecks.remove(session);
         });
     return session;
   }
 
-  private static Established establish(Socket socket, Connection connection) throws IOException {
+  private Established establish(Session session, Socket socket, Connection connection)
+      throws IOException {
+    if (tls != null && socket instanceof SSLSocket secured) {
+      trustChecks.put(session, () -> tls.stillTrusts(secured));
+      if (session.hasEnded()) {
+        trustChecks.remove(session);
+      }
+    }
     String address = connection.remoteAddress();
     return new Established(
         new FrameStream(socket),

@@ -18,6 +18,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -36,13 +37,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamTls implements TlsTrust {
 
+  /** The authentication type that the JDK itself uses for TLS 1.3. */
+  private static final String ANY_KEY_EXCHANGE = "UNKNOWN";
+
   private final KeyManager serverKey;
   private final KeyManager clientKey;
   private final List<Bytes> configured;
   private final String[] versions;
 
   /** The trust manager for new connections, or null if no CA is trusted. */
-  private volatile @Nullable TrustManager trust;
+  private volatile @Nullable FabricTrustManager trust;
 
   /**
    * Reads the TLS files.
@@ -109,6 +113,26 @@ final class StreamTls implements TlsTrust {
     parameters.setProtocols(versions);
     tls.setSSLParameters(parameters);
     tls.startHandshake();
+  }
+
+  /** Returns whether the remote side of an established connection would still be trusted. */
+  boolean stillTrusts(SSLSocket tls) {
+    FabricTrustManager current = trust;
+    if (current == null) {
+      return false;
+    }
+    try {
+      Certificate[] remote = tls.getSession().getPeerCertificates();
+      X509Certificate[] chain = Arrays.copyOf(remote, remote.length, X509Certificate[].class);
+      if (tls.getUseClientMode()) {
+        current.checkServerTrusted(chain, ANY_KEY_EXCHANGE);
+      } else {
+        current.checkClientTrusted(chain, ANY_KEY_EXCHANGE);
+      }
+      return true;
+    } catch (CertificateException | SSLException untrusted) {
+      return false;
+    }
   }
 
   /**

@@ -54,6 +54,29 @@ class StreamTlsTest {
   }
 
   @Test
+  void removingACaClosesOnlyTheLinksThatDependOnIt() {
+    CommStation node = start(authority.issue(HOST, authority));
+    CommStation staying = start(authority.issue(HOST, authority));
+    CommStation removed = start(other.issue(HOST, authority));
+    TlsTrust trust = (TlsTrust) node.comm();
+    trust.replaceTrusted(List.of(authority.pem(), other.pem()));
+    staying.connect(100, node);
+    node.recorder().awaitUp(LinkId.inbound(1));
+    node.connect(1, staying);
+    removed.connect(1, node);
+    node.recorder().awaitUp(LinkId.inbound(2));
+    node.connect(2, removed);
+
+    trust.replaceTrusted(List.of(authority.pem()));
+
+    assertThat(node.recorder().awaitDown(LinkId.inbound(2)).detail()).contains("no longer trusted");
+    assertThat(node.recorder().awaitDown(LinkId.outbound(2)).detail())
+        .contains("no longer trusted");
+    assertThat(dials(staying, HOST, node)).isTrue();
+    assertThat(node.recorder().reports(CommReport.Down.class)).hasSize(2);
+  }
+
+  @Test
   void hostNameWithAnUnderscoreIsVerified() {
     CommStation server = start(authority.issue("peer0_org1", authority));
     CommStation client = start(authority.issue(HOST, authority));

@@ -9,7 +9,7 @@ import java.util.List;
  * Implementations are thread-safe.
  *
  * <p>Not promised: that a change affects links that are already open. A transport should close the
- * links that depend on a removed certificate, as the gRPC transport does.
+ * links that depend on a removed certificate, as the included transports do.
  */
 public interface TlsTrust {
 
