@@ -89,7 +89,7 @@ public final class CoreYamlLauncher implements NodeLauncher {
         checkFiles(settings.operations().security());
         List<Bytes> tlsRoots = new ArrayList<>(ports.tls().configured());
         PreviewedChannels joined =
-            new PreviewedChannels(node.commitPorts(), channel -> trust(channel, ports, tlsRoots));
+            new PreviewedChannels(node.startup(), channel -> trust(channel, ports, tlsRoots));
         joined.joinAll(factory.initialChannels());
         List<String> unusable = factory.participation().joinAvailable(joined);
         if (!(settings.admin().address() instanceof HttpAddress.Off)) {

@@ -9,7 +9,6 @@ import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.base.NodeEndpoints;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager;
-import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LoadedJoinBlock;
 import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
@@ -211,9 +210,9 @@ final class NodeFactory implements AutoCloseable {
       return assembled.ports();
     }
 
-    /** Returns the adapters for committing blocks. */
-    CommitPorts commitPorts() {
-      return startup.commit();
+    /** Returns the plan and the adapters with which the node would join its channels. */
+    NodeStartup startup() {
+      return startup;
     }
 
     /**

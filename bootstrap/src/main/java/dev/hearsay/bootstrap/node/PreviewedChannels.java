@@ -4,9 +4,9 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
-import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.participation.ChannelHost;
+import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.ledger.ChannelFile;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class PreviewedChannels implements ChannelHost {
 
-  private final CommitPorts ports;
+  private final NodeStartup startup;
   private final Consumer<ChannelConfig> trust;
   private final Map<ChannelId, JoinBlock> channels = new LinkedHashMap<>();
 
@@ -31,15 +31,16 @@ final class PreviewedChannels implements ChannelHost {
    *
    * @param trust accepts a configuration or throws an {@link IllegalArgumentException}
    */
-  PreviewedChannels(CommitPorts ports, Consumer<ChannelConfig> trust) {
-    this.ports = ports;
+  PreviewedChannels(NodeStartup startup, Consumer<ChannelConfig> trust) {
+    this.startup = startup;
     this.trust = trust;
   }
 
   /** Checks the channels together, as a node does at startup. */
   void joinAll(List<JoinBlock> blocks) {
     try (ChannelManager manager = new ChannelManager(blocks)) {
-      manager.check(ports, trust);
+      manager.setCanFetchFromOutside(startup.plan().canFetchFromOutside());
+      manager.check(startup.commit(), trust);
     }
     blocks.forEach(block -> channels.put(block.channel(), block));
   }

@@ -113,12 +113,12 @@ public final class ChannelManager implements AutoCloseable {
   }
 
   /**
-   * Declares that the node neither contacts orderers nor has a bootstrap peer. Such a node cannot
-   * fetch the block that adds its organization to a channel, so it must be a member from the start.
+   * Declares whether the node can fetch the block that adds its organization to a channel. If it
+   * cannot, the organization must be a member from the start.
    */
   @InternalApi
-  public void requireMembership() {
-    canFetchFromOutside = false;
+  public void setCanFetchFromOutside(boolean canFetch) {
+    canFetchFromOutside = canFetch;
   }
 
   /**

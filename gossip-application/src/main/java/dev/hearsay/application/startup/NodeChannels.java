@@ -43,6 +43,7 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
     this.service = service;
     this.startup = startup;
     this.channels = startup.plan().channels();
+    channels.setCanFetchFromOutside(startup.plan().canFetchFromOutside());
   }
 
   /** Joins the channels in the startup plan. */

@@ -4,7 +4,6 @@ package dev.hearsay.application.startup;
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
-import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.GossipNode;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.service.GossipService;
@@ -41,13 +40,6 @@ public record NodeStartup(
     @InternalApi CommitPorts commit,
     @InternalApi Function<GossipService, OrdererClient> orderers,
     @InternalApi BiFunction<GossipService, Closer, List<CommitListener>> listeners) {
-
-  /** Tells the channel manager if the node could not fetch any block while outside a channel. */
-  public NodeStartup {
-    if (plan.bootstrap().isEmpty() && plan.delivery().leadership() == Leadership.NONE) {
-      plan.channels().requireMembership();
-    }
-  }
 
   /**
    * Starts the node like {@link #start(NodeMaker)}, with the dissemination strategy from its

@@ -3,6 +3,8 @@ package dev.hearsay.application.startup;
 
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Endpoint;
 import java.util.List;
 
@@ -18,5 +20,11 @@ public record StartupPlan(
   /** Makes an unmodifiable copy of the bootstrap peers. */
   public StartupPlan {
     bootstrap = List.copyOf(bootstrap);
+  }
+
+  /** Returns whether the node has a source of blocks for a channel that it cannot join yet. */
+  @InternalApi
+  public boolean canFetchFromOutside() {
+    return !bootstrap.isEmpty() || delivery.leadership() != Leadership.NONE;
   }
 }
