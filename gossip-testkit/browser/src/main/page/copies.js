@@ -23,7 +23,7 @@ export function arrowsOfCopies(network, block) {
   const whole = copies.filter((copy) => !isPart(copy)).sort((a, b) => a.arrival - b.arrival || 0);
   const kinds = new Map(whole.map((copy) => [copy, kindOf(network, block, copy, served)]));
   const arrows = copies.filter((copy) => kinds.has(copy)).map((copy) => arrowOf(network, copy, kinds.get(copy)));
-  return inLanes([...arrows, ...arrowsOfParts(network, copies.filter(isPart))]);
+  return inLanes([...arrows, ...arrowsOfParts(network, block, copies.filter(isPart))]);
 }
 
 /** @param served the nodes whose first copy has already been found */
@@ -45,18 +45,21 @@ function kindOf(network, block, { from, to, arrival, lost }, served) {
   return delivery.route === "pulled" ? "pulled" : "first";
 }
 
-export function arrowOf(network, message, kind) {
+function arrowOf(network, message, kind) {
   const { id, from, to } = message;
   const weight = Math.min(MAX_WEIGHT, 1 + bytesOf(message) / MEGABYTE);
   const done = kind === "lost" ? 0.5 : network.messages.progress(message);
   return { id, from, to, kind, done, weight: kind === "lost" ? 1 : weight };
 }
 
-function arrowsOfParts(network, parts) {
+/** Emphasizes the parts that the publisher deals out. Two peers that exchange parts share one faint line. */
+function arrowsOfParts(network, block, parts) {
   const arrows = new Map();
   for (const part of parts.filter(({ arrival }) => arrival <= network.millis)) {
-    const kind = part.lost ? "lost" : "part";
-    arrows.set(`${part.from} ${part.to} ${kind}`, arrowOf(network, part, kind));
+    const isDealt = block.arrivals.get(part.from)?.route === "published";
+    const kind = part.lost ? "lost" : isDealt ? "part" : "exchange";
+    const ends = kind === "exchange" ? [part.from, part.to].sort() : [part.from, part.to];
+    arrows.set(`${ends} ${kind}`, arrowOf(network, part, kind));
   }
   return [...arrows.values()];
 }
@@ -72,7 +75,7 @@ export function arrowsOfForgery(network, copies) {
 const stopShort = (arrow) => (arrow.kind === "rejected" ? { ...arrow, done: 0.96 } : arrow);
 
 /** Moves arrows between the same two nodes apart. */
-export function inLanes(arrows) {
+function inLanes(arrows) {
   const used = new Map();
   return arrows.map((arrow) => {
     const pair = `${arrow.from} ${arrow.to}`;

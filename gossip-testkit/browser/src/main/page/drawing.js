@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { curveOf } from "./chart.js";
-import { arrowOf, arrowsOfCopies, arrowsOfForgery, countCopies, inLanes } from "./copies.js";
-import { forgeryOf, plural, reconnectionIn, silentFor, timeoutMillis, verdicts } from "./facts.js";
+import { arrowsOfCopies, arrowsOfForgery, countCopies } from "./copies.js";
+import { beliefsAbout, forgeryOf, plural, reconnectionIn, silentFor, timeoutMillis, verdicts } from "./facts.js";
 import { CHANNEL } from "./network.js";
-import { notesOfFaults, notesOfForgery, notesOfSpread, notesOfTimeouts } from "./notes.js";
+import { NOTE_LINES, notesOfFaults, notesOfForgery, notesOfSpread, notesOfTimeouts } from "./notes.js";
 import { conditionsText, strategyText } from "./rules.js";
 import { copyOf, durationText, nameOf } from "./state.js";
 
@@ -12,9 +12,6 @@ import { copyOf, durationText, nameOf } from "./state.js";
  * A drawing is a scene for Picture.draw, plus {title, result, detail}: the heading above the picture, and the two lines
  * below it. Each drawing is about one topic.
  */
-
-/** With more arrows than this, verdicts are left to the rings around the nodes. */
-const MAX_VERDICTS = 40;
 
 const TOPICS = { block: blockTopic, heartbeat: heartbeatTopic, timeouts: timeoutsTopic, forgery: forgeryTopic };
 
@@ -38,10 +35,11 @@ export function drawingOf(network, topic, member) {
     paused: ids(network.hanging),
     partitions: partitionsOf(network).map(({ names, isHealed }) => ({ nodes: ids(names), isHealed })),
     hidesDoubts: partitionsOf(network).length > 0,
-    timeouts: network.idOf(member) && timeoutsOf(network, network.idOf(member)),
+    timeouts: network.idOf(member) && timeoutsOf(network, network.idOf(member), topic !== "block"),
+    noteLines: NOTE_LINES,
     sourceName: "Orderer",
     ...drawing,
-    notes: new Map([...notes, ...notesOfFaults(network, new Map(notes), topic)]),
+    notes: new Map([...notes, ...notesOfFaults(network, new Map(notes))]),
     detail: countdown(network) ?? drawing.detail,
   };
 }
@@ -75,7 +73,9 @@ function blockTopic(network) {
 
 function heartbeatTopic(network, member) {
   const heartbeat = network.heartbeat(member);
-  const title = `A heartbeat of ${member} spreads by gossip, fan-out ${network.settings.fanout}`;
+  const title =
+    `A heartbeat of ${member} spreads by gossip (fan-out ${network.settings.fanout}) ` +
+    `and resets each timer to ${timeoutMillis(network) / 1000} s`;
   return heartbeat ? spread(network, heartbeat, title) : { title };
 }
 
@@ -103,36 +103,36 @@ function copiesText({ all, parts, flying, ...kinds }) {
   return texts.filter((text) => text).join("; ");
 }
 
-/** Draws who has declared whom dead. For a false positive, also draws the lost heartbeats that caused it. */
-function timeoutsTopic(network, member) {
-  const all = verdicts(network);
-  const wrong = all.filter(({ isFalse }) => isFalse);
-  const lost = wrong.flatMap(({ from, to }) =>
-    network.traces
-      .heartbeatCopies(nameOf(network.state, to), network.millis - silentFor(network, from, to), network.millis)
-      .filter((copy) => copy.to === from && copy.lost && copy.arrival <= network.millis),
-  );
-  const arrows = [
-    ...all.map(({ from, to, isFalse }) => ({ from, to, kind: isFalse ? "mistake" : "verdict" })),
-    ...lost.map((copy) => arrowOf(network, copy, "lost")),
-  ];
-  const agreeing = all.filter(({ to }) => to === network.idOf(member)).length;
-  const declared = ["No node has", "1 node has"][agreeing] ?? `${agreeing} nodes have`;
-  const conditions = [`${timeoutMillis(network) / 1000} s timeout`, ...conditionsText(network.settings)];
+/**
+ * Draws what every node believes about one member. A line to each node sums up whether the member's heartbeats get
+ * there, whichever way they take.
+ */
+function timeoutsTopic(network, name) {
+  const member = network.idOf(name);
+  const beliefs = beliefsAbout(network, member);
+  const isFrozen = network.hanging.has(name);
+  const isSending = network.state.views.has(member) && !isFrozen;
+  const isMistake = verdicts(network).some(({ to, isFalse }) => to === member && isFalse);
+  const kindOf = (isDead) => (!isSending ? "silent" : isDead ? "missed" : "heard");
+  const dead = beliefs.filter(({ isDead }) => isDead).length;
+  const timeout = `the timeout is ${timeoutMillis(network) / 1000} s`;
+  const [condition, detail] = isFrozen
+    ? ["frozen", `It sends no heartbeats; ${timeout}`]
+    : isSending
+      ? ["running", `${["It sends heartbeats", ...conditionsText(network.settings)].join(", ")}; ${timeout}`]
+      : ["stopped", "Its links are closed, so its peers do not have to wait for the timeout"];
   return {
-    arrows: arrows.length > MAX_VERDICTS ? [] : inLanes(arrows),
-    notes: notesOfTimeouts(network, network.idOf(member), wrong),
-    title: `Failure detector: ${conditions.join(", ")}`,
-    result: `${declared} declared ${member} dead`,
-    detail: wrong.length > 0 ? mistakesText(network, wrong) : "",
+    isPlain: true,
+    hidesDoubts: true,
+    arrows: beliefs.map(({ id, isDead }) => {
+      const kind = kindOf(isDead);
+      return { from: member, to: id, kind, done: kind === "missed" ? 0.6 : 1 };
+    }),
+    notes: notesOfTimeouts(network, member, beliefs),
+    title: `${isMistake ? "False positive" : "Failure detector"}: ${name} is ${condition}`,
+    result: `${dead} of ${plural(beliefs.length, "node")} ${isMistake ? "wrongly " : ""}declared it dead`,
+    detail,
   };
-}
-
-function mistakesText(network, mistakes) {
-  const [victim, ...others] = new Set(mistakes.map(({ to }) => nameOf(network.state, to)));
-  return others.length > 0
-    ? `${others.length + 1} live nodes were wrongly declared dead`
-    : `${victim} is alive, but ${plural(mistakes.length, "node")} missed its heartbeats`;
 }
 
 function forgeryTopic(network) {
@@ -140,6 +140,8 @@ function forgeryTopic(network) {
   const forger = copies[0]?.from;
   return {
     forger,
+    isPlain: true,
+    speech: forger && { from: forger, text: `"I am ${victim}, and I am alive"` },
     arrows: arrowsOfForgery(network, copies),
     notes: notesOfForgery(forger, network.idOf(victim), rejected),
     title: forger
@@ -160,7 +162,7 @@ function partitionsOf(network) {
 }
 
 /** Returns how much is left of each node's timeout for a member. A frozen node's timers stand still, so it has none. */
-function timeoutsOf(network, member) {
+function timeoutsOf(network, member, showsSeconds) {
   const left = new Map();
   for (const { id, name } of network.running) {
     const known = network.state.views.get(id).members.get(member);
@@ -168,7 +170,7 @@ function timeoutsOf(network, member) {
       left.set(id, known.alive ? Math.max(0, 1 - silentFor(network, id, member) / timeoutMillis(network)) : 0);
     }
   }
-  return { member, left };
+  return { member, left, seconds: showsSeconds ? timeoutMillis(network) / 1000 : undefined };
 }
 
 function countdown(network) {

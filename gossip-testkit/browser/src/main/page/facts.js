@@ -161,6 +161,13 @@ export function verdicts(network) {
     );
 }
 
+/** Returns what the running, unfrozen nodes that know a member believe about it, as a list of {id, isDead}. */
+export function beliefsAbout(network, member) {
+  return ["alive", "dead"].flatMap((opinion) =>
+    observers(network, member, opinion).map((id) => ({ id, isDead: opinion === "dead" })),
+  );
+}
+
 /** Returns the most recent forgery: {victim, copies, rejected}. */
 export function forgeryOf(network) {
   const { millis = Infinity, value: victim } = network.step("forge") ?? {};

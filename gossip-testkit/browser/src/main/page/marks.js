@@ -34,7 +34,7 @@ export class Marks {
         this.#places.unshift({ id: message.id, ...place });
         this.#drawShape(message, place);
         if (hasArrived && message.lost) {
-          pen.cross(place, 7, "--dead", 2.5);
+          pen.cross(place, 7, "--lost", 2.5);
         } else if (hasArrived && isRefused(message)) {
           pen.ring(place, 10, "--dead", 2);
           pen.stroke(placed("M-1 1L1 -1", place, 7), "--dead", 2.5);

@@ -147,8 +147,9 @@ function drawFigures() {
   network.messages.author = topic === "heartbeat" ? member : undefined;
   drawing = drawingOf(network, topic, member);
   selection.state = drawing.state;
-  const before = earlierDrawing(scene);
-  earlierFigure.draw(before);
+  const other = topic === scene?.topic && scene.otherMember?.(network);
+  $("before").classList.toggle("earlier", !other);
+  earlierFigure.draw(other ? drawingOf(network, topic, other) : earlierDrawing(scene));
   drawing = { ...drawing, ...(topic === guide.caption.topic && scene?.annotate?.(network, drawing)), ...selection };
   figure.draw(
     chosen ? { ...drawing, title: `${drawing.title} (view from ${nameOf(network.state, chosen)})` } : drawing,
@@ -198,10 +199,10 @@ function showTexts() {
   );
   setText($("channel").options[0], "blocks");
   const organizations = [...new Set(order.map((id) => state.nodes.get(id).organization))];
-  showLegend($("legend"), new Set([...figure.symbols, ...earlierFigure.symbols]), {
+  const hasNumbers = spread.block && !spread.block.isHeartbeat;
+  showLegend($("legend"), new Set([...figure.symbols, ...earlierFigure.symbols, ...(hasNumbers ? ["number"] : [])]), {
     traced: spread.block?.isHeartbeat ? "the heartbeat" : "the block",
-    lost: spread.block ? "copy" : "heartbeat",
-    member: timeouts && nameOf(state, timeouts.member),
+    member: drawing.isPlain ? "the peer" : timeouts && nameOf(state, timeouts.member),
     organizations: organizations.length > 1 ? organizations : [],
   });
   showCurves(spread.block);

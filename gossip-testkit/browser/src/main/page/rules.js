@@ -90,7 +90,7 @@ export class Rules {
   }
 
   show(settings) {
-    document.getElementById("fanout-hint").hidden = settings.fanout === "3" || settings.strategy === "fabric-push";
+    document.getElementById("fanout-hint").hidden = settings.strategy === "fabric-push";
     for (const [name, { choice, text }] of this.#choices) {
       const value = settings[name];
       if (![...choice.options].some((option) => option.value === value)) {

@@ -16,7 +16,6 @@ import {
   since,
   spreadOf,
   success,
-  timeoutMillis,
   verdicts,
 } from "./facts.js";
 import { durationText, nameOf } from "./state.js";
@@ -33,6 +32,7 @@ import { durationText, nameOf } from "./state.js";
  * member      a function that returns the node whose heartbeat or timeouts are shown
  * kinds       a function that returns the message kinds to show, if not blocks
  * before      a function that returns an earlier time whose drawing is kept next to the current one
+ * otherMember a function that returns a second member to draw next to the first, at the same time
  * annotate    a function that also receives a drawing, and returns the fields to replace in it
  * slow, soon  the speed while messages travel, and the speed while waiting for the next event
  * isResult    a function that returns whether to give the user time to read before the next step
@@ -68,6 +68,13 @@ function isAtCut(network) {
 
 /** Returns the step in which the scene about large blocks turns splitting on. */
 const splitting = (network) => network.steps.find(({ action, millis }) => action === "strategy" && millis > 0);
+
+/** Returns a running node that has been declared dead, but not before all nodes have detected the frozen one. */
+function wronglyDead(network) {
+  const frozen = network.step("pause")?.value;
+  const mistake = frozen && isDeadForOthers(network, frozen) && verdicts(network).find(({ isFalse }) => isFalse);
+  return mistake ? nameOf(network.state, mistake.to) : undefined;
+}
 
 export const SCENES = [
   {
@@ -112,7 +119,7 @@ export const SCENES = [
       if (stopped) {
         return { title: network.block(2) ? `Block 2, after ${stopped} has failed` : `${stopped} has failed` };
       }
-      const note = { text: "busiest relay", colour: "--ink", isBold: true };
+      const note = [{ text: "busiest relay", colour: "--ink", isBold: true }];
       return allHave(network, 1) ? { title, notes: new Map(notes).set(network.idOf(busiest(network)), note) } : {};
     },
     look: (network) => {
@@ -222,23 +229,20 @@ export const SCENES = [
     title: "Dead or slow?",
     settings: { heartbeat: "2s", timeout: "5s", loss: "40" },
     topic: "timeouts",
-    member: (network) => network.step("pause")?.value,
+    member: (network) => wronglyDead(network) ?? network.step("pause")?.value,
     kinds: () => ["heartbeat"],
     slow: 0.45,
     soon: 2,
     steps: [{ action: "pause", value: (network) => network.running.at(-2).name, isDue: AT_ONCE }],
-    before: (network) => network.step("pause")?.millis + timeoutMillis(network) / 3,
-    annotate: (network, { title }) => ({
-      title: network.step("pause") ? `${title}, after ${seconds(since(network, "pause"))}` : title,
-    }),
+    otherMember: (network) => wronglyDead(network) && network.step("pause").value,
     look: (network) =>
       `${network.step("pause")?.value ?? "A node"} is frozen, and ${network.settings.loss}% of messages are lost. ` +
       "The failure detector declares a node dead when its timeout runs out. Watch the rings.",
     why: (network) => {
       const { value } = network.step("pause");
-      const mistake = verdicts(network).find(({ isFalse }) => isFalse);
+      const mistake = wronglyDead(network);
       const wrong = mistake
-        ? `Lost heartbeats also got ${nameOf(network.state, mistake.to)} declared dead: a false positive`
+        ? `Lost heartbeats also got ${mistake} declared dead: a false positive`
         : "There was no false positive";
       return isDeadForOthers(network, value) && (mistake || since(network, "pause") > 30_000)
         ? `Every peer declared ${value} dead when its timeout ran out. ${wrong}. A longer timeout is safer but slower.`

@@ -65,12 +65,6 @@ export class Traces {
     return this.#forged.filter(({ sent }) => from <= sent && sent <= until);
   }
 
-  /** Returns the copies of an author's heartbeats that were sent in the given period. */
-  heartbeatCopies(name, from, until) {
-    const copies = (this.#heartbeats.get(name) ?? []).flatMap((heartbeat) => heartbeat.copies);
-    return copies.filter(({ sent }) => from < sent && sent <= until);
-  }
-
   /** Returns an author's latest heartbeat at the given time as a block (see state.js), along with its copies. */
   heartbeat(name, millis) {
     const heartbeat = this.#heartbeats.get(name)?.findLast(({ published }) => published <= millis);

@@ -13,19 +13,21 @@ export function looksOf(scene, id) {
   const seen = seenAs(scene, id);
   const body = bodyOf(scene, id, seen);
   const isHeartbeat = spread.block?.isHeartbeat;
+  const timeout = timeouts?.left.get(id);
   return {
     ...symbolOf(state.nodes.get(id).organization),
     body,
     icon: paused?.has(id) ? "paused" : isHeartbeat && body === "full" ? "heartbeat" : undefined,
-    number: isHeartbeat || body === "unknown" ? undefined : latestBlock(scene, id),
-    timeout: timeouts?.left.get(id),
+    number: isHeartbeat || scene.isPlain || body === "unknown" ? undefined : latestBlock(scene, id),
+    timeout,
+    seconds: timeouts?.seconds && timeout !== undefined ? Math.ceil(timeout * timeouts.seconds) : undefined,
     isDoubted: seen === "disputed" || (seen === "running" && !hidesDoubts && opinions(state, id).dead.length > 0),
     isFaulty: faulty.has(id) || paused?.has(id),
   };
 }
 
 function bodyOf(scene, id, seen) {
-  const { state, spread, forger } = scene;
+  const { state, spread, forger, isPlain } = scene;
   if (seen === "stopped" || seen === "dead") {
     return "dead";
   }
@@ -34,6 +36,9 @@ function bodyOf(scene, id, seen) {
   }
   if (id === forger) {
     return "forging";
+  }
+  if (isPlain) {
+    return "plain";
   }
   return spread.block && hasBlock(state, spread.block, id) && !isOnItsWay(scene, id) ? "full" : "empty";
 }
@@ -50,13 +55,14 @@ function latestBlock(scene, id) {
   return latest === spread.block?.number && isOnItsWay(scene, id) ? latest - 1 : latest;
 }
 
-/** Returns the text below a node's name, as {text, colour, isBold}. */
-export function remarkOf(scene, id) {
-  const { state, channel, observer, spread, notes, hidesDoubts } = scene;
+/** Returns the lines below a node's name, as a list of {text, colour, isBold, bar}. */
+export function remarksOf(scene, id) {
+  return (!scene.observer && scene.notes?.get(id)) || [remarkOf(scene, id)];
+}
+
+function remarkOf(scene, id) {
+  const { state, channel, observer, spread, hidesDoubts } = scene;
   const seen = seenAs(scene, id);
-  if (!observer && notes?.has(id)) {
-    return notes.get(id);
-  }
   if (["stopped", "dead", "unknown", "disputed"].includes(seen)) {
     return { text: seen, colour: seen === "unknown" ? undefined : "--dead" };
   }

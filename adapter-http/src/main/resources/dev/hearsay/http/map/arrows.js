@@ -8,14 +8,16 @@ import { arc, placed, polyline } from "./pen.js";
  * as in their color. They are listed in drawing order, with the most important last.
  */
 const STYLES = {
+  exchange: { colour: "--block", width: 1, opacity: 0.22 },
+  silent: { colour: "--link", width: 1.3, dash: [2, 5] },
+  heard: { colour: "--timeout", width: 1.4, end: "head" },
   redundant: { colour: "--link", width: 1.3, end: "hollow head" },
   source: { colour: "--quiet", width: 2, end: "head" },
-  part: { colour: "--block", width: 1, end: "head" },
+  part: { colour: "--block", width: 2.2, dash: [9, 4], end: "head" },
   flying: { colour: "--block", width: 1.5 },
-  lost: { colour: "--dead", width: 1.6, end: "cross" },
+  lost: { colour: "--lost", width: 1.6, end: "cross" },
+  missed: { colour: "--lost", width: 2.6, end: "cross" },
   rejected: { colour: "--dead", width: 1.8, end: "barrier" },
-  verdict: { colour: "--quiet", width: 1.4, dash: [7, 4], end: "head" },
-  mistake: { colour: "--dead", width: 3, dash: [10, 3], end: "head" },
   first: { colour: "--block", width: 2.6, end: "head" },
   pulled: { colour: "--pulled", width: 2.8, dash: [3, 4], end: "head" },
 };
@@ -33,7 +35,7 @@ export const inDrawingOrder = (arrows) => [...arrows].sort((a, b) => KINDS.index
  * @param scale shrinks the arrows on a crowded map
  */
 export function drawArrow(pen, pointAt, { kind, done = 1, weight = 1 }, scale = 1) {
-  const { colour, width: usualWidth, dash, end } = STYLES[kind];
+  const { colour, width: usualWidth, dash, end, opacity = 1 } = STYLES[kind];
   const width = usualWidth * weight * scale;
   const points = Array.from({ length: SEGMENTS + 1 }, (_, i) => pointAt((done * i) / SEGMENTS));
   const tip = points.at(-1);
@@ -50,7 +52,7 @@ export function drawArrow(pen, pointAt, { kind, done = 1, weight = 1 }, scale = 
     pen.stroke(head, colour, 1);
     return;
   }
-  pen.stroke(polyline(points), colour, width, dash);
+  pen.faded(opacity, () => pen.stroke(polyline(points), colour, width, dash));
   if (end === "cross") {
     const rest = points.map((_, i) => pointAt(done + ((1 - done) * i) / SEGMENTS));
     pen.faded(0.55, () => pen.stroke(polyline(rest), colour, 1, [2, 4]));

@@ -5,10 +5,15 @@
  * discovered. Links are drawn as curves through the empty interior.
  */
 
-const LINE = 15;
+export const LINE = 15;
+const MIN_LINES = 2;
 const MIN_LABEL_WIDTH = 70;
 const MAX_REMARK_WIDTH = 125;
 const MAX_ASPECT = 1.5;
+const MAX_NARROW_ASPECT = 2.2;
+
+/** A label that leans outward begins this far inside its node's center. */
+const INSET = 12;
 
 /** Up to this many nodes keep their labels even if that makes the ellipse narrow. */
 const FEW = 10;
@@ -23,32 +28,41 @@ const byName = new Intl.Collator("en", { numeric: true }).compare;
  *
  * @param nodes a list of {id, name, organization}, where name is the label to display
  * @param widthOf returns the width of a string in pixels
- * @return {centre, radius, labels, places: ID -> {x, y, normal}}, with places in order around the ellipse.
- *     normal points from a node toward its label. labels is "beside" (horizontal), "turned" (rotated), or "none".
+ * @param lines the number of lines that each label should have. The result has fewer if they do not fit.
+ * @return {centre, radius, labels, lines, places: ID -> {x, y, normal, lean}}, with places in order around the ellipse.
+ *     normal points from a node toward its label. lean is -1 or 1 if a label above or below its node extends to the left
+ *     or the right, away from the arrows. labels is "beside" (horizontal), "turned" (rotated), or "none".
  */
-export function layout(nodes, width, height, widthOf) {
+export function layout(nodes, width, height, widthOf, lines = MIN_LINES) {
   const ordered = [...nodes].sort(
     (a, b) => byName(a.organization ?? "", b.organization ?? "") || byName(a.name, b.name) || byName(a.id, b.id),
   );
   const longest = Math.max(0, ...ordered.map((node) => widthOf(node.name)));
   const centre = { x: width / 2, y: height / 2 };
+  const maxAspect = width < NARROW ? MAX_NARROW_ASPECT : MAX_ASPECT;
   const ring = (labels, marginX, marginY) => {
     const y = Math.max(20, centre.y - marginY);
-    const radii = { x: Math.max(20, Math.min(centre.x - marginX, MAX_ASPECT * y)), y };
+    const radii = { x: Math.max(20, Math.min(centre.x - marginX, maxAspect * y)), y };
     const { spacing, places } = around(ordered, centre, radii);
     return { centre, labels, places, spacing, radius: Math.max(3, Math.min(17, spacing * 0.36, radii.x / 4)) };
   };
-  if (width < NARROW) {
-    const stacked = ring("beside", Math.max(longest, MIN_LABEL_WIDTH) / 2 + 12, 2 * LINE + 31);
-    stacked.places.forEach((place) => (place.normal = { x: 0, y: place.y < centre.y - stacked.radius ? -1 : 1 }));
-    if (!overlap(ordered, stacked, widthOf)) {
-      return stacked;
+  for (let count = lines; count >= MIN_LINES && width < NARROW; count--) {
+    const stacked = ring("beside", Math.max(longest, MIN_LABEL_WIDTH) + 2, count * LINE + 31);
+    for (const place of stacked.places.values()) {
+      place.normal = { x: 0, y: place.y < centre.y - stacked.radius ? -1 : 1 };
+      place.lean = Math.abs(place.x - centre.x) > stacked.radius ? Math.sign(place.x - centre.x) : 0;
+    }
+    if (!overlap(ordered, stacked, widthOf, count)) {
+      return { ...stacked, lines: count };
     }
   }
   const remarkWidth = Math.min(MAX_REMARK_WIDTH, (width - NARROW) / 2);
-  const beside = ring("beside", Math.max(longest, remarkWidth) + 35, 2 * LINE + 31);
-  if (beside.centre.x - longest - 35 >= (ordered.length > FEW ? 100 : 60) && !overlap(ordered, beside, widthOf)) {
-    return beside;
+  const hasRoomBeside = centre.x - longest - 35 >= (ordered.length > FEW ? 100 : 60);
+  for (let count = lines; count >= MIN_LINES && hasRoomBeside; count--) {
+    const beside = ring("beside", Math.max(longest, remarkWidth) + 35, count * LINE + 31);
+    if (!overlap(ordered, beside, widthOf, count)) {
+      return { ...beside, lines: count };
+    }
   }
   const turned = ring("turned", longest + 24, longest + 24);
   return turned.spacing >= 11 && centre.x - longest - 24 >= 100 ? turned : ring("none", 40, 40);
@@ -85,20 +99,24 @@ function around(ordered, centre, radii) {
   return { spacing, places };
 }
 
-/** Returns the bounding box of the label next to a node. */
-export function labelBox(place, radius, textWidth) {
-  const { x, y, normal } = place;
+/** Returns the bounding box of the label next to a node, and the alignment of its lines. */
+export function labelBox(place, radius, textWidth, lines = MIN_LINES) {
+  const { x, y, normal, lean = 0 } = place;
   const away = radius + 14;
+  const half = (lines * LINE) / 2;
   const upright = Math.abs(normal.x) < 0.35;
-  const left = upright ? x - textWidth / 2 : normal.x > 0 ? x + away : x - away - textWidth;
-  const middle = upright ? y + Math.sign(normal.y) * (away + LINE - 5) : y + normal.y * away;
-  return { left, right: left + textWidth, top: middle - LINE, bottom: middle + LINE, middle };
+  const side = upright ? lean : Math.sign(normal.x);
+  const anchor = x + side * (upright ? -INSET : away);
+  const left = anchor - ((1 - side) * textWidth) / 2;
+  const middle = upright ? y + Math.sign(normal.y) * (away + half - 5) : y + normal.y * away;
+  const align = ["right", "center", "left"][side + 1];
+  return { left, right: left + textWidth, top: middle - half, bottom: middle + half, anchor, align };
 }
 
 /** Whether any label touches another label or a node. */
-function overlap(ordered, { places, radius }, widthOf) {
+function overlap(ordered, { places, radius }, widthOf, lines) {
   const boxes = ordered.map(({ id, name }) =>
-    labelBox(places.get(id), radius, Math.max(MIN_LABEL_WIDTH, widthOf(name))),
+    labelBox(places.get(id), radius, Math.max(MIN_LABEL_WIDTH, widthOf(name)), lines),
   );
   const nodes = [...places.values()].map(({ x, y }) => ({
     left: x - radius,

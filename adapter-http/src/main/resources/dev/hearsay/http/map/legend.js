@@ -8,41 +8,54 @@ import { drawWall } from "./walls.js";
 
 const HEIGHT = 26;
 const MIDDLE = HEIGHT / 2;
+const NODE_SPACING = 19;
 const ACROSS = [
   { x: 1, y: MIDDLE },
   { x: 33, y: MIDDLE },
 ];
 
-const node = (looks) => ({
-  width: HEIGHT,
+const nodes = (all, radius = 7.5) => ({
+  width: HEIGHT + (all.length - 1) * NODE_SPACING,
   draw: (pen) =>
-    drawNode(pen, { x: MIDDLE, y: MIDDLE }, 7.5, {
-      colour: "--organization-0",
-      shape: CIRCLE,
-      body: "empty",
-      ...looks,
-    }),
+    all.forEach((looks, i) =>
+      drawNode(pen, { x: MIDDLE + i * NODE_SPACING, y: MIDDLE }, radius, {
+        colour: "--organization-0",
+        shape: CIRCLE,
+        body: "empty",
+        ...looks,
+      }),
+    ),
 });
+const node = (looks, radius) => nodes([looks], radius);
 const line = (draw) => ({ width: 34, draw });
 const arrow = (kind, length = 32) =>
   line((pen) => drawArrow(pen, (part) => ({ x: 1 + length * part, y: MIDDLE }), { kind }));
 
-/** The legend entries by name. Each symbol is drawn by the same code as on the map. */
+/**
+ * The legend entries by name. Each symbol is drawn by the same code as on the map. An entry with a body shows that body
+ * once for each organization.
+ */
 const ENTRIES = {
-  full: { ...node({ body: "full" }), text: ({ traced }) => `has ${traced}` },
-  empty: { ...node({}), text: ({ traced }) => `does not have ${traced}` },
+  full: { body: "full", text: ({ traced }) => `has ${traced}` },
+  empty: { body: "empty", text: ({ traced }) => `does not have ${traced}` },
+  number: { ...node({ body: "full", number: 1 }, 9), text: () => "number of its latest block" },
   first: { ...arrow("first"), text: () => "first copy" },
   redundant: { ...arrow("redundant"), text: () => "redundant copy" },
-  part: { ...arrow("part"), text: () => "parts of a block" },
-  lost: { ...arrow("lost", 24), text: ({ lost = "copy" }) => `lost ${lost}` },
+  part: { ...arrow("part"), text: () => "parts from the publisher" },
+  exchange: { ...arrow("exchange"), text: () => "peers exchange parts" },
+  lost: { ...arrow("lost", 24), text: () => "lost copy" },
   pulled: { ...arrow("pulled"), text: () => "pulled (anti-entropy)" },
   rejected: { ...arrow("rejected", 23), text: () => "forged heartbeat, rejected" },
-  verdict: { ...arrow("verdict"), text: () => "declares dead" },
-  mistake: { ...arrow("mistake"), text: () => "wrongly declares dead" },
+  heard: { ...arrow("heard"), text: () => "heartbeats arrive, directly or relayed" },
+  missed: { ...arrow("missed", 24), text: () => "no heartbeat got through" },
+  silent: { ...arrow("silent"), text: () => "no heartbeats sent" },
   link: { ...line((pen) => pen.stroke(polyline(ACROSS), "--link", 1)), text: () => "link" },
   partition: { ...line((pen) => drawWall(pen, ACROSS, false)), text: () => "partition" },
   healed: { ...line((pen) => drawWall(pen, ACROSS, true)), text: () => "healed partition" },
-  timeout: { ...node({ timeout: 0.7 }), text: ({ member }) => `time left before ${member} is declared dead` },
+  timeout: {
+    ...node({ body: "plain", timeout: 0.7 }),
+    text: ({ member }) => `time until this node declares ${member} dead`,
+  },
   dead: { ...node({ body: "dead" }), text: () => "stopped or dead" },
   unknown: { ...node({ body: "unknown" }), text: () => "unknown" },
   paused: { ...node({ icon: "paused", isFaulty: true }), text: () => "frozen" },
@@ -55,13 +68,17 @@ const ENTRIES = {
  * Explains the symbols that are on the map.
  *
  * @param symbols the names of the entries to show. See Picture.symbols.
- * @param words {traced, lost, member, organizations}: what is being traced, such as "the block", what lost arrows
- *     carried, whose timeouts are shown, and the organizations to list. Only traced is required.
+ * @param words {traced, member, organizations}: what is being traced, such as "the block", whose timeouts are shown,
+ *     and the organizations to list. Only traced is required.
  */
 export function showLegend(list, symbols, words) {
+  const shapes = words.organizations?.length ? words.organizations.map((name) => symbolOf(name)) : [{}];
+  const withBody = (entry) => ({ ...entry, ...nodes(shapes.map((shape) => ({ ...shape, body: entry.body }))) });
   const entries = [
     ...(words.organizations ?? []).map((name) => ({ ...node({ ...symbolOf(name), body: "full" }), text: () => name })),
-    ...Object.entries(ENTRIES).flatMap(([name, entry]) => (symbols.has(name) ? [entry] : [])),
+    ...Object.entries(ENTRIES).flatMap(([name, entry]) =>
+      symbols.has(name) ? [entry.body ? withBody(entry) : entry] : [],
+    ),
   ];
   const key = JSON.stringify([entries.map(({ text }) => text(words)), getComputedStyle(list).color]);
   if (list.dataset.shown === key) {

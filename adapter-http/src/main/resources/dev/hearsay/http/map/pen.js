@@ -94,6 +94,12 @@ export function arc({ x, y }, radius, part = 1) {
   return path;
 }
 
+export function rectangle(left, top, width, height) {
+  const path = new Path2D();
+  path.rect(left, top, width, height);
+  return path;
+}
+
 export function polyline(points) {
   const path = new Path2D();
   points.forEach(({ x, y }) => path.lineTo(x, y));

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { arrowsOf, looksOf, remarkOf, sourceOf } from "./appearance.js";
+import { arrowsOf, looksOf, remarksOf, sourceOf } from "./appearance.js";
 import { drawArrow, inDrawingOrder } from "./arrows.js";
-import { bend, between, distance, labelBox, layout, pointOn } from "./layout.js";
+import { LINE, bend, between, distance, labelBox, layout, pointOn } from "./layout.js";
 import { drawNode } from "./looks.js";
 import { shortNames } from "./names.js";
-import { Pen, polyline } from "./pen.js";
+import { Pen, polyline, rectangle } from "./pen.js";
 import { linkedPairs, nameOf } from "./state.js";
 import { drawPartition } from "./walls.js";
 
 const NAME_LIMITS = [22, 10];
 const LANE = 13;
+const BAR_WIDTH = 80;
 
 /** With more links than this, the map becomes unreadable. */
 export const MAX_LINKS = 500;
@@ -65,15 +66,20 @@ export class Picture {
    * forger            the node that forges messages
    * partitions        a list of {nodes, isHealed}
    * arrows            the arrows to draw (see arrows.js) in place of the links and the block's first copies
-   * timeouts          {member, left: ID -> the remaining fraction of that node's timeout for the member}
-   * notes             ID -> {text, colour, isBold}, shown below a node's name in place of the usual remark
+   * timeouts          {member, left: ID -> the remaining fraction of that node's timeout for the member, seconds}. If
+   *                   seconds, the length of the timeout, is given, each node shows its remaining seconds.
+   * notes             ID -> a list of {text, colour, isBold, bar}, shown below a node's name in place of the usual
+   *                   remark. bar is a fraction that is drawn behind the text.
+   * noteLines         the greatest number of lines in a note. A crowded map shows only the first.
+   * speech            {from, text}: what a node says, shown in a speech bubble
+   * isPlain           whether the picture is about something other than the spread of a block or heartbeat
    * hidesDoubts       whether to leave out that running nodes have been declared dead
    * sourceName        where published blocks come from
    */
   draw(scene) {
     this.pen.clear();
     this.symbols.clear();
-    this.#arrange(scene.state);
+    this.#arrange(scene);
     const arrows = arrowsOf(scene);
     if (!scene.arrows?.length) {
       this.#drawLinks(scene, arrows.length > 0);
@@ -84,15 +90,18 @@ export class Picture {
     }
     inDrawingOrder(arrows).forEach((arrow) => this.#drawArrow(arrow));
     this.#drawSource(sourceOf(scene));
+    if (scene.speech) {
+      this.#drawSpeech(scene.speech);
+    }
     this.#layout.places.forEach((place, id) => this.#drawNode(scene, id, place));
     this.#layout.places.forEach((place, id) => this.#drawLabel(scene, id, place));
   }
 
   /** Lays out the nodes if they or the canvas have changed. Abbreviates their names if the full names do not fit. */
-  #arrange(state) {
+  #arrange({ state, noteLines = 1 }) {
     const { clientWidth: width, clientHeight: height } = this.#canvas;
     const nodes = [...state.nodes.values()].map((node) => ({ ...node, name: nameOf(state, node.id) }));
-    const arranged = JSON.stringify([width, height, nodes]);
+    const arranged = JSON.stringify([width, height, nodes, noteLines]);
     if (arranged === this.#arranged) {
       return;
     }
@@ -102,7 +111,7 @@ export class Picture {
       const labels = shortNames(names, limit);
       const labelled = nodes.map((node, i) => ({ ...node, name: labels[i] }));
       this.#labels = new Map(labelled.map((node) => [node.id, node.name]));
-      this.#layout = layout(labelled, width, height, (text) => this.pen.widthOf(text));
+      this.#layout = layout(labelled, width, height, (text) => this.pen.widthOf(text), 1 + noteLines);
       if (this.#layout.labels !== "none") {
         return;
       }
@@ -184,14 +193,26 @@ export class Picture {
       const way = (part) => between(box, target, part * (1 - (this.radius + 7) / distance(box, target)));
       drawArrow(this.pen, way, { kind: "source" }, this.#arrowScale);
     }
-    const corners = [
-      [-1, -1],
-      [1, -1],
-      [1, 1],
-      [-1, 1],
-    ];
-    this.pen.fill(polyline(corners.map(([x, y]) => ({ x: box.x + x * half.x, y: box.y + y * half.y }))), "--quiet");
-    this.pen.text(name, { x: box.x, y: box.y + 1 }, "--background", { isBold: true, hasHalo: false });
+    this.#drawBox(name, box, half, "--quiet");
+  }
+
+  /** Draws a speech bubble between a node and the center. */
+  #drawSpeech({ from, text }) {
+    const { places, centre } = this.#layout;
+    const place = places.get(from);
+    if (place) {
+      const box = between(place, centre, 0.6);
+      const tip = between(place, box, (this.radius + 3) / distance(place, box));
+      const across = { x: (9 * (box.y - tip.y)) / distance(tip, box), y: (9 * (tip.x - box.x)) / distance(tip, box) };
+      const base = [1, -1].map((side) => ({ x: box.x + side * across.x, y: box.y + side * across.y }));
+      this.pen.fill(polyline([tip, ...base]), "--ink");
+      this.#drawBox(text, box, { x: this.pen.widthOf(text, true) / 2 + 10, y: 14 }, "--ink");
+    }
+  }
+
+  #drawBox(text, { x, y }, half, colour) {
+    this.pen.fill(rectangle(x - half.x, y - half.y, 2 * half.x, 2 * half.y), colour);
+    this.pen.text(text, { x, y: y + 1 }, "--background", { isBold: true, hasHalo: false });
   }
 
   #drawNode(scene, id, place) {
@@ -214,11 +235,9 @@ export class Picture {
     const name = this.#labels.get(id);
     const isBold = [scene.observer, scene.focused, scene.hovered, scene.timeouts?.member].includes(id);
     if (labels === "beside") {
-      const box = labelBox(place, radius, pen.widthOf(name));
-      const align = Math.abs(place.normal.x) < 0.35 ? "center" : place.normal.x > 0 ? "left" : "right";
-      const x = { center: place.x, left: box.left, right: box.right }[align];
-      this.#drawWithin({ text: name, colour: "--ink", isBold }, x, box.middle - 7, align);
-      this.#drawWithin(remarkOf(scene, id), x, box.middle + 8, align);
+      const lines = [{ text: name, colour: "--ink", isBold }, ...remarksOf(scene, id)].slice(0, this.#layout.lines);
+      const { top, anchor, align } = labelBox(place, radius, pen.widthOf(name), lines.length);
+      lines.forEach((line, i) => this.#drawWithin(line, anchor, top + 8 + i * LINE, align));
     } else if (labels === "turned") {
       const leftwards = place.normal.x < 0;
       pen.context.save();
@@ -233,10 +252,16 @@ export class Picture {
   }
 
   /** Draws text, shifting it inward if it would be clipped at the edge of the canvas. */
-  #drawWithin({ text, colour = "--quiet", isBold }, x, y, align) {
-    const width = this.pen.widthOf(text, isBold);
-    const least = { center: width / 2, left: 0, right: width }[align];
-    const most = this.pen.width - width + least;
-    this.pen.text(text, { x: Math.max(least, Math.min(most, x)), y }, colour, { align, isBold });
+  #drawWithin({ text, colour = "--quiet", isBold, bar }, x, y, align) {
+    const { pen } = this;
+    const hasBar = bar !== undefined;
+    const width = Math.max(hasBar ? BAR_WIDTH : 0, pen.widthOf(text, isBold));
+    const wanted = x - { center: width / 2, left: 0, right: width }[align];
+    const left = Math.max(0, Math.min(pen.width - width, wanted));
+    if (hasBar) {
+      pen.faded(0.6, () => pen.fill(rectangle(left, y - 7.5, width, 14), "--line"));
+      pen.faded(0.45, () => pen.fill(rectangle(left, y - 7.5, bar * width, 14), "--block"));
+    }
+    pen.text(text, { x: left + width / 2, y }, colour, { isBold, hasHalo: !hasBar });
   }
 }

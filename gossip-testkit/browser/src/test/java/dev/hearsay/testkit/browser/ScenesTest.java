@@ -47,15 +47,16 @@ class ScenesTest {
   /** The text of each scene's final figures and legend. The legend lists only what was drawn. */
   private static final Map<String, String> PICTURES =
       Map.of(
-          "publish", "7 copies sent: none wasted has the block first copy Play",
+          "publish",
+              "7 copies sent: none wasted has the block number of its latest block first copy Play",
           "epidemic", "copies sent: \\d first, \\d+ redundant.* first copy redundant copy",
           "loss", "33% loss .* \\d+ lost.* lost copy",
           "relay", "Block 1: .* 8 of 8 .* Block 2, after .* 7 of 7 .* stopped or dead",
           "partition", "4 of 8 .* 8 of 8 .* does not have the block .*pulled .* healed partition",
-          "large", "sent whole.* split into parts.* \\d+ small parts sent.* parts of a block",
+          "large", "sent whole.* split into parts.* \\d+ small parts sent.* peers exchange parts",
           "organizations", "Organization 1 Organization 2 Organization 3",
-          "heartbeat", "has the heartbeat .* time left before org1-peer0 is declared dead",
-          "timeout", "No node has declared .* 7 nodes have declared .* declares dead .* frozen",
+          "heartbeat", "timer to 25 s .* has the heartbeat .* declares org1-peer0 dead",
+          "timeout", "is frozen 7 of 7 .* False positive: .* wrongly .* no heartbeat got through",
           "forgery", "7 of 7 recipients rejected it forged heartbeat, rejected attacker");
 
   @BeforeAll

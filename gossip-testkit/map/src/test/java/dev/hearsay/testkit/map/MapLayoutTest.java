@@ -38,13 +38,14 @@ class MapLayoutTest {
           const { labelBox, layout } = await import('/map/layout.js');
           const widthOf = (text) => 7 * text.length;
           const problems = [];
-          for (const [width, height] of [[816, 700], [816, 560], [370, 390], [1400, 900]]) {
+          for (const [width, height, wanted] of [[816, 700, 2], [816, 560, 2], [370, 390, 2], [1400, 900, 2],
+              [816, 560, 3], [420, 480, 3], [370, 480, 3]]) {
             for (let count = 1; count <= 120; count++) {
               const nodes = Array.from({ length: count }, (_, i) => ({
                 id: `${i}`, name: `peer${i}.org${i %% 3}`, organization: `Org${i %% 3}MSP`,
               }));
-              const { labels, places, radius, spacing } = layout(nodes, width, height, widthOf);
-              const boxes = nodes.map(({ id, name }) => labelBox(places.get(id), radius, widthOf(name)));
+              const { labels, lines, places, radius, spacing } = layout(nodes, width, height, widthOf, wanted);
+              const boxes = nodes.map(({ id, name }) => labelBox(places.get(id), radius, widthOf(name), lines));
               if (%s) {
                 problems.push(`${count} nodes on ${width} x ${height}, labels ${labels}`);
               }
