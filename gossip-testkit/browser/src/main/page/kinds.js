@@ -45,7 +45,7 @@ export const KINDS = {
 /** The checkboxes that select the kinds to show. The caption suggests kinds, and the user can add or remove any. */
 export class KindChoice {
   shown = new Set();
-  /** The kinds that the caption last suggested, and those of them that are shown only for that reason. */
+  /** The kinds that the caption last suggested, and the subset that is shown only for that reason. */
   #suggested;
   #automatic = new Set();
   #boxes = [];

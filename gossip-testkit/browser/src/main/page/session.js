@@ -30,7 +30,7 @@ export class Session {
   /** A user action that is deferred until the nodes are ready: {action, value}. */
   pending;
   #seed = "seed=1";
-  /** The settings that the user has chosen, which override those of the scene. */
+  /** The settings that the user has chosen, which override the scene's settings. */
   #chosen = {};
   /** The time from which the user can follow the run. */
   #shownFrom = READY_MILLIS;

@@ -10,7 +10,7 @@ const MAX_HEARTBEAT_DELIVERIES = 40_000;
 /** The simulator puts this endpoint in the heartbeats that it forges. */
 const FORGED_ENDPOINT = "forged.example:7051";
 
-/** Groups messages by what they are a copy of. The messages are those of messages.js. */
+/** Groups the messages from messages.js by the block or heartbeat that they carry. */
 export class Traces {
   /** Block number -> the messages that carry the block or a part of it. */
   #blocks = new Map();

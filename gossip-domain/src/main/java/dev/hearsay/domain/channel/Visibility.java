@@ -7,7 +7,7 @@ import dev.hearsay.domain.message.StateInfoFlag;
 /** Whether Fabric's service discovery lists this node in a channel, and why (ADR 60). */
 @InternalApi
 public enum Visibility {
-  /** The node makes no attempt to hide. Its StateInfo looks like that of an earlier version. */
+  /** The node makes no attempt to hide. Its StateInfo looks the same as in earlier versions. */
   LISTED(0),
 
   /** The node has no external endpoint, so it does not need to hide. */
