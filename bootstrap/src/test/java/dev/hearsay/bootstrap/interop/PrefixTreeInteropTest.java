@@ -13,6 +13,7 @@ import dev.hearsay.domain.message.Content.DataUpdate;
 import dev.hearsay.domain.parts.BlockParts;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -33,12 +34,16 @@ class PrefixTreeInteropTest {
 
   private final List<HearsayPeer> nodes = new ArrayList<>();
 
+  /** A Fabric peer that has just restarted warns about every member that it does not know yet. */
+  private final Map<FabricPeer, FabricLog> logsSinceRestart = new HashMap<>();
+
   /** Starts the nodes for the first test, and waits until all know each other in the channel. */
   private void join(FabricNetwork network) {
     while (nodes.size() < NODES) {
       nodes.add(HearsayPeer.of(network, 1, "prefix-tree"));
     }
-    network.peers().stream().filter(peer -> !peer.isAlive()).forEach(FabricPeer::start);
+    List<FabricPeer> stopped = network.peers().stream().filter(peer -> !peer.isAlive()).toList();
+    stopped.forEach(FabricPeer::start);
     int all = network.peers().size() + NODES;
     await("all peers know each other in the channel")
         .atMost(TIMEOUT)
@@ -46,6 +51,7 @@ class PrefixTreeInteropTest {
             nodes.stream().allMatch(node -> node.peers().size() == all - 1)
                 && network.peers().stream()
                     .allMatch(peer -> peer.members().size() == network.peers().size()));
+    stopped.forEach(peer -> logsSinceRestart.put(peer, peer.log().fromNow()));
     nodes.forEach(node -> HiddenNodeInteropTest.awaitPush(network, node));
     nodes.forEach(network::awaitHeightOf);
   }
@@ -58,7 +64,8 @@ class PrefixTreeInteropTest {
   private List<String> warnings(FabricNetwork network) {
     List<String> names = nodes.stream().flatMap(node -> node.names().stream()).toList();
     return Stream.of(network.peer(1, 0), network.peer(1, 1))
-        .flatMap(peer -> peer.log().warningsAbout(names).stream())
+        .flatMap(
+            peer -> logsSinceRestart.getOrDefault(peer, peer.log()).warningsAbout(names).stream())
         .toList();
   }
 
