@@ -126,7 +126,8 @@ final class GaplessLedger implements Ledger {
     DurableFiles.force(unfinished);
   }
 
-  private static void move(Path from, Path to) {
+  /** Renames a closed log like {@link BlockLog#move}, but throws an unchecked exception. */
+  static void move(Path from, Path to) {
     try {
       BlockLog.move(from, to);
     } catch (IOException e) {

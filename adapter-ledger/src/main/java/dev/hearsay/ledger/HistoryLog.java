@@ -116,11 +116,7 @@ final class HistoryLog implements AutoCloseable {
   private Path moveAside() {
     Path aside = FileNames.sibling(file, ".old");
     BlockLog.delete(aside);
-    try {
-      BlockLog.move(file, aside);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot rename " + file + ": " + e.getMessage(), e);
-    }
+    GaplessLedger.move(file, aside);
     return aside;
   }
 

@@ -3,7 +3,6 @@ package dev.hearsay.application.history;
 
 import dev.hearsay.application.commit.Committer;
 import dev.hearsay.domain.block.BlockRange;
-import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -15,9 +14,9 @@ import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +38,7 @@ final class Backfill implements FetchTarget {
   private final ChannelId channel;
   private final BackfillableLedger ledger;
   private final Committer committer;
+  private final BooleanSupplier isBehind;
   private final HistoryPorts ports;
 
   /** The number of the ledger's first block, which is also the number of missing blocks. */
@@ -53,10 +53,15 @@ final class Backfill implements FetchTarget {
   private String diskProblem = "";
   private BatchResult last = new BatchResult("", "");
 
-  Backfill(BackfillableLedger ledger, Committer committer, HistoryPorts ports) {
+  Backfill(
+      BackfillableLedger ledger,
+      Committer committer,
+      BooleanSupplier isBehind,
+      HistoryPorts ports) {
     this.channel = committer.config().channel();
     this.ledger = ledger;
     this.committer = committer;
+    this.isBehind = isBehind;
     this.ports = ports;
   }
 
@@ -96,13 +101,16 @@ final class Backfill implements FetchTarget {
           ledger
               .read(number)
               .or(() -> committer.joinBlock(number))
-              .filter(block ->
-                  first == ledger.height()
-                      || isUnlinkedToGenesis()
-                      || check(number, block).isEmpty())
-              .map(block -> store(number, block))
+              .map(block -> useLocalBlock(number, block))
               .orElse(false);
     }
+  }
+
+  private boolean useLocalBlock(long number, Bytes block) {
+    BlockLink link = ports.crypto().linkOf(block);
+    boolean isTrusted =
+        first == ledger.height() || isUnlinkedToGenesis() || check(number, block, link).isEmpty();
+    return isTrusted && store(number, block, link);
   }
 
   /** Returns whether the ledger starts at a block 1 that does not contain the hash of block 0. */
@@ -128,8 +136,10 @@ final class Backfill implements FetchTarget {
       if (first == ledger.height()) {
         return new Verdict.Dropped(); // There is no block to check against yet.
       }
-      return check(number, block)
-          .orElseGet(() -> store(number, block) ? new Verdict.Stored() : new Verdict.Dropped());
+      BlockLink link = ports.crypto().linkOf(block);
+      return check(number, block, link)
+          .orElseGet(
+              () -> store(number, block, link) ? new Verdict.Stored() : new Verdict.Dropped());
     } catch (UncheckedIOException failure) {
       diskProblem = String.valueOf(failure.getMessage());
       return new Verdict.Dropped();
@@ -137,10 +147,10 @@ final class Backfill implements FetchTarget {
   }
 
   /** Returns the rejection of a block, or empty if it is the predecessor of the first block. */
-  private Optional<Verdict> check(long number, Bytes block) {
+  private Optional<Verdict> check(long number, Bytes block, BlockLink link) {
     MessageCryptoService crypto = ports.crypto();
     boolean isChained = firstLink().isKnown();
-    if (isChained && !crypto.linkOf(block).hash().equals(firstLink().previousHash())) {
+    if (isChained && !link.hash().equals(firstLink().previousHash())) {
       return Optional.of(
           new Verdict.Rejected(
               Rejection.WRONG_PREVIOUS_HASH, "the next block does not contain its hash"));
@@ -167,11 +177,11 @@ final class Backfill implements FetchTarget {
     return firstLink;
   }
 
-  private boolean store(long number, Bytes block) {
+  private boolean store(long number, Bytes block, BlockLink link) {
     boolean isStored = ledger.prepend(number, block);
     if (isStored) {
       first = number;
-      firstLink = ports.crypto().linkOf(block);
+      firstLink = link;
     }
     return isStored;
   }
@@ -184,19 +194,13 @@ final class Backfill implements FetchTarget {
     if (!diskProblem.isEmpty() || first == ledger.height()) {
       return PAUSE_AFTER_DISK_FAILURE;
     }
-    return isBehind() && !result.hasFailed() ? pauseForNewBlocks() : Duration.ZERO;
+    return isBehind.getAsBoolean() && !result.hasFailed() ? pauseForNewBlocks() : Duration.ZERO;
   }
 
   /** Returns a pause that leaves three quarters of a slow link to the new blocks. */
   private Duration pauseForNewBlocks() {
     long millis = 3 * ports.now().since(batchNanos).toMillis();
     return Duration.ofMillis(Math.clamp(millis, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
-  }
-
-  private boolean isBehind() {
-    long height = committer.position().height();
-    return ports.view().channel(channel).map(ChannelView::peers).orElse(List.of()).stream()
-        .anyMatch(peer -> BlockNumbers.isBelow(height, peer.properties().ledgerHeight()));
   }
 
   private void report() {

@@ -61,7 +61,7 @@ public final class ChannelHistory {
         .ifPresent(ledger ->
             fetchers.add(
                 new BatchFetcher(
-                    new Backfill(ledger, committer, ports),
+                    new Backfill(ledger, committer, this::isBehind, ports),
                     sources(this::peersAbove, leadership != Leadership.NONE),
                     turns,
                     ports)));
@@ -80,6 +80,10 @@ public final class ChannelHistory {
     }
     sources.add(new PeerSource(ports, number -> inOrgs(peers.apply(number), org -> !isLocal(org))));
     return sources;
+  }
+
+  private boolean isBehind() {
+    return !peersAbove(committer.position().height()).isEmpty();
   }
 
   /** Returns the channel's peers that claim to have a block. */
