@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplaceableTrustManager extends X509ExtendedTrustManager {
 
-  /** The authentication type that the JDK itself uses for TLS 1.3. */
-  private static final String ANY_KEY_EXCHANGE = "UNKNOWN";
-
   private final List<X509Certificate> fixed;
   private final AtomicReference<Set<X509Certificate>> replaceable;
   private volatile boolean hasRemoved;
@@ -64,12 +61,12 @@ final class ReplaceableTrustManager extends X509ExtendedTrustManager {
 
   /** Returns whether a server's chain, which passed a TLS handshake earlier, is still trusted. */
   boolean stillTrustsServer(X509Certificate[] chain) {
-    return stillPasses(() -> checkServerTrusted(chain, ANY_KEY_EXCHANGE));
+    return stillPasses(() -> checkServerTrusted(chain, FabricTrustManager.ANY_KEY_EXCHANGE));
   }
 
   /** Returns whether a client's chain, which passed a TLS handshake earlier, is still trusted. */
   boolean stillTrustsClient(X509Certificate[] chain) {
-    return stillPasses(() -> checkClientTrusted(chain, ANY_KEY_EXCHANGE));
+    return stillPasses(() -> checkClientTrusted(chain, FabricTrustManager.ANY_KEY_EXCHANGE));
   }
 
   private boolean stillPasses(Verification verification) {

@@ -37,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamTls implements TlsTrust {
 
-  /** The authentication type that the JDK itself uses for TLS 1.3. */
-  private static final String ANY_KEY_EXCHANGE = "UNKNOWN";
-
   private final KeyManager serverKey;
   private final KeyManager clientKey;
   private final List<Bytes> configured;
@@ -125,9 +122,9 @@ final class StreamTls implements TlsTrust {
       Certificate[] remote = tls.getSession().getPeerCertificates();
       X509Certificate[] chain = Arrays.copyOf(remote, remote.length, X509Certificate[].class);
       if (tls.getUseClientMode()) {
-        current.checkServerTrusted(chain, ANY_KEY_EXCHANGE);
+        current.checkServerTrusted(chain, FabricTrustManager.ANY_KEY_EXCHANGE);
       } else {
-        current.checkClientTrusted(chain, ANY_KEY_EXCHANGE);
+        current.checkClientTrusted(chain, FabricTrustManager.ANY_KEY_EXCHANGE);
       }
       return true;
     } catch (CertificateException | SSLException untrusted) {

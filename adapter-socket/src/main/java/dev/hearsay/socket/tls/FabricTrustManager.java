@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FabricTrustManager extends X509ExtendedTrustManager {
 
+  /** The authentication type that the JDK itself uses for TLS 1.3. */
+  public static final String ANY_KEY_EXCHANGE = "UNKNOWN";
+
   /** The extended key usages of RFC 5280 §4.2.1.12. */
   private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
 
