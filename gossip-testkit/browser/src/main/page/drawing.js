@@ -44,7 +44,7 @@ export function drawingOf(network, topic, member) {
   };
 }
 
-/** Returns a drawing that stays as it is while the network goes on. */
+/** Returns a copy of the drawing that does not change as the simulation continues. */
 export function frozen(drawing) {
   const { block } = drawing.spread;
   return {

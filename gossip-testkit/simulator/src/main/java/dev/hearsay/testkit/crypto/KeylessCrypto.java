@@ -225,7 +225,7 @@ public final class KeylessCrypto
         channel, claimedNumber, signer -> authority.isBlock(signer, channel, claimedNumber, block));
   }
 
-  /** A keyless block's hash is its signature, so this checks the signature of whoever signed it. */
+  /** A keyless block's hash is its signature, so this method accepts any signer. */
   @Override
   public BlockVerdict verifyContent(ChannelId channel, long claimedNumber, Bytes block) {
     return authority.isIntact(channel, claimedNumber, block)
