@@ -8,12 +8,11 @@ import dev.hearsay.application.base.NodeEndpoints;
 enum Listing {
   NO_EXTERNAL_ENDPOINT("not listed, because peer.gossip.externalEndpoint is empty"),
   HIDDEN(
-      "not listed, so that applications do not wait for this node. Fabric peers send it no private"
-          + " data, do not count it toward a collection's requiredPeerCount, and ignore it in"
-          + " leader elections (see hearsay.listInServiceDiscovery)"),
+      "not listed, because hearsay.listInServiceDiscovery is false. Fabric peers send this node no"
+          + " private data, do not catch up from it, and ignore it in leader elections"),
   LISTED(
-      "listed (hearsay.listInServiceDiscovery). Applications that use service discovery through"
-          + " Fabric's Node, Java or Go SDK can hang or fail; Gateway API clients are not"
+      "listed, because peer.gossip.externalEndpoint is set. Applications that use service discovery"
+          + " through Fabric's Node, Java or Go SDK can hang or fail; Gateway API clients are not"
           + " affected");
 
   private final String description;

@@ -147,9 +147,9 @@ final class PeerKeys {
    */
   static final Key<Boolean> ADMIN_PUBLIC = bool("hearsay.adminPublic", false);
 
-  /** Whether Fabric's service discovery lists the node, so that client applications contact it. */
+  /** Whether Fabric's service discovery lists the node if it has an external endpoint. */
   static final Key<Boolean> LIST_IN_SERVICE_DISCOVERY =
-      bool("hearsay.listInServiceDiscovery", false);
+      bool("hearsay.listInServiceDiscovery", true);
 
   // ---- Gossip: endpoints ----
 

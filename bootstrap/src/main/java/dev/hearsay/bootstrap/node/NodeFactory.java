@@ -233,14 +233,16 @@ final class NodeFactory implements AutoCloseable {
         observer.starts(assembled.self(), assembled.crypto()::nameOf);
         own.register(observer::stopped);
         signing.watch(assembled.crypto()::sign);
-        FullNode node = own.register(startup.start(maker));
+        FullNode node = own.register(startup.serve(maker));
+        GossipService service = node.service();
+        if (!settings.endpoints().listed()) {
+          // Hide before the first StateInfo, because some SDKs never forget a discovered peer.
+          var ignored = service.listInServiceDiscovery(false);
+        }
+        node.joinChannels();
         if (isFirst) {
           var ignored = participation.joinAvailable(node.channels());
           reportUnusedOrderers();
-        }
-        GossipService service = node.service();
-        if (settings.endpoints().listed()) {
-          var ignored = service.listInServiceDiscovery(true);
         }
         contacts.forEach(service::contact);
         published.republish(service);

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ final class HearsayPeer implements AutoCloseable {
   private final RecordingMetrics events = new RecordingMetrics(MAX_EVENTS);
   private final CommitTimes commits = new CommitTimes();
   private @Nullable NodeProcess node;
-  private boolean listed;
+  private boolean listed = true;
 
   /** How it gets blocks, beside those that other peers send. */
   enum Role {
@@ -123,10 +124,29 @@ final class HearsayPeer implements AutoCloseable {
     return peer;
   }
 
-  /** Starts a node of organization 1 or 2 that Fabric's service discovery lists. */
-  static HearsayPeer listed(FabricNetwork network, int org) {
+  /** Starts a node of organization 1 or 2 that hides from Fabric's service discovery. */
+  static HearsayPeer hidden(FabricNetwork network, int org) {
+    return unlisted(
+        network,
+        org,
+        yaml -> yaml.replace("\nhearsay:\n", "\nhearsay:\n  listInServiceDiscovery: false\n"));
+  }
+
+  /** Starts a node of organization 1 or 2 that has no external endpoint. */
+  static HearsayPeer internal(FabricNetwork network, int org) {
+    return unlisted(network, org, yaml -> yaml.replaceFirst("externalEndpoint: .*", ""));
+  }
+
+  private static HearsayPeer unlisted(FabricNetwork network, int org, UnaryOperator<String> edit) {
     HearsayPeer peer = create(network, org, PushSettings.defaults().strategy(), Role.FOLLOWER);
-    peer.listInServiceDiscovery().start();
+    try {
+      Path file = peer.configuration;
+      Files.writeString(file, edit.apply(Files.readString(file)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    peer.listed = false;
+    peer.start();
     return peer;
   }
 
@@ -138,25 +158,6 @@ final class HearsayPeer implements AutoCloseable {
         strategy,
         role,
         List.of(network.peer(org, 0).endpoint(), network.peer(org, 1).endpoint()));
-  }
-
-  /** Turns hiding off, starting with the node's next start. */
-  HearsayPeer listInServiceDiscovery() {
-    listInServiceDiscovery(configuration);
-    listed = true;
-    return this;
-  }
-
-  /** Turns hiding off in a configuration file. */
-  static void listInServiceDiscovery(Path configuration) {
-    try {
-      Files.writeString(
-          configuration,
-          Files.readString(configuration)
-              .replace("\nhearsay:\n", "\nhearsay:\n  listInServiceDiscovery: true\n"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   boolean isListed() {

@@ -5,17 +5,13 @@ package dev.hearsay.bootstrap.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
-import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.fixtures.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 
-/** By default, a node takes part in gossip without being listed by Fabric's service discovery. */
+/** Hidden and internal nodes take part in gossip without being listed by service discovery. */
 class HiddenNodeInteropTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -44,8 +40,8 @@ class HiddenNodeInteropTest {
   @FabricTest
   @Tag("fabric-core")
   void hiddenNodesGossipWithEveryoneButAreNotListed(FabricNetwork network) {
-    try (HearsayPeer first = HearsayPeer.of(network, 1);
-        HearsayPeer second = HearsayPeer.of(network, 1)) {
+    try (HearsayPeer first = HearsayPeer.hidden(network, 1);
+        HearsayPeer second = HearsayPeer.hidden(network, 1)) {
       await("the node knows the other node and the other organization")
           .atMost(TIMEOUT)
           .until(() -> first.peers().containsAll(List.of(second.pkiId(), network.pkiIdOf(2, 1))));
@@ -57,68 +53,26 @@ class HiddenNodeInteropTest {
   }
 
   @FabricTest
-  void fabricPeerCatchesUpFromAHiddenNodeThatThenHidesAgain(FabricNetwork network) {
-    catchUpFromHiddenNode(network, network.peer(1, 1));
-  }
-
-  @FabricTest
-  void fabricPeerOfAnotherOrganizationCatchesUpIfItHasNoOtherSource(FabricNetwork network) {
-    catchUpFromHiddenNode(network, network.peer(2, 0));
-  }
-
-  private static void catchUpFromHiddenNode(FabricNetwork network, FabricPeer late) {
-    try (HearsayPeer node = HearsayPeer.of(network, 1, Role.STATIC_LEADER)) {
-      leaveBehind(network, late, node);
-
-      late.start(Map.of("CORE_PEER_GOSSIP_ORGLEADER", "false"));
-
-      late.awaitHeight(FabricNetwork.CHANNEL, network.height());
-      awaitListing(late, Set.of(late.endpoint()));
-    } finally {
-      restore(network, late);
-    }
-  }
-
-  @FabricTest
-  void nodeHidesAgainFromAStuckPeerUntilThePeerRestartsWithStateTransfer(FabricNetwork network) {
+  void fabricPeerCatchesUpFromAnInternalNode(FabricNetwork network) {
     FabricPeer late = network.peer(1, 1);
-    try (LogCapture log = new LogCapture("hearsay.node");
-        HearsayPeer node = HearsayPeer.of(network, 1, Role.STATIC_LEADER)) {
-      leaveBehind(network, late, node);
-
-      late.start(Map.of("CORE_PEER_GOSSIP_STATE_ENABLED", "false"));
-      awaitListing(late, Set.of(late.endpoint(), node.endpoint()));
-      awaitListing(late, Set.of(late.endpoint()));
-      assertThat(late.members().get(late.endpoint())).isLessThan(network.height());
-      assertThat(log.lines())
-          .anyMatch(line -> line.contains("temporarily listed in service discovery"))
-          .anyMatch(line -> line.contains("Fabric peers are still stuck"));
-
+    try (HearsayPeer node = HearsayPeer.internal(network, 1)) {
+      awaitPush(network, node);
+      assertNotListed(network, node);
+      // The peer misses more blocks than it could get by pull.
       late.stop();
-      late.start(Map.of());
+      network.orderBlocks(40);
+      node.awaitHeight(network.height());
+      network.peers().forEach(FabricPeer::stop);
+
+      late.start(Map.of("CORE_PEER_GOSSIP_BOOTSTRAP", node.endpoint().text()));
+
       late.awaitHeight(FabricNetwork.CHANNEL, network.height());
     } finally {
-      restore(network, late);
+      late.stop();
+      network.peers().stream()
+          .filter(peer -> !peer.isAlive())
+          .forEach(peer -> peer.start(Map.of()));
+      network.addBlocks(0);
     }
-  }
-
-  /** Stops all Fabric peers, one of them so early that it cannot catch up by pull. */
-  private static void leaveBehind(FabricNetwork network, FabricPeer late, HearsayPeer node) {
-    late.stop();
-    network.orderBlocks(40);
-    node.awaitHeight(network.height());
-    network.peers().forEach(FabricPeer::stop);
-  }
-
-  private static void awaitListing(FabricPeer peer, Set<Endpoint> expected) {
-    await("service discovery lists " + expected)
-        .atMost(TIMEOUT)
-        .until(() -> peer.members().keySet(), expected::equals);
-  }
-
-  private static void restore(FabricNetwork network, FabricPeer late) {
-    late.stop();
-    network.peers().stream().filter(peer -> !peer.isAlive()).forEach(peer -> peer.start(Map.of()));
-    network.addBlocks(0);
   }
 }

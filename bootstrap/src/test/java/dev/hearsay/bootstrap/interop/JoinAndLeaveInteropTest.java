@@ -23,11 +23,10 @@ class JoinAndLeaveInteropTest {
     String channel = FabricNetwork.CHANNEL.toString();
     try (HearsayPeer node =
             HearsayPeer.in(
-                    network,
-                    network.unusedMember(1),
-                    Role.STATIC_LEADER,
-                    List.of(network.peer(1, 0).endpoint()))
-                .listInServiceDiscovery();
+                network,
+                network.unusedMember(1),
+                Role.STATIC_LEADER,
+                List.of(network.peer(1, 0).endpoint()));
         FabricProcess process = node.processWithoutChannels()) {
       network.addBlocks(3);
       start(process, node);

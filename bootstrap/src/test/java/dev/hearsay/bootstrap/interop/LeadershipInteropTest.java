@@ -6,14 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
-import dev.hearsay.bootstrap.node.RenewedFiles;
 import dev.hearsay.domain.event.GossipEvent.BlockRoute;
-import dev.hearsay.domain.event.GossipEvent.LeaderChanged;
 import dev.hearsay.domain.id.Endpoint;
-import dev.hearsay.domain.id.PkiId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,10 +111,10 @@ class LeadershipInteropTest {
   }
 
   @FabricTest
-  void fabricPeersFollowAListedNodeThatLeads(FabricNetwork network) {
+  void fabricPeersFollowANodeThatLeads(FabricNetwork network) {
     List<FabricPeer> fabric = fabricPeers(network);
     fabric.forEach(FabricPeer::stop);
-    HearsayPeer node = newNode(network, Role.CANDIDATE).listInServiceDiscovery();
+    HearsayPeer node = newNode(network, Role.CANDIDATE);
     node.start();
     awaitLeader(List.of(node));
     network.orderBlocks(BLOCKS);
@@ -130,32 +126,6 @@ class LeadershipInteropTest {
 
     assertThat(node.isLeader()).isTrue();
     assertThat(logs).allMatch(log -> log.linesWith("Elected as a leader").isEmpty());
-  }
-
-  /** A Fabric peer has the lowest PKI-ID, so a listed node would step down for that peer. */
-  @FabricTest
-  void hiddenLeaderKeepsLeadingWhenFabricPeersElectTheirOwnLeader(FabricNetwork network) {
-    List<FabricPeer> fabric = fabricPeers(network);
-    fabric.forEach(FabricPeer::stop);
-    HearsayPeer node = newNode(network, Role.CANDIDATE);
-    PkiId lowest = Collections.min(List.of(network.pkiIdOf(1, 0), network.pkiIdOf(1, 1)));
-    while (network.testPeer(1, node.member()).self().pkiId().compareTo(lowest) < 0) {
-      RenewedFiles.renewIdentity(node.member(), network.organization(1));
-    }
-    node.start();
-    awaitLeader(List.of(node));
-    List<FabricLog> logs = fabric.stream().map(peer -> peer.log().fromNow()).toList();
-
-    fabric.forEach(peer -> peer.start(ELECTION));
-
-    await("the node and one Fabric peer keep leading")
-        .atMost(TIMEOUT)
-        .during(Duration.ofSeconds(12))
-        .until(() -> logs.stream().mapToInt(LeadershipInteropTest::leadershipsOf).sum() == 1);
-    network.addBlocks(5);
-    awaitBlocks(network, List.of(node));
-    assertThat(node.isLeader()).isTrue();
-    assertThat(node.events(LeaderChanged.class)).filteredOn(LeaderChanged::leader).hasSize(1);
   }
 
   // ---- without Fabric peers

@@ -24,8 +24,8 @@ class LongRunTest {
   @FabricTest
   void fabricLogsNoWarningsAboutHearsayInTenMinutes(FabricNetwork network) {
     List<FabricLog> logs = network.peers().stream().map(peer -> peer.log().fromNow()).toList();
-    try (HearsayPeer first = HearsayPeer.of(network, 1);
-        HearsayPeer second = HearsayPeer.listed(network, 2)) {
+    try (HearsayPeer first = HearsayPeer.hidden(network, 1);
+        HearsayPeer second = HearsayPeer.of(network, 2)) {
       await("both are in the channel")
           .atMost(Duration.ofMinutes(2))
           .until(() -> first.peers().size() == 5 && second.peers().size() == 5);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /**
  * Each organization has two Fabric peers and one Hearsay node. The first organization's node hides
- * from service discovery, which is the default, and the second organization's node is listed.
+ * from service discovery, and the second organization's node is listed.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class MixedNetworkTest {
@@ -49,7 +49,7 @@ class MixedNetworkTest {
   private HearsayPeers join(FabricNetwork network) {
     HearsayPeers joined = hearsayPeers;
     if (joined == null) {
-      joined = new HearsayPeers(HearsayPeer.of(network, 1), HearsayPeer.listed(network, 2));
+      joined = new HearsayPeers(HearsayPeer.hidden(network, 1), HearsayPeer.of(network, 2));
       hearsayPeers = joined;
     }
     network.peers().stream().filter(peer -> !peer.isAlive()).forEach(FabricPeer::start);

@@ -8,19 +8,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Nodes with the default settings do not affect an application that uses Fabric's Node SDK. */
+/** Internal and hidden nodes do not affect an application that uses Fabric's Node SDK. */
 class NodeSdkInteropTest {
 
   @FabricTest
   @ExtendWith(NodeSdkApplication.Needed.class)
   void nodeSdkWorksWhileNodesAreAddedStoppedAndRestarted(FabricNetwork network) throws IOException {
     try (SecretsChaincode _ = SecretsChaincode.deploy(network);
-        HearsayPeer first = HearsayPeer.of(network, 1);
+        HearsayPeer first = HearsayPeer.internal(network, 1);
         NodeSdkApplication application = new NodeSdkApplication(network)) {
       awaitPush(network, first);
       assertThat(application.exercise()).as("node present from the start").isEqualTo("ok");
 
-      try (HearsayPeer second = HearsayPeer.of(network, 1)) {
+      try (HearsayPeer second = HearsayPeer.hidden(network, 1)) {
         awaitPush(network, second);
         assertThat(application.exercise()).as("node added later").isEqualTo("ok");
 

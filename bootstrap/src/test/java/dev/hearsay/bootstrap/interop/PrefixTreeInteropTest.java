@@ -49,11 +49,7 @@ class PrefixTreeInteropTest {
         .atMost(TIMEOUT)
         .until(() ->
             nodes.stream().allMatch(node -> node.peers().size() == all - 1)
-                && network.peers().stream()
-                    .allMatch(peer -> peer.members().size() == network.peers().size()));
-    stopped.forEach(peer -> logsSinceRestart.put(peer, peer.log().fromNow()));
-    nodes.forEach(node -> HiddenNodeInteropTest.awaitPush(network, node));
-    nodes.forEach(network::awaitHeightOf);
+                && network.peers().stream().allMatch(peer -> peer.members().size() == all));
   }
 
   @AfterAll

@@ -21,7 +21,7 @@ class PrivateDataInteropTest {
     FabricPeer endorser = network.peer(1, 0);
     FabricPeer late = network.peer(1, 1);
     late.stop();
-    try (HearsayPeer node = HearsayPeer.listed(network, 1)) {
+    try (HearsayPeer node = HearsayPeer.of(network, 1)) {
       awaitOnly(node, endorser, late);
 
       network.approve("first", endorser);

@@ -26,7 +26,7 @@ class PurgeInteropTest {
     FabricPeer endorser = network.peer(1, 0);
     FabricPeer late = network.peer(1, 1);
     try (SecretsChaincode chaincode = SecretsChaincode.deploy(network);
-        HearsayPeer node = HearsayPeer.listed(network, 1)) {
+        HearsayPeer node = HearsayPeer.of(network, 1)) {
       network.awaitHeightOf(node);
       late.stop();
       PrivateDataInteropTest.awaitOnly(node, endorser, late);

@@ -122,7 +122,6 @@ class ReconfigurationInteropTest {
                 false,
                 "BLOCK_GOSSIP",
                 false));
-    HearsayPeer.listInServiceDiscovery(configuration);
     return StartedNode.of(configuration, CHANNEL + "=" + block);
   }
 

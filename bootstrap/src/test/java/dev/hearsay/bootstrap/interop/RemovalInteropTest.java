@@ -41,7 +41,7 @@ class RemovalInteropTest {
    */
   @FabricTest
   void whatAConfigurationRemovesIsGone(FabricNetwork network) throws IOException {
-    try (HearsayPeer node = HearsayPeer.listed(network, 1)) {
+    try (HearsayPeer node = HearsayPeer.of(network, 1)) {
       Channel channel = new Channel(network, node);
       Set<PkiId> second = Set.of(network.pkiIdOf(2, 0), network.pkiIdOf(2, 1));
       await("the node sees both organizations")

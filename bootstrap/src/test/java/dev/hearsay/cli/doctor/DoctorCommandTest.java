@@ -99,10 +99,10 @@ class DoctorCommandTest {
 
   @Test
   void saysWhetherServiceDiscoveryListsTheNode() {
-    assertListing("service discovery: not listed, so that applications do not wait", false);
-
-    configuration().with("hearsay.listInServiceDiscovery", "true");
     assertListing("Node, Java or Go SDK can hang or fail", true);
+
+    configuration().with("hearsay.listInServiceDiscovery", "false");
+    assertListing("not listed, because hearsay.listInServiceDiscovery is false", false);
 
     configuration().without("peer.gossip.externalEndpoint");
     assertListing("not listed, because peer.gossip.externalEndpoint is empty", false);

@@ -188,11 +188,6 @@ final class ChannelCandidate implements AutoCloseable {
           .collect(Collectors.toUnmodifiableSet());
     }
 
-    @Override
-    public boolean isIgnoredBy(PkiId peer) {
-      return service.view().channel(channel).filter(view -> view.isIgnoredBy(peer)).isPresent();
-    }
-
     /**
      * {@inheritDoc} A node that does not forward blocks reports that it has not seen any, because
      * its organization would not receive any blocks from it if it were elected.

@@ -3,7 +3,6 @@ package dev.hearsay.application.loop;
 
 import dev.hearsay.application.node.DrivenNode;
 import dev.hearsay.application.node.Input;
-import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.time.Now;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,7 +25,6 @@ public final class NodeThread {
   private final DrivenNode node;
   private final InputQueue<Input> queue;
   private final Supplier<Now> clock;
-  private final Consumer<NodeView> onView;
   private final Consumer<Throwable> onBug;
   private final Thread thread;
   private volatile @Nullable Throwable externalFailure;
@@ -34,7 +32,6 @@ public final class NodeThread {
   /**
    * Creates a thread without starting it.
    *
-   * @param onView receives the node's view on the node's thread, after each update
    * @param onBug receives anything thrown by a step or an offloaded job, after the node has stopped
    */
   public NodeThread(
@@ -42,12 +39,10 @@ public final class NodeThread {
       DrivenNode node,
       InputQueue<Input> queue,
       Supplier<Now> clock,
-      Consumer<NodeView> onView,
       Consumer<Throwable> onBug) {
     this.node = node;
     this.queue = queue;
     this.clock = clock;
-    this.onView = onView;
     this.onBug = onBug;
     this.thread = Thread.ofPlatform().daemon().name("hearsay-node-" + name).unstarted(this::run);
   }
@@ -78,15 +73,10 @@ public final class NodeThread {
   private Input next() {
     Input next = externalFailure == null ? queue.poll() : STOP;
     if (next == null) {
-      show();
+      node.show();
       next = queue.take();
     }
     return next;
-  }
-
-  private void show() {
-    node.show();
-    onView.accept(node.view());
   }
 
   private void run() {
@@ -111,7 +101,7 @@ public final class NodeThread {
     for (int steps = 1; !node.view().stopped(); steps++) {
       node.step(next(), clock.get());
       if (steps % MAX_STEPS_PER_VIEW_UPDATE == 0) {
-        show();
+        node.show();
       }
     }
   }

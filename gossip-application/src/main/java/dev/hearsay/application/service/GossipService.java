@@ -75,9 +75,10 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
 
   /**
    * Sets whether Fabric's service discovery lists this node, in all current and future channels. By
-   * default it does not, because Fabric's SDKs wait for commit events from listed peers, and a node
-   * sends none. Fabric peers send private data only to listed nodes. A node is always listed in a
-   * channel in which it advertises chaincodes, and is never listed without an external endpoint.
+   * default, a node is listed if it has an external endpoint, like a Fabric peer. With {@code
+   * false}, such a node tells Fabric peers that it has left its channels. They then send it no
+   * private data, do not catch up from it, and ignore it in leader elections. The setting has no
+   * effect on a node without an external endpoint, which is never listed.
    *
    * @throws UnsupportedOperationException if this implementation cannot hide
    */

@@ -2,7 +2,6 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.log.EventLog;
-import dev.hearsay.application.log.VisibilityLog;
 import dev.hearsay.application.loop.InputQueue;
 import dev.hearsay.application.loop.NodeThread;
 import dev.hearsay.application.loop.SystemTime;
@@ -141,7 +140,6 @@ public final class RunningNode implements GossipService {
     RunningNode running =
         new RunningNode(heap.applyTo(settings), self, logged, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
-    running.commands.send(new Command.ListInServiceDiscovery(false));
     ports.comm().start(new Ingress(ports.codec(), running::put, logged.metrics()));
     running.thread.start();
     return running;
@@ -192,15 +190,8 @@ public final class RunningNode implements GossipService {
             this::onOutput);
     this.node = maker.make(settings, self, ports, environment, clock.get());
     node.readBlocksFrom(ledgers::of);
-    VisibilityLog visibility = new VisibilityLog();
     this.thread =
-        new NodeThread(
-            self.identity().pkiId().toString(),
-            node,
-            queue,
-            clock,
-            view -> visibility.update(view.channels()),
-            this::onBug);
+        new NodeThread(self.identity().pkiId().toString(), node, queue, clock, this::onBug);
   }
 
   private final class Inbox implements NodeInbox {

@@ -8,9 +8,7 @@ import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.PkiId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,16 +46,11 @@ final class ChannelPeers implements BlockPeers {
    *
    * @param ofOwnOrg the peers from which blocks are pulled
    * @param inTree the subset that participates in the prefix tree, starting after this node
-   * @param fabric the subset that may be Fabric peers
    * @param roster the membership version
    * @param participation the participation version of the StateInfo store
    */
   private record Participants(
-      List<Reachable> ofOwnOrg,
-      List<Reachable> inTree,
-      Set<PkiId> fabric,
-      long roster,
-      long participation) {}
+      List<Reachable> ofOwnOrg, List<Reachable> inTree, long roster, long participation) {}
 
   ChannelPeers(ChannelNode node, StateInfoStore store) {
     this.node = node;
@@ -124,7 +117,6 @@ final class ChannelPeers implements BlockPeers {
   private Participants participating() {
     List<Reachable> ofOwnOrg = new ArrayList<>();
     List<Reachable> inTree = new ArrayList<>();
-    Set<PkiId> fabric = new LinkedHashSet<>();
     for (NetworkMember member : node.members().roster()) {
       StateInfoEntry entry = store.get(member.pkiId()).orElse(null);
       if (entry != null && !entry.properties().leftChannel() && node.isOwn(entry.org())) {
@@ -132,15 +124,11 @@ final class ChannelPeers implements BlockPeers {
         if (node.inTree() && entry.isInTree()) {
           inTree.add(member);
         }
-        if (entry.mayBeFromFabric()) {
-          fabric.add(member.pkiId());
-        }
       }
     }
     return new Participants(
         List.copyOf(ofOwnOrg),
         List.copyOf(afterSelf(inTree)),
-        Collections.unmodifiableSet(fabric),
         node.members().version(),
         store.participation());
   }
@@ -156,11 +144,6 @@ final class ChannelPeers implements BlockPeers {
   /** Returns all peers except this node, ordered by PKI-ID. */
   List<ChannelPeer> peers() {
     return lists().all();
-  }
-
-  /** Returns the peers in the local organization that may be Fabric peers. */
-  Set<PkiId> fabricOfOwnOrg() {
-    return participants().fabric();
   }
 
   @Override

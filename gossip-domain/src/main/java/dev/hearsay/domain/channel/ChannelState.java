@@ -51,7 +51,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
   private final UnjoinedChannels unjoined;
   private long sessionCount;
   private boolean stopped;
-  private boolean listed = true;
+  private boolean hidden;
   private List<ChannelView> views = List.of();
   private long viewsOf;
 
@@ -156,7 +156,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
             blockMemory,
             now);
     directory.put(channel);
-    channel.join(listed, now);
+    channel.join(hidden, now);
   }
 
   /** Leaves a channel. Does nothing if this node has not joined it. */
@@ -219,12 +219,13 @@ public final class ChannelState implements ChannelAudience.Lookup {
 
   /**
    * Sets whether Fabric's service discovery lists this node, in current and future channels.
-   * Initially, it does.
+   * Initially, it does. A node without an external endpoint is not listed anyway, so it never
+   * hides.
    */
   public void listInServiceDiscovery(boolean listed, Now now) {
-    this.listed = listed;
+    hidden = !listed && !node.self().externalEndpoint().isNone();
     if (!stopped) {
-      directory.all().forEach(channel -> channel.listInServiceDiscovery(listed, now));
+      directory.all().forEach(channel -> channel.hide(hidden, now));
     }
   }
 

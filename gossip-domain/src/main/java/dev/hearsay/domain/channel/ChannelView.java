@@ -4,11 +4,9 @@ package dev.hearsay.domain.channel;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.SignedMessage;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +22,6 @@ public final class ChannelView {
   private final long pushedBlocks;
   private final @Nullable SignedMessage ownStateInfo;
   private final List<ChannelPeer> peers;
-  private final Visibility visibility;
-  private final Set<PkiId> localFabricPeers;
 
   ChannelView(
       ChannelConfig config,
@@ -34,9 +30,7 @@ public final class ChannelView {
       long provenHeight,
       long pushedBlocks,
       @Nullable SignedMessage ownStateInfo,
-      List<ChannelPeer> peers,
-      Visibility visibility,
-      Set<PkiId> localFabricPeers) {
+      List<ChannelPeer> peers) {
     this.config = config;
     this.left = left;
     this.ledgerHeight = ledgerHeight;
@@ -44,8 +38,6 @@ public final class ChannelView {
     this.pushedBlocks = pushedBlocks;
     this.ownStateInfo = ownStateInfo;
     this.peers = peers;
-    this.visibility = visibility;
-    this.localFabricPeers = localFabricPeers;
   }
 
   /** Returns the channel's ID. */
@@ -98,17 +90,5 @@ public final class ChannelView {
   /** Returns the channel's peers, excluding this node. The list is empty after this node leaves. */
   public List<ChannelPeer> peers() {
     return peers;
-  }
-
-  /** Returns whether Fabric's service discovery lists this node, and why. */
-  @InternalApi
-  public Visibility visibility() {
-    return visibility;
-  }
-
-  /** Returns whether a peer ignores this node in leader elections because this node hides. */
-  @InternalApi
-  public boolean isIgnoredBy(PkiId peer) {
-    return visibility.normallyHides() && localFabricPeers.contains(peer);
   }
 }

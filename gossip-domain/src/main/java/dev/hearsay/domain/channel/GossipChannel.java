@@ -61,9 +61,7 @@ final class GossipChannel implements ChannelAudience {
   private final StateInfoAdmission admission;
   private final StateInfoRevalidation revalidation;
   private final LeadershipMessages leadership;
-  private final DiscoveryListing listing;
 
-  private boolean alwaysListed;
   private ChannelConfig config;
   private long changes;
 
@@ -105,7 +103,6 @@ final class GossipChannel implements ChannelAudience {
     admission = new StateInfoAdmission(session, orgs, store, own, publisher, blocks);
     revalidation = new StateInfoRevalidation(session, store);
     leadership = new LeadershipMessages(session);
-    listing = new DiscoveryListing(node);
   }
 
   private ChannelBlocks newBlocks(BlockMemory memory) {
@@ -123,9 +120,8 @@ final class GossipChannel implements ChannelAudience {
 
   // ---- joining and leaving
 
-  void join(boolean listed, Now now) {
-    alwaysListed = listed;
-    updateVisibility(now);
+  void join(boolean hidden, Now now) {
+    own.hide(hidden, now);
     orgs.set(config);
     // The ledger already has the genesis block, because that block is used to join the channel.
     blocks.ledgerHeight(1, now);
@@ -193,36 +189,12 @@ final class GossipChannel implements ChannelAudience {
 
   void chaincodes(List<Content.Chaincode> chaincodes, Now now) {
     own.chaincodes(chaincodes, now);
-    updateVisibility(now);
     publisher.publish(now);
   }
 
-  void listInServiceDiscovery(boolean listed, Now now) {
-    alwaysListed = listed;
-    if (updateVisibility(now)) {
+  void hide(boolean hidden, Now now) {
+    if (!hasLeft() && own.hide(hidden, now)) {
       publisher.publish(now);
-    }
-  }
-
-  /** Returns whether the StateInfo changed. A node that advertises chaincodes never hides. */
-  private boolean updateVisibility(Now now) {
-    boolean hides = !alwaysListed && !own.hasChaincodes() && !hasLeft();
-    Visibility visibility = hides ? listing.visibility() : Visibility.LISTED;
-    if (visibility != own.visibility()) {
-      changes++;
-    }
-    return own.visibility(visibility, now);
-  }
-
-  private void reviewListing(Now now) {
-    if (!alwaysListed) {
-      listing.review(
-          node.members().roster().stream()
-              .flatMap(member -> store.get(member.pkiId()).stream())
-              .filter(entry -> !entry.properties().leftChannel())
-              .toList(),
-          own.ledgerHeight());
-      updateVisibility(now);
     }
   }
 
@@ -342,7 +314,6 @@ final class GossipChannel implements ChannelAudience {
     }
     switch (timer.kind()) {
       case PUBLISH_STATE_INFO -> {
-        reviewListing(now);
         publisher.intervalDue(now);
         revalidation.proceed(now);
       }
@@ -467,9 +438,7 @@ final class GossipChannel implements ChannelAudience {
               blocks.provenHeight(),
               blocks.pushedBlocks(),
               own.latest().orElse(null),
-              peers(),
-              own.visibility(),
-              peers.fabricOfOwnOrg());
+              peers());
       view = current;
       viewVersion = version();
     }

@@ -46,7 +46,7 @@ final class LocalStateInfo {
   private final PkiId self;
   private final Bytes mac;
   private Properties properties = new Properties(1, false, List.of());
-  private Visibility visibility = Visibility.LISTED;
+  private boolean hidden;
   private PeerTime time;
   private int raises;
   private long raisedNanos;
@@ -99,28 +99,20 @@ final class LocalStateInfo {
         new Properties(properties.ledgerHeight(), properties.leftChannel(), chaincodes), now);
   }
 
-  boolean hasChaincodes() {
-    return !properties.chaincodes().isEmpty();
-  }
-
-  Visibility visibility() {
-    return visibility;
-  }
-
-  /** Sets the visibility to service discovery, and returns whether the StateInfo changed. */
-  boolean visibility(Visibility changed, Now now) {
-    boolean hasOtherFlags = changed.flags() != visibility.flags();
-    visibility = changed;
-    if (hasOtherFlags) {
-      recordChange(now);
+  /** Sets whether this node hides from service discovery, and returns whether that changed. */
+  boolean hide(boolean hides, Now now) {
+    if (hides == hidden) {
+      return false;
     }
-    return hasOtherFlags;
+    hidden = hides;
+    recordChange(now);
+    return true;
   }
 
   /** Marks this node as having left the channel. */
   void leave(Now now) {
     // Other nodes would interpret the departure of a hidden node as part of hiding.
-    visibility = Visibility.LISTED;
+    hidden = false;
     update(new Properties(properties.ledgerHeight(), true, properties.chaincodes()), now);
   }
 
@@ -184,7 +176,8 @@ final class LocalStateInfo {
     long drafted = change;
     session.sign(
         GossipMessage.of(
-            (session.node().inTree() ? StateInfoFlag.IN_TREE.bit() : 0) | visibility.flags(),
+            (session.node().inTree() ? StateInfoFlag.IN_TREE.bit() : 0)
+                | (hidden ? StateInfoFlag.HIDDEN.bit() : 0),
             new StateInfo(time, self, mac, properties)),
         (message, now) -> {
           signing = false;

@@ -67,25 +67,11 @@ record StateInfoEntry(SignedMessage message, StateInfo info, OrgId org) {
   }
 
   /**
-   * Returns whether the StateInfo has no flags. Its author is a Fabric peer, or a node that neither
-   * hides nor participates in the prefix tree.
-   */
-  boolean mayBeFromFabric() {
-    return message.message().nonce() == 0;
-  }
-
-  /** Returns whether the author is a Hearsay node that is listed or predates hiding. */
-  boolean isFromListedNode() {
-    return message.message().nonce() == StateInfoFlag.IN_TREE.bit();
-  }
-
-  /**
-   * Returns whether both entries show the same participation, that is, the same prefix tree flag,
-   * the same kind of author, and the same "left channel" flag.
+   * Returns whether both entries show the same participation, that is, the same prefix tree flag
+   * and the same "left channel" flag.
    */
   boolean participatesLike(StateInfoEntry other) {
     return isInTree() == other.isInTree()
-        && mayBeFromFabric() == other.mayBeFromFabric()
         && properties().leftChannel() == other.properties().leftChannel();
   }
 

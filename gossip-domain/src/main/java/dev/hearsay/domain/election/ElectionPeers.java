@@ -16,14 +16,6 @@ public interface ElectionPeers {
   /** Returns the local organization's live peers in the channel, excluding this node. */
   Set<PkiId> alive();
 
-  /**
-   * Returns whether a peer ignores this node's proposals and declarations. Fabric peers ignore a
-   * node that hides from service discovery.
-   */
-  default boolean isIgnoredBy(PkiId peer) {
-    return false;
-  }
-
   /** Returns this node's progress in receiving blocks. */
   BlockProgress blocks();
 

@@ -20,9 +20,7 @@ import java.time.Duration;
  * with a lower PKI-ID. As a result, peers that can reach each other converge on a single leader.
  *
  * <p>Unlike a Fabric peer, a Hearsay node ignores a leader that does not forward blocks. In that
- * case, a second leader is elected alongside the first. A leader also does not step down for a peer
- * that ignores it. Such a peer declares itself the leader even if it has just yielded because it
- * cannot reach the orderers, and the organization would be left without blocks.
+ * case, a second leader is elected alongside the first.
  *
  * <p>This class is not thread-safe.
  */
@@ -130,16 +128,16 @@ public final class LeaderElection {
       BlockProgress progress = peers.blocks();
       silent.recordDeclaration(message.pkiId(), progress);
       if (!silent.contains(message.pkiId(), progress)) {
-        declared(precedes && !peers.isIgnoredBy(message.pkiId()));
+        declared(precedes);
       }
     } else {
       outbid |= precedes;
     }
   }
 
-  private void declared(boolean takesOver) {
+  private void declared(boolean precedes) {
     leaderExists = true;
-    if (takesOver) {
+    if (precedes) {
       stopLeading();
     }
     if (state == State.PROPOSED || state == State.LEADER) {

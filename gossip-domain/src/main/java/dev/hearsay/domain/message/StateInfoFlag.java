@@ -17,17 +17,9 @@ public enum StateInfoFlag {
    * StateInfo also has {@code left_channel} set, so that Fabric peers do not list the author. The
    * codec sets and clears that field, so the rest of Hearsay never sees it.
    */
-  HIDDEN(2),
+  HIDDEN(2);
 
-  /** The author normally hides, but is listed while Fabric peers catch up from its ledger. */
-  TEMPORARILY_LISTED(4),
-
-  /**
-   * The author has no external endpoint, so it does not need to hide. The flag distinguishes the
-   * author from Fabric peers and from versions that do not see hidden nodes.
-   */
-  INTERNAL(8);
-
+  /** Includes 4 and 8, which nodes of release {@code f99477bf} set. Those bits are ignored. */
   private static final long ALL = 15;
 
   private final long bit;

@@ -30,7 +30,6 @@ final class LeaderElectionTest {
 
   private final VirtualTime time = new VirtualTime();
   private final Set<PkiId> peers = new HashSet<>(Set.of(SMALLER, GREATER));
-  private final Set<PkiId> ignoring = new HashSet<>();
   private final List<LeadershipMessage> sent = new ArrayList<>();
   private final List<Boolean> changes = new ArrayList<>();
   private BlockProgress blocks = new BlockProgress(100, 100, 0);
@@ -46,11 +45,6 @@ final class LeaderElectionTest {
     @Override
     public Set<PkiId> alive() {
       return peers;
-    }
-
-    @Override
-    public boolean isIgnoredBy(PkiId peer) {
-      return ignoring.contains(peer);
     }
 
     @Override
@@ -375,30 +369,5 @@ final class LeaderElectionTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ElectionSettings(ALIVE, SAMPLE, Duration.ZERO, ELECTION))
         .withMessage("leaderAliveThreshold is PT0S; it must be longer than zero");
-  }
-
-  // ---- peers that ignore this node
-
-  @Test
-  void leaderDoesNotStepDownForAPeerThatIgnoresIt() {
-    ignoring.add(SMALLER);
-    becomeLeader();
-
-    declare(SMALLER);
-    time.advance(ALIVE.multipliedBy(3));
-
-    assertThat(election.isLeader()).isTrue();
-    assertThat(changes).isEmpty();
-  }
-
-  @Test
-  void candidateFollowsALeaderThatIgnoresIt() {
-    ignoring.add(SMALLER);
-    startAndPropose();
-
-    declare(SMALLER);
-    time.advance(ELECTION);
-
-    assertThat(election.isLeader()).isFalse();
   }
 }

@@ -51,8 +51,6 @@ public final class HearsayContainer extends NodeContainer<HearsayContainer> {
     super(image, SERVING, ADMIN_PORT);
     withEnv("CORE_HEARSAY_ADMINADDRESS", "0.0.0.0:" + ADMIN_PORT);
     withEnv("CORE_HEARSAY_ADMINPUBLIC", "true");
-    // Fabric peers in the test network then treat the node like any other peer.
-    withEnv("CORE_HEARSAY_LISTINSERVICEDISCOVERY", "true");
     // Disabling the optimizing JIT compiler (C2) speeds up startup. Its optimizations do not pay
     // off in a short test.
     withEnv("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -Xmx96m");

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.application.node.Input.Command;
 import dev.hearsay.domain.channel.ChannelView;
-import dev.hearsay.domain.channel.Visibility;
+import dev.hearsay.domain.message.StateInfoFlag;
 import dev.hearsay.domain.routing.PushSettings;
 import java.time.Duration;
 import java.util.List;
@@ -53,24 +53,20 @@ class HiddenNodesTest {
     return node.view().channel(CHANNEL).orElseThrow();
   }
 
-  @Test
-  void internalNodeDoesNotRevealHiddenNodes() {
-    join();
-
-    assertThat(view(hidden).visibility()).isEqualTo(Visibility.HIDDEN);
-    assertThat(view(internal).visibility()).isEqualTo(Visibility.INTERNAL);
+  private static boolean hides(SimulatedNode node) {
+    return StateInfoFlag.HIDDEN.isSetIn(view(node).ownStateInfo().orElseThrow().message().nonce());
   }
 
+  /** Hiding would only cost the internal node its private data and its vote. */
   @Test
-  void nodesLookLikeAnEarlierVersionWhileOneMayBePresent() {
+  void onlyNodesWithAnExternalEndpointHide() {
     simulation.add("listed", ORG1);
 
     join();
 
-    assertThat(view(hidden).visibility()).isEqualTo(Visibility.LISTED_FOR_EARLIER_VERSIONS);
     assertThat(simulation.nodes())
-        .extracting(node -> view(node).ownStateInfo().orElseThrow().message().nonce())
-        .containsOnly(1L);
+        .filteredOn(HiddenNodesTest::hides)
+        .containsExactlyInAnyOrder(hidden, alsoHidden);
   }
 
   @ParameterizedTest
@@ -80,7 +76,7 @@ class HiddenNodesTest {
     addFabricLookalike();
     SimulatedChannel channel = join();
     SimulatedNode publisher = simulation.node(name);
-    assertThat(view(alsoHidden).visibility()).isEqualTo(Visibility.HIDDEN_FROM_FABRIC);
+    assertThat(hides(alsoHidden)).isTrue();
     simulation.nodes().stream()
         .filter(node -> !node.equals(alsoHidden))
         .forEach(node -> simulation.network().separate(alsoHidden.name(), node.name()));
