@@ -34,6 +34,7 @@ gossip:
   # The address for peers in the same organization. The default is RELEASE.NAMESPACE.svc:PORT.
   endpoint: ""
   # The address for other organizations. The default is ingress.host:443 with an ingress, and the endpoint otherwise.
+  # Use "none" in an organization that has Fabric peers, so that service discovery does not list the node.
   externalEndpoint: ""
   # Whether the node fetches blocks from the orderers: always (static), when it is elected (election), or never (none).
   leader: static

@@ -37,7 +37,7 @@ annotations:
 
 {{- define "hearsay.externalEndpoint" -}}
 {{- $default := .Values.ingress.enabled | ternary (print .Values.ingress.host ":443") (include "hearsay.endpoint" .) -}}
-{{- .Values.gossip.externalEndpoint | default $default -}}
+{{- if ne (.Values.gossip.externalEndpoint | default "") "none" }}{{ .Values.gossip.externalEndpoint | default $default }}{{ end -}}
 {{- end -}}
 
 {{/* Whether the operations endpoint uses TLS: "true" or an empty string. */}}

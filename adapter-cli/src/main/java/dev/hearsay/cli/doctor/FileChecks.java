@@ -178,15 +178,6 @@ final class FileChecks {
   private void checkOrganizations(ChannelConfig channel) {
     List<Organization> others =
         channel.applicationOrgs().stream().filter(org -> !org.org().equals(own())).toList();
-    if (others.isEmpty()) {
-      return;
-    }
-    if (settings.endpoints().external().isNone()) {
-      add(
-          Problem.EXTERNAL_ENDPOINT_EMPTY,
-          "peer.gossip.externalEndpoint is empty, and channel %s has other organizations"
-              .formatted(channel.channel()));
-    }
     boolean hasOwnAnchor =
         channel.applicationOrgs().stream()
             .anyMatch(org -> org.org().equals(own()) && !org.anchors().isEmpty());

@@ -11,10 +11,6 @@ enum Problem {
           + " TLS certificate.",
       "Obtain a TLS certificate that lists the host, or use an endpoint whose host is in the"
           + " certificate."),
-  EXTERNAL_ENDPOINT_EMPTY(
-      "Peers in other organizations never discover this node, and the node does not contact them.",
-      "Set `peer.gossip.externalEndpoint` to the address at which other organizations reach the"
-          + " node."),
   OWN_ENDPOINT_UNREACHABLE(
       "The node advertises an address that other peers cannot reach. They declare it dead unless it"
           + " connects to them first.",

@@ -126,10 +126,10 @@ class DoctorCommandTest {
   }
 
   @Test
-  void findsAnEmptyExternalEndpoint() {
+  void emptyExternalEndpointIsNotAProblem() {
     configuration().without("peer.gossip.externalEndpoint");
 
-    network.examine(channel).assertFound(Problem.EXTERNAL_ENDPOINT_EMPTY, "mychannel");
+    network.examine(channel).assertHealthy();
   }
 
   @Test

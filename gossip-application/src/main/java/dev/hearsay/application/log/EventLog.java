@@ -145,7 +145,7 @@ public final class EventLog implements GossipMetrics {
       case GossipEvent.DuplicateIdentity e -> duplicate(e);
       case GossipEvent.InvisibleAbroad e ->
           log(
-              WARN,
+              INFO,
               "no external endpoint (peer.gossip.externalEndpoint) is set: other organizations"
                   + " cannot see this node");
       case GossipEvent.IdentityLearned e -> {

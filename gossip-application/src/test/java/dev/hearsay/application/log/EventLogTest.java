@@ -239,11 +239,11 @@ class EventLogTest {
   }
 
   @Test
-  void configurationErrorsAreLoggedWithTheirKey() {
+  void effectsOfSettingsAreLoggedWithTheirKey() {
     log.on(new GossipEvent.InvisibleAbroad());
     log.on(new GossipEvent.DuplicateIdentity(ENDPOINT));
 
-    assertThat(lines.texts().getFirst()).contains("peer.gossip.externalEndpoint");
+    assertThat(lines.texts().getFirst()).startsWith("INFO").contains("peer.gossip.externalEndpoint");
     assertThat(lines.texts().getLast())
         .isEqualTo("WARN another node at peer0.org1:7051 uses this node's identity");
   }
