@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.grpc;
 
+import io.grpc.Grpc;
 import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +42,16 @@ final class ClientServices extends HandlerRegistry {
           "this is a gossip node, which does not serve client applications; use a Fabric peer");
 
   private final BiFunction<Duration, Runnable, Future<?>> scheduler;
+  private final Consumer<String> onDeliver;
 
   /**
    * Creates the handlers.
    *
    * @param scheduler runs a task after a delay
+   * @param onDeliver receives the remote host of each Deliver call
    */
-  ClientServices(BiFunction<Duration, Runnable, Future<?>> scheduler) {
+  ClientServices(BiFunction<Duration, Runnable, Future<?>> scheduler, Consumer<String> onDeliver) {
+    this.onDeliver = onDeliver;
     this.scheduler = scheduler;
   }
 
@@ -64,6 +69,7 @@ final class ClientServices extends HandlerRegistry {
 
   private ServerCall.Listener<InputStream> refuseAfterPause(
       ServerCall<InputStream, InputStream> call) {
+    onDeliver.accept(TlsBinding.host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
     Future<?> refusal = scheduler.apply(DELIVER_PAUSE, () -> call.close(REFUSAL, new Metadata()));
     return new ServerCall.Listener<>() {
       @Override

@@ -148,7 +148,11 @@ public final class GrpcComm implements Comm, TlsTrust {
       }
       GrpcServer bound = server;
       if (bound == null) {
-        bound = GrpcServer.start(own, settings, tls, transports, service, this::onRejected);
+        ClientServices clients =
+            new ClientServices(
+                transports::schedule, host -> listener.report(to -> to.deliverCalled(host)));
+        bound =
+            GrpcServer.start(own, settings, tls, transports, service, clients, this::onRejected);
         server = bound;
       }
       return bound.port();

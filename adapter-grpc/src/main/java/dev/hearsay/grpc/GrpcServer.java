@@ -52,6 +52,7 @@ final class GrpcServer {
       @Nullable TlsContexts tls,
       GrpcTransports transports,
       GossipGrpcService service,
+      ClientServices clients,
       RejectionListener rejections) {
     NettyServerBuilder builder = NettyServerBuilder.forAddress(resolve(listen));
     if (tls != null) {
@@ -68,7 +69,7 @@ final class GrpcServer {
             .directExecutor()
             .addStreamTracerFactory(service.streamEndings())
             .addService(service)
-            .fallbackHandlerRegistry(new ClientServices(transports::schedule))
+            .fallbackHandlerRegistry(clients)
             .build();
     try {
       return new GrpcServer(server.start(), connections, transports);

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +43,7 @@ class ClientServicesTest {
 
   private final TestNodes nodes = new TestNodes();
   private final BlockingQueue<Scheduled> scheduled = new LinkedBlockingQueue<>();
+  private final List<String> callers = new CopyOnWriteArrayList<>();
   private final List<Runnable> cleanups = new ArrayList<>();
 
   @AfterEach
@@ -80,11 +82,13 @@ class ClientServicesTest {
 
   private Endpoint serveWithManualTimer() throws IOException {
     ClientServices services =
-        new ClientServices((delay, action) -> {
-          FutureTask<Boolean> task = new FutureTask<>(action, true);
-          scheduled.add(new Scheduled(delay, task));
-          return task;
-        });
+        new ClientServices(
+            (delay, action) -> {
+              FutureTask<Boolean> task = new FutureTask<>(action, true);
+              scheduled.add(new Scheduled(delay, task));
+              return task;
+            },
+            callers::add);
     Server server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .directExecutor()
@@ -124,7 +128,7 @@ class ClientServicesTest {
   }
 
   @Test
-  void onlyDeliverCallsArePaced() throws IOException, InterruptedException {
+  void onlyDeliverCallsArePacedAndReported() throws IOException, InterruptedException {
     Endpoint server = serveWithManualTimer();
     Call deliver = call(server, DELIVER, 10);
     Scheduled refusal = scheduled.take();
@@ -136,6 +140,7 @@ class ClientServicesTest {
     assertThat(deliver.status().join().getCode()).isEqualTo(Status.Code.UNIMPLEMENTED);
     assertThat(refusal.delay()).isEqualTo(ClientServices.DELIVER_PAUSE);
     assertThat(scheduled).isEmpty();
+    assertThat(callers).containsExactly(InetAddress.getLoopbackAddress().getHostAddress());
   }
 
   @Test

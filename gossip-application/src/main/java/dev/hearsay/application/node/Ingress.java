@@ -23,6 +23,7 @@ public final class Ingress implements CommListener {
   private final MessageCodec codec;
   private final Consumer<? super Input> inputs;
   private final Rejections rejections;
+  private final Consumer<String> deliverCalls;
 
   /**
    * Creates a listener for one node's transport.
@@ -32,6 +33,16 @@ public final class Ingress implements CommListener {
    *     the input queue so that a flood of rejected connections cannot fill it
    */
   public Ingress(MessageCodec codec, Consumer<? super Input> inputs, GossipMetrics metrics) {
+    this(codec, inputs, metrics, remoteHost -> {});
+  }
+
+  /** Creates a listener that also reports the remote host of each Deliver call. */
+  public Ingress(
+      MessageCodec codec,
+      Consumer<? super Input> inputs,
+      GossipMetrics metrics,
+      Consumer<String> deliverCalls) {
+    this.deliverCalls = deliverCalls;
     this.codec = codec;
     this.inputs = inputs;
     this.rejections = new Rejections(metrics);
@@ -65,5 +76,10 @@ public final class Ingress implements CommListener {
   @Override
   public void refused(Rejection reason, String remoteHost, String detail) {
     rejections.add(reason, remoteHost, detail);
+  }
+
+  @Override
+  public void deliverCalled(String remoteHost) {
+    deliverCalls.accept(remoteHost);
   }
 }

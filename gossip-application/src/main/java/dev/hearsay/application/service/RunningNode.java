@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.service;
 
+import dev.hearsay.application.log.DeliverCallLog;
 import dev.hearsay.application.log.EventLog;
 import dev.hearsay.application.loop.InputQueue;
 import dev.hearsay.application.loop.NodeThread;
@@ -86,6 +87,8 @@ public final class RunningNode implements GossipService {
   private final int maxChaincodeBytes;
   private final AtomicBoolean closed = new AtomicBoolean();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final DeliverCallLog deliverCalls = new DeliverCallLog();
+  private volatile boolean mayBeListed = true;
   private volatile boolean failed;
 
   /**
@@ -140,7 +143,9 @@ public final class RunningNode implements GossipService {
     RunningNode running =
         new RunningNode(heap.applyTo(settings), self, logged, runtime, maker, loop);
     running.commands.send(new Command.LimitStoredBlocks(heap.storedBlocks()));
-    ports.comm().start(new Ingress(ports.codec(), running::put, logged.metrics()));
+    ports
+        .comm()
+        .start(new Ingress(ports.codec(), running::put, logged.metrics(), running::onDeliverCall));
     running.thread.start();
     return running;
   }
@@ -422,7 +427,14 @@ public final class RunningNode implements GossipService {
 
   @Override
   public CompletionStage<Void> listInServiceDiscovery(boolean listed) {
+    mayBeListed = listed;
     return commands.execute(new Command.ListInServiceDiscovery(listed));
+  }
+
+  private void onDeliverCall(String remoteHost) {
+    if (mayBeListed && !selfMembershipInfo().externalEndpoint().isNone()) {
+      deliverCalls.warn(remoteHost);
+    }
   }
 
   @Override

@@ -243,7 +243,9 @@ class EventLogTest {
     log.on(new GossipEvent.InvisibleAbroad());
     log.on(new GossipEvent.DuplicateIdentity(ENDPOINT));
 
-    assertThat(lines.texts().getFirst()).startsWith("INFO").contains("peer.gossip.externalEndpoint");
+    assertThat(lines.texts().getFirst())
+        .startsWith("INFO")
+        .contains("peer.gossip.externalEndpoint");
     assertThat(lines.texts().getLast())
         .isEqualTo("WARN another node at peer0.org1:7051 uses this node's identity");
   }

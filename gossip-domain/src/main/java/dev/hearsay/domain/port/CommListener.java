@@ -55,4 +55,13 @@ public interface CommListener {
    * @param detail a one-line description for the log; empty if the reason is self-explanatory
    */
   void refused(Rejection reason, String remoteHost, String detail);
+
+  /**
+   * Reports that a Fabric client application called the Deliver service, which a node does not
+   * offer. Only a transport that Fabric clients can connect to needs to report this. As with {@link
+   * #refused}, an implementation must rate-limit its logging.
+   *
+   * @param remoteHost the remote socket address without its port
+   */
+  default void deliverCalled(String remoteHost) {}
 }

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.log;
+
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Warns that a client application has discovered this node and waits for it. Thread-safe. */
+public final class DeliverCallLog {
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final int MAX_HOSTS_PER_MINUTE = 16;
+
+  private final RepeatFilter<String> repeats =
+      new RepeatFilter<>(Duration.ofMinutes(1), MAX_HOSTS_PER_MINUTE);
+
+  /** Creates a log for one node. */
+  public DeliverCallLog() {}
+
+  /** Logs a Deliver call to a listed node, unless the same host has called recently. */
+  public void warn(String remoteHost) {
+    if (repeats.tryPass(remoteHost, System.nanoTime()).isPresent()) {
+      LOG.warn(
+          "refused a Deliver call from {}: service discovery lists this node, so an application may"
+              + " be waiting for commit events from it; remove peer.gossip.externalEndpoint or set"
+              + " hearsay.listInServiceDiscovery: false, and then restart the application",
+          remoteHost);
+    }
+  }
+}
