@@ -5,7 +5,7 @@ import dev.hearsay.domain.id.Bytes;
 
 /**
  * The unit of the protocol between two {@link StreamComm}s. The dialing side starts with {@link
- * Signal#OPEN} or {@link Signal#PING}, and the accepting side responds with the same frame. After
+ * Signal#OPEN} or {@link Signal#PING}, and the accepting side responds with the same signal. After
  * {@code OPEN}, the connection is a link and the protocol is symmetric.
  */
 sealed interface Frame {

@@ -15,7 +15,12 @@ import java.nio.ByteBuffer;
 /**
  * The wire format of {@link Frame}s. A frame consists of a type byte and a big-endian 32-bit
  * number. For a request, the number is the message count. For a message or an abort, it is the
- * length of the content that follows. Otherwise, it is 0.
+ * length of the content that follows. For an open or ping frame, it is the protocol version minus
+ * 1, and at most 255. Otherwise, it is 0.
+ *
+ * <p>The dialing side offers its highest version. The accepting side responds with the highest
+ * version that it supports and that does not exceed the offer, or else with its lowest version.
+ * This class implements only version 1.
  *
  * <p>One thread may read while another thread writes.
  */
@@ -28,6 +33,9 @@ final class FrameStream {
   private static final int MESSAGE = 'M';
   private static final int REQUEST = 'R';
   private static final int ABORT = 'A';
+
+  /** Larger numbers are text, such as the start of an HTTP {@code POST} request. */
+  private static final int MAX_VERSION_NUMBER = 255;
 
   /** Enough for the UTF-8 encoding of any {@link FailureText#oneLine} result. */
   private static final int MAX_REASON_BYTES = 1024;
@@ -102,11 +110,26 @@ final class FrameStream {
     };
   }
 
-  /** Waits for the first frame of a connection, which must be an open or ping frame. */
-  Signal readFirst() throws IOException {
+  /** Waits for the dialing side's first frame, which may offer any version. */
+  Signal readOffer() throws IOException {
+    return readFirst(true);
+  }
+
+  /** Waits for the accepting side's first frame, which must select version 1. */
+  Signal readResponse() throws IOException {
+    return readFirst(false);
+  }
+
+  private Signal readFirst(boolean anyVersion) throws IOException {
     int type = in.readUnsignedByte();
-    if ((type != OPEN && type != PING) || in.readInt() != 0) {
+    int number = type == OPEN || type == PING ? in.readInt() : -1;
+    if (number < 0 || number > MAX_VERSION_NUMBER) {
       throw new ProtocolViolation("the other side uses a different transport or TLS setting");
+    }
+    if (number > 0 && !anyVersion) {
+      throw new ProtocolViolation(
+          "the other side requires stream protocol version %s: upgrade this node"
+              .formatted(number + 1));
     }
     return type == OPEN ? Signal.OPEN : Signal.PING;
   }

@@ -184,7 +184,7 @@ public final class StreamComm implements Comm, TlsTrust {
         establish(session, tls == null ? socket : tls.connect(socket, endpoint), connection);
     established.stream().write(purpose);
     established.stream().flush();
-    if (established.stream().readFirst() != purpose) {
+    if (established.stream().readResponse() != purpose) {
       throw new ProtocolViolation("the other side did not respond to " + purpose);
     }
     return established;
@@ -204,7 +204,7 @@ public final class StreamComm implements Comm, TlsTrust {
           establish(session, tls == null ? socket : tls.accept(socket), connection);
       reason = Rejection.HANDSHAKE_EXPECTED;
       FrameStream stream = established.stream();
-      Signal purpose = stream.readFirst();
+      Signal purpose = stream.readOffer();
       stream.write(purpose);
       stream.flush();
       if (purpose == Signal.OPEN) {

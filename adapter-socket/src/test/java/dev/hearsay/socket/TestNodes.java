@@ -80,7 +80,7 @@ final class TestNodes implements AutoCloseable {
     FrameStream stream = new FrameStream(socket);
     stream.write(Signal.OPEN);
     stream.flush();
-    stream.readFirst();
+    stream.readResponse();
     server.recorder().awaitInbound();
     return socket;
   }

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.socket;
+
+import static dev.hearsay.socket.TestNodes.HOST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.Endpoint;
+import dev.hearsay.domain.id.LinkId;
+import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.testkit.contracts.CommStation;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the version negotiation against the exact bytes that other releases send and expect. */
+@Timeout(60)
+class StreamVersionTest {
+
+  private static final String OPEN_VERSION_1 = "4f00000000";
+  private static final LinkId INBOUND = LinkId.inbound(1);
+  private static final LinkId OUTBOUND = LinkId.outbound(1);
+
+  @AutoClose private final TestNodes nodes = new TestNodes();
+
+  @AutoClose
+  private final ServerSocket remote = new ServerSocket(0, 1, InetAddress.ofLiteral(HOST));
+
+  StreamVersionTest() throws IOException {}
+
+  @ParameterizedTest
+  @ValueSource(strings = {OPEN_VERSION_1, "4f00000001", "4f000000ff"})
+  void offerOfAnyVersionOpensALinkWithVersion1(String offer) throws IOException {
+    CommStation server = nodes.start(values -> {});
+    Socket client = nodes.connect(server);
+
+    send(client, offer);
+
+    assertThat(firstFrame(client)).isEqualTo(OPEN_VERSION_1);
+    server.recorder().awaitInbound();
+    server.comm().request(INBOUND, 1);
+    send(client, "4d000000080000000000000000");
+    assertThat(server.recorder().awaitEnvelopes(INBOUND, 1))
+        .containsExactly(Envelope.unsigned(Bytes.EMPTY));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"5000000000", "5000000001"})
+  void pingOfAnyVersionIsAnsweredWithVersion1(String offer) throws IOException {
+    Socket client = nodes.connect(nodes.start(values -> {}));
+
+    send(client, offer);
+
+    assertThat(firstFrame(client)).isEqualTo("5000000000");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"POST / HTTP/1.1", "OPTIONS * HTTP/1.1", "PRI * HTTP/2.0"})
+  void httpRequestIsNotMistakenForAnOffer(String request) throws IOException {
+    CommStation server = nodes.start(values -> {});
+
+    send(nodes.connect(server), Bytes.utf8(request).toHex());
+
+    assertThat(TestNodes.awaitRefused(server).detail()).contains("a different transport");
+  }
+
+  /** Release f99477bf refuses any other offer. */
+  @Test
+  void dialingNodeOffersVersion1() throws IOException {
+    CommStation client = dial(nodes.start(values -> {}));
+
+    try (Socket server = remote.accept()) {
+      assertThat(firstFrame(server)).isEqualTo(OPEN_VERSION_1);
+      send(server, OPEN_VERSION_1);
+
+      assertThat(client.recorder().awaitDialled(OUTBOUND)).isTrue();
+    }
+  }
+
+  @Test
+  void dialingNodeReportsTheVersionThatTheOtherSideRequires() throws IOException {
+    CommStation client = dial(nodes.start(values -> {}));
+
+    try (Socket server = remote.accept()) {
+      send(server, "4f00000002");
+
+      assertThat(client.recorder().awaitDown(OUTBOUND).detail())
+          .isEqualTo("the other side requires stream protocol version 3: upgrade this node");
+    }
+  }
+
+  private CommStation dial(CommStation client) {
+    client.comm().dial(OUTBOUND, Endpoint.of(HOST, remote.getLocalPort()));
+    return client;
+  }
+
+  private static void send(Socket socket, String hex) throws IOException {
+    socket.getOutputStream().write(Bytes.hex(hex).toArray());
+  }
+
+  private static String firstFrame(Socket socket) throws IOException {
+    return Bytes.wrap(socket.getInputStream().readNBytes(5)).toHex();
+  }
+}
