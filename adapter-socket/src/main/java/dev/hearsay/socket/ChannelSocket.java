@@ -60,6 +60,10 @@ final class ChannelSocket extends Socket {
     return new Output();
   }
 
+  /** TLS calls this method at the end of the stream. The inherited method would throw. */
+  @Override
+  public void shutdownInput() {}
+
   @Override
   public void close() throws IOException {
     try (channel) {

@@ -124,6 +124,18 @@ class StreamTlsTest {
     assertThat(TestNodes.awaitRefused(plain).detail()).contains("TLS setting");
   }
 
+  @Test
+  void linkToANodeThatStopsEndsWithThatReason() {
+    CommStation server = start(authority.issue(HOST, authority));
+    CommStation client = start(authority.issue(HOST, authority));
+    LinkId link = client.connect(1, server);
+
+    server.comm().close();
+
+    assertThat(client.recorder().awaitDown(link).detail())
+        .isEqualTo("the other side closed the connection");
+  }
+
   private CommStation start(TlsCredentials files) {
     return nodes.start(TestNodes.resolvingToLoopback(), files, values -> {});
   }
