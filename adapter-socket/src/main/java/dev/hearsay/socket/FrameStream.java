@@ -34,6 +34,11 @@ final class FrameStream {
   private static final int REQUEST = 'R';
   private static final int ABORT = 'A';
 
+  /** Describes a node that starts with frame type 1 or 2, and disconnects on any other type. */
+  static final String OBSOLETE_PEER =
+      "runs release ab95ce5e or older, whose tls-socket protocol version is obsolete:"
+          + " upgrade that node";
+
   /** Larger numbers are text, such as the start of an HTTP {@code POST} request. */
   private static final int MAX_VERSION_NUMBER = 255;
 
@@ -122,6 +127,9 @@ final class FrameStream {
 
   private Signal readFirst(boolean anyVersion) throws IOException {
     int type = in.readUnsignedByte();
+    if (type == 1 || type == 2) {
+      throw new ProtocolViolation("the other side " + OBSOLETE_PEER);
+    }
     int number = type == OPEN || type == PING ? in.readInt() : -1;
     if (number < 0 || number > MAX_VERSION_NUMBER) {
       throw new ProtocolViolation("the other side uses a different transport or TLS setting");

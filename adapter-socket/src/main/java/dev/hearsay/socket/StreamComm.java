@@ -14,6 +14,7 @@ import dev.hearsay.domain.port.TlsTrust;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.socket.Frame.Signal;
 import dev.hearsay.socket.StreamTransport.Connection;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -184,8 +185,17 @@ public final class StreamComm implements Comm, TlsTrust {
         establish(session, tls == null ? socket : tls.connect(socket, endpoint), connection);
     established.stream().write(purpose);
     established.stream().flush();
-    if (established.stream().readResponse() != purpose) {
-      throw new ProtocolViolation("the other side did not respond to " + purpose);
+    try {
+      if (established.stream().readResponse() != purpose) {
+        throw new ProtocolViolation("the other side did not respond to " + purpose);
+      }
+    } catch (EOFException e) {
+      throw tls == null
+          ? e
+          : new ProtocolViolation(
+              "the other side disconnected after the TLS handshake; unless it uses gRPC,"
+                  + " it probably "
+                  + FrameStream.OBSOLETE_PEER);
     }
     return established;
   }

@@ -8,14 +8,19 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
 import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.testkit.contracts.CommStation;
+import dev.hearsay.testkit.contracts.TlsAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -93,6 +98,48 @@ class StreamVersionTest {
       assertThat(client.recorder().awaitDown(OUTBOUND).detail())
           .isEqualTo("the other side requires stream protocol version 3: upgrade this node");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0100000000", "0200000000"})
+  void obsoleteNodeThatDialsOrPingsIsReportedWithItsRelease(String frame) throws IOException {
+    CommStation server = nodes.start(values -> {});
+
+    send(nodes.connect(server), frame);
+
+    assertThat(TestNodes.awaitRefused(server).detail())
+        .contains("ab95ce5e", "protocol version", "upgrade that node");
+  }
+
+  /** Release ab95ce5e completes the TLS handshake, reads the offer, and closes the TCP socket. */
+  @Test
+  void obsoleteNodeThatIsDialedIsReportedWithItsRelease(@TempDir Path directory)
+      throws IOException {
+    TlsAuthority authority = new TlsAuthority(directory, "ca");
+    TlsCredentials files = authority.issue(HOST, authority);
+    CommStation client = dial(nodes.start(new TcpTransport(), files, values -> {}));
+
+    try (Socket server = remote.accept()) {
+      firstFrame(new StreamTls(files, List.of("TLSv1.3")).accept(server));
+    }
+
+    assertThat(client.recorder().awaitDown(OUTBOUND).detail())
+        .contains("ab95ce5e", "protocol version", "upgrade that node")
+        .as("the log adds a prefix and truncates the text at 200 characters")
+        .hasSizeLessThanOrEqualTo(200 - "dial failed: ".length());
+  }
+
+  /** The obsolete protocol always used TLS. */
+  @Test
+  void plaintextServerThatDisconnectsIsNotReportedAsObsolete() throws IOException {
+    CommStation client = dial(nodes.start(values -> {}));
+
+    try (Socket server = remote.accept()) {
+      firstFrame(server);
+    }
+
+    assertThat(client.recorder().awaitDown(OUTBOUND).detail())
+        .isEqualTo("the other side closed the connection");
   }
 
   private CommStation dial(CommStation client) {
