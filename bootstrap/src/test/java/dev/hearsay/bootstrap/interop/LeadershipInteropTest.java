@@ -23,7 +23,7 @@ class LeadershipInteropTest {
   private static final int BLOCKS = 50;
 
   /** The same times as in {@code hearsay.yaml}. */
-  private static final Map<String, String> ELECTION =
+  static final Map<String, String> ELECTION =
       Map.of(
           "CORE_PEER_GOSSIP_ORGLEADER", "false",
           "CORE_PEER_GOSSIP_USELEADERELECTION", "true",
@@ -72,7 +72,7 @@ class LeadershipInteropTest {
 
   // ---- with Fabric peers
 
-  private static int leadershipsOf(FabricLog log) {
+  static int leadershipsOf(FabricLog log) {
     return log.linesWith("Elected as a leader").size()
         - log.linesWith("Renounced leadership").size();
   }

@@ -52,7 +52,7 @@ final class NetworkPerClass implements ParameterResolver {
         .getParent()
         .orElseThrow()
         .getStore(HERE)
-        .getOrComputeIfAbsent(tests, key -> start(network, emptyFolder(tests)));
+        .getOrComputeIfAbsent(tests, key -> start(network, emptyFolder(tests.getSimpleName())));
   }
 
   private static TestNetwork start(
@@ -68,8 +68,9 @@ final class NetworkPerClass implements ParameterResolver {
     }
   }
 
-  private static Path emptyFolder(Class<?> tests) {
-    Path folder = Path.of("target", "fabric", tests.getSimpleName()).toAbsolutePath();
+  /** Creates or clears the directory for a network's files and logs. */
+  static Path emptyFolder(String name) {
+    Path folder = Path.of("target", "fabric", name).toAbsolutePath();
     try {
       if (Files.exists(folder)) {
         delete(folder);

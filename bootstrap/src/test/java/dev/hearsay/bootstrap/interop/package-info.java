@@ -10,6 +10,9 @@
  * <p>The conformance tests check the behaviour of Fabric that Hearsay relies on, with a {@link
  * dev.hearsay.bootstrap.interop.ManualStream}. {@link
  * dev.hearsay.bootstrap.interop.MixedNetworkTest} runs Hearsay nodes beside Fabric peers.
+ *
+ * <p>{@link dev.hearsay.bootstrap.interop.UpgradeTest} needs old Hearsay releases instead of
+ * Fabric.
  */
 @NullMarked
 package dev.hearsay.bootstrap.interop;
