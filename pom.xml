@@ -21,6 +21,7 @@
 
   <modules>
     <module>gossip-domain</module>
+    <module>pki</module>
     <module>proto</module>
     <module>gossip-application</module>
     <module>adapter-crypto-bc</module>

@@ -42,6 +42,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>adapter-ledger</artifactId>
     </dependency>
     <dependency>

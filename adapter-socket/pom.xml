@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>gossip-testkit-contracts</artifactId>
       <scope>test</scope>
     </dependency>
@@ -46,7 +50,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>This adapter may depend on gossip-domain and the JDK only.</message>
+                  <message>This adapter may depend on gossip-domain, pki and the JDK only.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -56,6 +60,7 @@
                   <includes>
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
+                    <include>dev.hearsay:gossip-pki</include>
                   </includes>
                 </bannedDependencies>
               </rules>

@@ -21,6 +21,10 @@
       <artifactId>gossip-domain</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
@@ -71,7 +75,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>proto may depend only on the domain, protobuf, and the gRPC stubs, in versions that match their code generators.</message>
+                  <message>proto may depend only on the domain, pki, protobuf, and the gRPC stubs, in versions that match their code generators.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -81,6 +85,7 @@
                   <includes>
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
+                    <include>dev.hearsay:gossip-pki</include>
                     <include>com.google.protobuf:protobuf-java:${protobuf.version}</include>
                     <include>io.grpc:grpc-stub:${grpc.version}</include>
                     <include>io.grpc:grpc-protobuf:${grpc.version}</include>

@@ -29,6 +29,11 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
+        <artifactId>gossip-pki</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
         <artifactId>gossip-proto</artifactId>
         <version>${project.version}</version>
       </dependency>

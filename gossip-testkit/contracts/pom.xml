@@ -21,6 +21,10 @@
       <artifactId>gossip-domain</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>gossip-pki</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>compile</scope>
@@ -46,7 +50,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>Contract tests may depend on gossip-domain, JUnit and AssertJ only.</message>
+                  <message>Contract tests may depend on gossip-domain, pki, JUnit and AssertJ only.</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -56,6 +60,7 @@
                   <includes>
                     <include>org.jspecify:jspecify</include>
                     <include>dev.hearsay:gossip-domain</include>
+                    <include>dev.hearsay:gossip-pki</include>
                     <include>org.junit.jupiter:junit-jupiter-api</include>
                     <include>org.assertj:assertj-core</include>
                   </includes>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.pkcs11;
 
-import dev.hearsay.domain.der.Der;
+import dev.hearsay.wire.der.Der;
 import java.math.BigInteger;
 import java.security.InvalidKeyException;
 import java.security.MessageDigest;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.hearsay.domain.der.PemBlock;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.pkcs11.Cryptoki.PinState;
 import dev.hearsay.pkcs11.Cryptoki.Token;
+import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

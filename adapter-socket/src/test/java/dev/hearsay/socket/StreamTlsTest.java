@@ -4,8 +4,6 @@ package dev.hearsay.socket;
 import static dev.hearsay.socket.TestNodes.HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.domain.der.Der;
-import dev.hearsay.domain.der.PemBlock;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -15,6 +13,8 @@ import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.testkit.contracts.CommReport;
 import dev.hearsay.testkit.contracts.CommStation;
 import dev.hearsay.testkit.contracts.TlsAuthority;
+import dev.hearsay.wire.der.Der;
+import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

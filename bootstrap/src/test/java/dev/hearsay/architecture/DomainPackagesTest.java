@@ -38,7 +38,6 @@ final class DomainPackagesTest {
     allow("config", "id", "policy");
     allow("port", "config", "event", "id", "message", "policy");
     allow("provider", "id", "port");
-    allow("der", "id");
     // what several parts of the protocol use
     allow("msgstore", "id", "message", "time");
     allow("privatedata", "id", "message", "port");

@@ -100,7 +100,7 @@ final class HexagonTest {
           .notDependOnEachOther()
           .ignoreDependency(not(ADAPTERS), alwaysTrue())
           .ignoreDependency(alwaysTrue(), not(ADAPTERS))
-          // Exception: all adapters that speak Fabric's formats share its protobuf definitions.
+          // Exception: adapters share the libraries for Fabric's formats and for DER and PEM.
           .ignoreDependency(alwaysTrue(), in("wire.."))
           // Exception: all adapters that use TLS accept the same key files and certificates. That
           // logic needs java.security and files, so it cannot be in the domain.
@@ -239,10 +239,10 @@ final class HexagonTest {
   @ArchTest
   static final ArchRule SOCKET_AND_EXAMPLE_ADAPTERS_NEED_ONLY_THE_DOMAIN_AND_THE_JDK =
       classes()
-          .that(in("socket..", "testkit.examples.."))
+          .that(in("wire.der..", "socket..", "testkit.examples.."))
           .should()
           .onlyDependOnClassesThat(
-              in("domain..", "socket..", "testkit.examples..")
+              in("domain..", "wire.der..", "socket..", "testkit.examples..")
                   .or(
                       resideInAnyPackage(
                           "java..", "javax.net.ssl..", "javax.security..", "org.jspecify..")))

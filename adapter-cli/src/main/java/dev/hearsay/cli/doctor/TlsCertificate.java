@@ -8,7 +8,7 @@ import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.socket.tls.FabricTrustManager;
 import dev.hearsay.socket.tls.TlsFileReader;
 import dev.hearsay.wire.HashFunction;
-import dev.hearsay.wire.PemFile;
+import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

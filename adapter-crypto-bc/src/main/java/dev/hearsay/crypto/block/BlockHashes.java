@@ -3,7 +3,6 @@ package dev.hearsay.crypto.block;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.der.Der;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.wire.HashFunction;
@@ -11,6 +10,7 @@ import dev.hearsay.wire.SerializedBlocks;
 import dev.hearsay.wire.ZeroCopy;
 import dev.hearsay.wire.common.Block;
 import dev.hearsay.wire.common.BlockHeader;
+import dev.hearsay.wire.der.Der;
 import java.math.BigInteger;
 import java.util.List;
 

@@ -16,7 +16,7 @@ import dev.hearsay.crypto.signature.SignatureProvider;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.wire.PemFile;
+import dev.hearsay.wire.der.PemFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;

@@ -3,8 +3,8 @@ package dev.hearsay.crypto.generate;
 
 import dev.hearsay.crypto.signature.SignatureAlgorithm;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.der.PemBlock;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;

@@ -3,11 +3,11 @@ package dev.hearsay.crypto.msp;
 
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.der.Der;
-import dev.hearsay.domain.der.PemBlock;
-import dev.hearsay.domain.der.PemText;
-import dev.hearsay.domain.der.Pkcs8;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.Der;
+import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.wire.der.Pkcs8;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public record KeyFile(String origin, Bytes key) {
    */
   public static KeyFile of(MspPart part) {
     List<PemBlock> intact =
-        PemText.blocks(part.content()).stream()
+        PemFile.blocks(part.content()).stream()
             .filter(block -> !block.content().isEmpty())
             .toList();
     PemBlock key =

@@ -4,9 +4,9 @@ package dev.hearsay.crypto.msp;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.base.LogText;
 import dev.hearsay.crypto.x509.RevocationList;
-import dev.hearsay.domain.der.PemBlock;
-import dev.hearsay.domain.der.PemText;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -132,7 +132,7 @@ record MspFiles(Path folder) {
 
   /** Returns whether a file's name or first bytes suggest that it is a CRL. */
   private static boolean mayBeDamagedList(Path file, Bytes content) {
-    return !content.isEmpty() && (isNamedLikeList(file) || PemText.isPemOrDer(content));
+    return !content.isEmpty() && (isNamedLikeList(file) || PemFile.isPemOrDer(content));
   }
 
   /**

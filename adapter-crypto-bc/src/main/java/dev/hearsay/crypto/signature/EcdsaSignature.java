@@ -2,8 +2,8 @@
 package dev.hearsay.crypto.signature;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.der.Der;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.Der;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@
 
 package dev.hearsay.crypto.signature;
 
-import dev.hearsay.domain.der.Der;
+import dev.hearsay.wire.der.Der;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.crypto.x509;
 
-import dev.hearsay.domain.der.Der;
-import dev.hearsay.domain.der.DerLimit;
-import dev.hearsay.domain.der.PemBlock;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.Der;
+import dev.hearsay.wire.der.DerLimit;
+import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.hearsay.crypto.msp;
 
 import dev.hearsay.crypto.fixture.Providers;
 import dev.hearsay.crypto.generate.CertificateAuthority;
-import dev.hearsay.domain.der.PemBlock;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;

@@ -9,7 +9,7 @@ import dev.hearsay.crypto.generate.CertificateRequest;
 import dev.hearsay.crypto.msp.Role;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.fixtures.SampleNetwork;
-import dev.hearsay.wire.PemFile;
+import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
 import dev.hearsay.grpc.PemSslContext;
 import dev.hearsay.grpc.TransportSecurity.KeyFiles;
-import dev.hearsay.wire.PemFile;
+import dev.hearsay.wire.der.PemFile;
 import java.security.KeyManagementException;
 import java.security.SecureRandom;
 import java.util.List;

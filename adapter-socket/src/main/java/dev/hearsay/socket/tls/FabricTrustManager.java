@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.socket.tls;
 
-import dev.hearsay.domain.der.Der;
-import dev.hearsay.domain.der.DerLimit;
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.wire.der.Der;
+import dev.hearsay.wire.der.DerLimit;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;

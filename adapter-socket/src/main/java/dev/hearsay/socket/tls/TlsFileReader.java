@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.socket.tls;
 
-import dev.hearsay.domain.der.Der;
-import dev.hearsay.domain.der.DerLimit;
-import dev.hearsay.domain.der.PemBlock;
-import dev.hearsay.domain.der.PemText;
-import dev.hearsay.domain.der.Pkcs8;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.port.CommException;
+import dev.hearsay.wire.der.Der;
+import dev.hearsay.wire.der.DerLimit;
+import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.der.PemFile;
+import dev.hearsay.wire.der.Pkcs8;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -148,7 +148,7 @@ public final class TlsFileReader {
    */
   public static List<X509Certificate> parse(Bytes file) throws CertificateException {
     List<X509Certificate> found = new ArrayList<>();
-    for (PemBlock block : PemText.blocks(file)) {
+    for (PemBlock block : PemFile.blocks(file)) {
       if (block.type().isEmpty()
           || block.type().endsWith(PemBlock.CERTIFICATE)
           || block.type().equals("PKCS7")) {
@@ -187,7 +187,7 @@ public final class TlsFileReader {
   /** Reads the first private key in a file, in any format that Fabric accepts (wire §8). */
   private static PrivateKey key(Path file, PublicKey certified) {
     PemBlock block =
-        PemText.blocks(content(file, "private key")).stream()
+        PemFile.blocks(content(file, "private key")).stream()
             .filter(PemBlock::isPrivateKey)
             .findFirst()
             .orElseThrow(() ->

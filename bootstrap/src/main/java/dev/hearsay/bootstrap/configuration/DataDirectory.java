@@ -7,7 +7,7 @@ import dev.hearsay.application.ledger.DurableFiles;
 import dev.hearsay.crypto.x509.Certificate;
 import dev.hearsay.ledger.BlockLogDirectory;
 import dev.hearsay.ledger.NumberedFile;
-import dev.hearsay.wire.PemFile;
+import dev.hearsay.wire.der.PemFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -8,13 +8,12 @@ import dev.hearsay.cli.node.LocalCertificate;
 import dev.hearsay.crypto.base.CryptoConfigurationException;
 import dev.hearsay.crypto.msp.MspFolder;
 import dev.hearsay.crypto.x509.Certificate;
-import dev.hearsay.domain.der.PemText;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.grpc.TransportSecurity;
 import dev.hearsay.grpc.TransportSecurity.ClientAuth;
 import dev.hearsay.grpc.TransportSecurity.MutualTls;
 import dev.hearsay.wire.HashFunction;
-import dev.hearsay.wire.PemFile;
+import dev.hearsay.wire.der.PemFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +48,7 @@ final class CredentialFiles {
         .limit(MAX_FILES)
         .forEach(file -> {
           Bytes content = PemFile.read(file);
-          if (file.endsWith(CONFIGURATION) || PemText.isPemOrDer(content)) {
+          if (file.endsWith(CONFIGURATION) || PemFile.isPemOrDer(content)) {
             digests.add(HashFunction.SHA256.hash(content));
           }
         });
@@ -105,7 +104,7 @@ final class CredentialFiles {
 
   /** Returns the first certificate in a file. The file may contain a key before the certificate. */
   private static Optional<LocalCertificate> forTls(LocalCertificate.Use use, Path file) {
-    return PemText.blocks(PemFile.read(file)).stream()
+    return PemFile.blocks(PemFile.read(file)).stream()
         .flatMap(block -> Certificate.parse(block.content()).stream())
         .findFirst()
         .map(certificate -> own(use, file, certificate));

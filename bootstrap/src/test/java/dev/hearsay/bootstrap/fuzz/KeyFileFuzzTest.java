@@ -9,11 +9,11 @@ import dev.hearsay.crypto.msp.KeyFile;
 import dev.hearsay.crypto.msp.MspConfigYaml;
 import dev.hearsay.crypto.msp.MspPart;
 import dev.hearsay.crypto.signature.HashFamily;
-import dev.hearsay.domain.der.Der;
-import dev.hearsay.domain.der.PemBlock;
-import dev.hearsay.domain.der.PemText;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.socket.tls.TlsFileReader;
+import dev.hearsay.wire.der.Der;
+import dev.hearsay.wire.der.PemBlock;
+import dev.hearsay.wire.der.PemFile;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.util.List;
@@ -63,7 +63,7 @@ class KeyFileFuzzTest {
     }
     Bytes encoded = PemBlock.encode("DATA", input);
     assertThat(PemBlock.only(encoded)).contains(new PemBlock("DATA", false, file));
-    assertThat(PemText.blocks(encoded)).containsExactly(new PemBlock("DATA", false, file));
+    assertThat(PemFile.blocks(encoded)).containsExactly(new PemBlock("DATA", false, file));
   }
 
   static void certificates(Bytes file) {

@@ -2,10 +2,10 @@
 package dev.hearsay.testkit.contracts;
 
 import dev.hearsay.domain.InternalApi;
-import dev.hearsay.domain.der.Der;
-import dev.hearsay.domain.der.PemBlock;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.provider.TlsCredentials;
+import dev.hearsay.wire.der.Der;
+import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;

@@ -4,7 +4,6 @@ package dev.hearsay.testkit.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.hearsay.domain.der.PemBlock;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.LinkId;
@@ -19,6 +18,7 @@ import dev.hearsay.domain.provider.ConfiguredNode;
 import dev.hearsay.domain.provider.TlsCredentials;
 import dev.hearsay.domain.provider.TransportAdapter;
 import dev.hearsay.domain.provider.TransportProvider;
+import dev.hearsay.wire.der.PemBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

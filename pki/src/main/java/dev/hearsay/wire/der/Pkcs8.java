@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.der;
+package dev.hearsay.wire.der;
 
 import dev.hearsay.domain.id.Bytes;
 import java.math.BigInteger;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.der;
+package dev.hearsay.wire.der;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

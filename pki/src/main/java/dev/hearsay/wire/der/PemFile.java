@@ -1,23 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.der;
+package dev.hearsay.wire.der;
 
 import dev.hearsay.domain.id.Bytes;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * A lenient parser for the content of key and certificate files, which tools and people save in
- * many different forms. It accepts both DER and PEM. PEM can be encoded in UTF-8 or UTF-16, use any
- * line endings, and be surrounded by other blocks or text.
+ * A lenient reader for key and certificate files, which tools and people save in many different
+ * forms. It accepts both DER and PEM. PEM can be encoded in UTF-8 or UTF-16, use any line endings,
+ * and be surrounded by other blocks or text.
  */
-public final class PemText {
+public final class PemFile {
+
+  /** This limit is larger than any usable file. */
+  private static final int MAX_BYTES = 16 << 20;
 
   private static final int MAX_BLOCKS = 10_000;
   private static final int MAX_DAMAGED = 100;
 
-  private PemText() {}
+  private PemFile() {}
+
+  /** Returns up to 16 MiB of a file's content, or empty bytes if the file cannot be read. */
+  public static Bytes read(Path file) {
+    try (InputStream content = Files.newInputStream(file)) {
+      return Bytes.wrap(content.readNBytes(MAX_BYTES));
+    } catch (IOException unreadable) {
+      return Bytes.EMPTY;
+    }
+  }
 
   /**
    * Returns all blocks in a file, in order. A damaged block has empty content, and a DER file

@@ -1,24 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearsay.domain.der;
+package dev.hearsay.wire.der;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class PemTextTest {
+final class PemFileTest {
 
   private static final String CERTIFICATE =
       "-----BEGIN CERTIFICATE-----\nAQID\n-----END CERTIFICATE-----\n";
   private static final PemBlock DECODED = new PemBlock("CERTIFICATE", false, Bytes.hex("010203"));
 
   private static List<PemBlock> blocks(String text) {
-    return PemText.blocks(Bytes.wrap(text.getBytes(StandardCharsets.ISO_8859_1)));
+    return PemFile.blocks(Bytes.wrap(text.getBytes(StandardCharsets.ISO_8859_1)));
   }
 
   @ParameterizedTest
@@ -46,8 +50,8 @@ final class PemTextTest {
     for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
       Bytes file = Bytes.wrap(("\uFEFF" + CERTIFICATE).getBytes(charset));
 
-      assertThat(PemText.blocks(file)).as("%s", charset).containsExactly(DECODED);
-      assertThat(PemText.isPemOrDer(file)).isTrue();
+      assertThat(PemFile.blocks(file)).as("%s", charset).containsExactly(DECODED);
+      assertThat(PemFile.isPemOrDer(file)).isTrue();
     }
   }
 
@@ -88,8 +92,8 @@ final class PemTextTest {
   void fileInDerIsOneBlock() {
     Bytes der = Bytes.hex("3003020101");
 
-    assertThat(PemText.blocks(der)).containsExactly(new PemBlock("", false, der));
-    assertThat(PemText.isPemOrDer(der)).isTrue();
+    assertThat(PemFile.blocks(der)).containsExactly(new PemBlock("", false, der));
+    assertThat(PemFile.isPemOrDer(der)).isTrue();
   }
 
   @ParameterizedTest
@@ -100,15 +104,24 @@ final class PemTextTest {
 
   @Test
   void beginningOfADamagedFileIsEnoughToKnowItsFormat() {
-    assertThat(PemText.isPemOrDer(Bytes.utf8("-----BEGIN X509 CRL-----\nMI"))).isTrue();
-    assertThat(PemText.isPemOrDer(Bytes.utf8("hello"))).isFalse();
-    assertThat(PemText.isPemOrDer(Bytes.EMPTY)).isFalse();
+    assertThat(PemFile.isPemOrDer(Bytes.utf8("-----BEGIN X509 CRL-----\nMI"))).isTrue();
+    assertThat(PemFile.isPemOrDer(Bytes.utf8("hello"))).isFalse();
+    assertThat(PemFile.isPemOrDer(Bytes.EMPTY)).isFalse();
   }
 
   @Test
   void fileWithTooManyBlocksHasNone() {
     String block = PemBlock.encode("DATA", new byte[1]).toUtf8();
-    assertThat(PemText.blocks(Bytes.utf8(block.repeat(10_000)))).hasSize(10_000);
-    assertThat(PemText.blocks(Bytes.utf8(block.repeat(10_001)))).isEmpty();
+    assertThat(PemFile.blocks(Bytes.utf8(block.repeat(10_000)))).hasSize(10_000);
+    assertThat(PemFile.blocks(Bytes.utf8(block.repeat(10_001)))).isEmpty();
+  }
+
+  @Test
+  void unreadableFileIsEmpty(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("node.pem"), "content");
+
+    assertThat(PemFile.read(file)).isEqualTo(Bytes.utf8("content"));
+    assertThat(PemFile.read(folder)).isEqualTo(Bytes.EMPTY);
+    assertThat(PemFile.read(folder.resolve("missing.pem"))).isEqualTo(Bytes.EMPTY);
   }
 }
