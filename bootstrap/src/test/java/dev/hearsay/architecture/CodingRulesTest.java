@@ -21,6 +21,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.hearsay.conventions.SourceTree;
 import dev.hearsay.wire.BoundedParser;
+import dev.hearsay.wire.ZeroCopy;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,8 @@ final class CodingRulesTest {
           .that(not(GENERATED))
           .and()
           .doNotHaveFullyQualifiedName(BoundedParser.class.getName())
+          .and()
+          .doNotHaveFullyQualifiedName(ZeroCopy.class.getName())
           .should()
           .accessTargetWhere(
               describe(
@@ -49,6 +52,13 @@ final class CodingRulesTest {
                           && GENERATED
                               .or(resideInAPackage("com.google.protobuf"))
                               .test(access.getTargetOwner())))
+          .orShould()
+          .accessTargetWhere(
+              describe(
+                  "is ZeroCopy.parse",
+                  access ->
+                      access.getName().equals("parse")
+                          && access.getTargetOwner().isEquivalentTo(ZeroCopy.class)))
           .because("a generated parser allocates up to a hundred times the size of its input");
 
   @ArchTest

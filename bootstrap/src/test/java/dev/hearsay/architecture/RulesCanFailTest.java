@@ -79,7 +79,10 @@ class RulesCanFailTest {
   @Test
   void reportsProtobufParsedWithoutABudget() {
     assertFound(
-        CodingRulesTest.ONLY_THE_BOUNDED_PARSER_PARSES_PROTOBUF, "Block.parseFrom", "Block.parser");
+        CodingRulesTest.ONLY_THE_BOUNDED_PARSER_PARSES_PROTOBUF,
+        "Block.parseFrom",
+        "Block.parser",
+        "ZeroCopy.parse");
   }
 
   @Test

@@ -2,7 +2,6 @@
 package dev.hearsay.wire;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DiscardUnknownFieldsParser;
@@ -189,12 +188,9 @@ public final class BoundedParser {
   private <M extends Message> M build(M type, Bytes bytes) throws InvalidProtocolBufferException {
     @SuppressWarnings("unchecked") // A generated class returns a parser for exactly that class.
     Parser<M> parser = (Parser<M>) type.getParserForType();
-    CodedInputStream input = ZeroCopy.toByteString(bytes).newCodedInput();
-    input.enableAliasing(true);
-    M message =
-        (keepsUnknownFields ? parser : DiscardUnknownFieldsParser.wrap(parser)).parseFrom(input);
-    input.checkLastTagWas(0);
-    return message;
+    return ZeroCopy.parse(
+        keepsUnknownFields ? parser : DiscardUnknownFieldsParser.wrap(parser),
+        ZeroCopy.toByteString(bytes));
   }
 
   /** Thrown when the input may be valid protobuf, but parsing it would take too much memory. */

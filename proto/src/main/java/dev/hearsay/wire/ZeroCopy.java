@@ -3,8 +3,10 @@ package dev.hearsay.wire;
 
 import com.google.protobuf.ByteOutput;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +17,6 @@ import java.util.List;
  * Zero-copy conversions between the domain's {@link Bytes} and protobuf's {@link ByteString}. The
  * argument and the result are views of the same array, which must never change.
  */
-@InternalApi
 public final class ZeroCopy {
 
   private ZeroCopy() {}
@@ -31,7 +32,7 @@ public final class ZeroCopy {
 
   /**
    * Returns a view of {@code string}, or a copy if the string is not backed by a single array.
-   * Strings from a {@link BoundedParser} are never copied.
+   * Strings from {@link #parse} are never copied.
    */
   public static Bytes toBytes(ByteString string) {
     if (string.isEmpty()) {
@@ -50,6 +51,21 @@ public final class ZeroCopy {
     // For an empty list, creating a stream would cost more than all the rest of the work of
     // decoding the enclosing element.
     return list.isEmpty() ? List.of() : list.stream().map(ZeroCopy::toBytes).toList();
+  }
+
+  /**
+   * Parses a message whose byte fields are views of {@code bytes}. Limit the size of untrusted
+   * input first, because a message can take a hundred times as much memory as its encoding.
+   *
+   * @throws InvalidProtocolBufferException if the bytes are not exactly one message of this type
+   */
+  public static <M> M parse(Parser<M> parser, ByteString bytes)
+      throws InvalidProtocolBufferException {
+    CodedInputStream input = bytes.newCodedInput();
+    input.enableAliasing(true);
+    M message = parser.parseFrom(input);
+    input.checkLastTagWas(0);
+    return message;
   }
 
   /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.der;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * <p>Only single-byte tags and definite, minimally encoded lengths are accepted. Trailing bytes
  * after a value are rejected.
  */
+@InternalApi
 public final class Der {
 
   /** The tag of a SEQUENCE. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.der;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 
 /**
@@ -14,6 +15,7 @@ import dev.hearsay.domain.id.Bytes;
  * Other ASN.1 strings are opaque and can be any size. The check reads only tags and lengths and
  * does not validate the data.
  */
+@InternalApi
 public enum DerLimit {
   /** The limit for a key or signature algorithm, including its parameters. */
   ALGORITHM(128),

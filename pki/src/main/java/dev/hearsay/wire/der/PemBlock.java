@@ -11,7 +11,7 @@ import java.util.Optional;
  * A PEM block: base64-encoded DER data with a label.
  *
  * <p>Peers must agree on identities and on whom they trust, so {@link #first} and {@link #only}
- * find a block if and only if Fabric would. {@link PemFile} is more lenient, and is used for files
+ * find a block if and only if Fabric would. {@code PemFile} is more lenient, and is used for files
  * that affect only the local node.
  *
  * @param type the label after BEGIN, which may be empty

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.der;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * forms. It accepts both DER and PEM. PEM can be encoded in UTF-8 or UTF-16, use any line endings,
  * and be surrounded by other blocks or text.
  */
+@InternalApi
 public final class PemFile {
 
   /** This limit is larger than any usable file. */

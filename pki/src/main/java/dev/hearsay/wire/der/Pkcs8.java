@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.wire.der;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import java.math.BigInteger;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.List;
  * A converter to PKCS #8, the only private key format that Java reads. PKCS #8 stores the algorithm
  * along with the key, whereas the older PKCS #1 (RSA) and SEC 1 (EC) formats contain only the key.
  */
+@InternalApi
 public final class Pkcs8 {
 
   /** A generous limit: a 16,384-bit RSA key takes 9 KB. */

@@ -5,20 +5,15 @@
  * adapters share.
  *
  * <ul>
- *   <li>{@link dev.hearsay.wire.der.Der} handles the binary format, which is also used for block
- *       headers.
- *   <li>{@link dev.hearsay.wire.der.DerLimit} rejects ASN.1 data that would be too expensive for
- *       libraries to parse.
- *   <li>{@link dev.hearsay.wire.der.PemBlock} handles the text format. It parses PEM the way Fabric
- *       does, for data on which peers must agree: identities and the certificates that define whom
- *       a node trusts.
- *   <li>{@link dev.hearsay.wire.der.PemFile} reads all other files, in any common form.
- *   <li>{@link dev.hearsay.wire.der.Pkcs8} converts private keys to the format that Java reads.
+ *   <li>{@code Der} handles the binary format, which is also used for block headers.
+ *   <li>{@code DerLimit} rejects ASN.1 data that would be too expensive for libraries to parse.
+ *   <li>{@code PemBlock} handles the text format. It parses PEM the way Fabric does, for data on
+ *       which peers must agree: identities and the certificates that define whom a node trusts.
+ *   <li>{@code PemFile} reads all other files, in any common form.
+ *   <li>{@code Pkcs8} converts private keys to the format that Java reads.
  * </ul>
  */
-@InternalApi
 @NullMarked
 package dev.hearsay.wire.der;
 
-import dev.hearsay.domain.InternalApi;
 import org.jspecify.annotations.NullMarked;
