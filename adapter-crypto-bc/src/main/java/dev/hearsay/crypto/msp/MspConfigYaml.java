@@ -23,7 +23,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
@@ -32,6 +32,9 @@ import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.parser.Parser;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
@@ -150,7 +153,8 @@ public final class MspConfigYaml {
             .setBufferSize(content.length + 1) // A smaller buffer is copied on each refill.
             .build();
     try {
-      requireSmall(new Parse(settings).parseInputStream(new ByteArrayInputStream(content)));
+      YamlUnicodeReader text = new YamlUnicodeReader(new ByteArrayInputStream(content));
+      requireSmall(new ParserImpl(settings, new StreamReader(settings, text)));
       return new Load(settings).loadFromInputStream(new ByteArrayInputStream(content));
     } catch (MarkedYamlEngineException e) {
       String line = e.getProblemMark().map(mark -> " on line " + (mark.getLine() + 1)).orElse("");
@@ -174,12 +178,13 @@ public final class MspConfigYaml {
    * library builds the document. Both limits are needed because the library recurses for each level
    * of nesting, and expands aliases when it hashes or prints a value.
    */
-  private void requireSmall(Iterable<Event> events) {
+  private void requireSmall(Parser events) {
     record Open(CollectionStartEvent start, int valuesBefore) {}
     Deque<Open> open = new ArrayDeque<>();
     Map<Anchor, Integer> sizes = new HashMap<>();
     int values = 0;
-    for (Event event : events) {
+    while (events.hasNext()) {
+      Event event = events.next();
       if (event instanceof AliasEvent alias) {
         values += sizes.getOrDefault(alias.getAlias(), 1);
       } else if (event instanceof CollectionStartEvent start) {
