@@ -103,6 +103,10 @@
       <artifactId>adapter-mvstore</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2-mvstore</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>adapter-pkcs11</artifactId>
     </dependency>

@@ -21,8 +21,10 @@
       <artifactId>gossip-domain</artifactId>
     </dependency>
     <dependency>
+      <!-- Applications do not inherit this dependency, because the JAR contains a relocated copy. -->
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -38,6 +40,50 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- Otherwise, an incremental build would shade the already shaded JAR. -->
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- The H2 database contains the same packages as h2-mvstore, and an application may use any version of it. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>${maven-shade-plugin.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>com.h2database:h2-mvstore</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>com.h2database:h2-mvstore</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>org.h2</pattern>
+                  <!-- Not below dev.hearsay, where the architecture rules apply. -->
+                  <shadedPattern>hearsay.shaded.h2</shadedPattern>
+                </relocation>
+              </relocations>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

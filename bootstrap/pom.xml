@@ -195,6 +195,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- A build that stops before the package phase uses the classes of adapter-mvstore before H2 is relocated. -->
+      <groupId>com.h2database</groupId>
+      <artifactId>h2-mvstore</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
