@@ -19,9 +19,9 @@ import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
-import io.prometheus.metrics.core.metrics.StatefulMetric;
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.UnknownSnapshot;
 import io.prometheus.metrics.model.snapshots.UnknownSnapshot.UnknownDataPointSnapshot;
@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Defines all of a node's Prometheus metrics, and updates them from the node's events.
@@ -62,8 +63,8 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
 
-  /** The metrics whose first label is {@link #CHANNEL}. */
-  private final List<StatefulMetric<?, ?>> perChannelMetrics = new ArrayList<>();
+  /** For each metric whose first label is {@link #CHANNEL}, removes the series of a channel. */
+  private final List<Consumer<String>> seriesRemovers = new ArrayList<>();
 
   // ---- messages
 
@@ -455,8 +456,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
     configuredChannels.computeIfPresent(
         id,
         (ignored, channel) -> {
-          perChannelMetrics.forEach(
-              metric -> metric.removeIf(labels -> labels.getFirst().equals(channel)));
+          seriesRemovers.forEach(remover -> remover.accept(channel));
           return null;
         });
   }
@@ -492,7 +492,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
             .labelNames(labels)
             .withoutExemplars()
             .register(registry);
-    return withSeriesOfChannels(metric, labels);
+    return withSeriesOfChannels(metric, values -> metric.remove(values), labels);
   }
 
   private Gauge gauge(String name, String help, String... labels) {
@@ -503,7 +503,7 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
             .labelNames(labels)
             .withoutExemplars()
             .register(registry);
-    return withSeriesOfChannels(metric, labels);
+    return withSeriesOfChannels(metric, values -> metric.remove(values), labels);
   }
 
   private Histogram histogram(String name, String help, String... labels) {
@@ -516,12 +516,23 @@ public final class PrometheusGossipMetrics implements GossipMetrics {
             .classicUpperBounds(BUCKETS)
             .withoutExemplars()
             .register(registry);
-    return withSeriesOfChannels(metric, labels);
+    return withSeriesOfChannels(metric, values -> metric.remove(values), labels);
   }
 
-  private <M extends StatefulMetric<?, ?>> M withSeriesOfChannels(M metric, String... labels) {
+  /**
+   * Spring Boot selects client versions in which {@code StatefulMetric} is not public, so callers
+   * pass a lambda: a method reference would refer to that class.
+   */
+  private <M extends Collector> M withSeriesOfChannels(
+      M metric, Consumer<String[]> remove, String... labels) {
     if (labels.length > 0 && labels[0].equals(CHANNEL)) {
-      perChannelMetrics.add(metric);
+      seriesRemovers.add(channel -> {
+        for (DataPointSnapshot series : metric.collect().getDataPoints()) {
+          if (channel.equals(series.getLabels().get(CHANNEL))) {
+            remove.accept(Stream.of(labels).map(series.getLabels()::get).toArray(String[]::new));
+          }
+        }
+      });
     }
     return metric;
   }
