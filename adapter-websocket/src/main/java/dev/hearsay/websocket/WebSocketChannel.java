@@ -8,10 +8,9 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpRequest;
@@ -41,11 +40,11 @@ import org.jspecify.annotations.Nullable;
 final class WebSocketChannel implements ByteChannel {
 
   /** Shared by all connections in the process. The daemon threads start when they are needed. */
+  @SuppressWarnings("deprecation") // Spring Boot 3 selects Netty 4.1, which lacks the replacement.
   private static final EventLoopGroup THREADS =
-      new MultiThreadIoEventLoopGroup(
+      new NioEventLoopGroup(
           Math.min(4, Runtime.getRuntime().availableProcessors()),
-          new DefaultThreadFactory("hearsay-websocket", true),
-          NioIoHandler.newFactory());
+          new DefaultThreadFactory("hearsay-websocket", true));
 
   private static final int MAX_FRAME_BYTES = 32 * 1024;
 

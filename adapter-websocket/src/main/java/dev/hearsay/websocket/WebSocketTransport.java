@@ -19,6 +19,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler;
 import io.netty.handler.codec.http.websocketx.WebSocketServerProtocolHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.SocketChannel;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,8 +124,13 @@ public final class WebSocketTransport implements StreamTransport {
     Connection connection = tcp.dial(address);
     List<ChannelHandler> handlers = new ArrayList<>();
     if (secure) {
-      handlers.add(
-          known.tls().newHandler(ByteBufAllocator.DEFAULT, address.host(), address.port()));
+      SslHandler tls =
+          known.tls().newHandler(ByteBufAllocator.DEFAULT, address.host(), address.port());
+      // Netty 4.1 does not verify the host name by default.
+      SSLParameters parameters = tls.engine().getSSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      tls.engine().setSSLParameters(parameters);
+      handlers.add(tls);
     }
     handlers.add(new HttpClientCodec());
     handlers.add(new HttpObjectAggregator(MAX_BODY_BYTES));
@@ -148,7 +155,7 @@ public final class WebSocketTransport implements StreamTransport {
                 .formatted(TLS_PORTS, port));
       }
     }
-    SslContextBuilder tls = SslContextBuilder.forClient().endpointIdentificationAlgorithm("HTTPS");
+    SslContextBuilder tls = SslContextBuilder.forClient();
     String authorities = environment.getOrDefault(CA, "");
     if (!authorities.isBlank()) {
       tls.trustManager(TlsFileReader.certificates(Path.of(authorities)));
