@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -90,25 +91,28 @@ class AssemblyTest {
 
   @Test
   void eventsAreLoggedOnceWithAndWithoutTheLogModule() {
-    assertThat(loggersOfWarnings(List.of()))
+    assertThat(loggersOfStartup(List.of()))
         .singleElement(STRING)
         .matches("hearsay\\.node\\.[0-9a-f]{12}");
-    assertThat(loggersOfWarnings(List.of(new LogModule("hearsay.test"))))
+    assertThat(loggersOfStartup(List.of(new LogModule("hearsay.test"))))
         .containsExactly("hearsay.test");
   }
 
-  /** Starts a node without external endpoint, which is a warning. */
-  private List<String> loggersOfWarnings(List<Module> more) {
+  /** Starts a node without an external endpoint, which the node logs. */
+  private List<String> loggersOfStartup(List<Module> more) {
     List<Module> modules = new ArrayList<>(more);
     modules.addAll(List.of(node, new CodecModule(), links, new Keyless()));
     Logger logger = (Logger) LoggerFactory.getLogger("hearsay");
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     logger.addAppender(lines);
+    Level before = logger.getLevel();
+    logger.setLevel(Level.INFO);
     try (GossipService service = Assembly.assemble(modules).start()) {
       service.updateMetadata(Bytes.EMPTY).toCompletableFuture().join();
     } finally {
       logger.detachAppender(lines);
+      logger.setLevel(before);
     }
     return lines.list.stream()
         .filter(line -> line.getFormattedMessage().startsWith("no external endpoint"))
