@@ -47,6 +47,22 @@ public final class FabricBlockVerifier {
    */
   static final int MAX_SIGNED_BYTES = 16 << 10;
 
+  /**
+   * The maximum number of bytes that neither the data hash nor a valid signature covers, apart from
+   * {@link #BYTES_PER_TRANSACTION}. Any peer can add such bytes, and they would be stored forever.
+   * In a block from a Fabric peer they total less than 200 bytes.
+   */
+  static final int MAX_UNSIGNED_BYTES = 4 << 10;
+
+  /** The room for signatures in a block whose signatures are not being verified. */
+  static final int MAX_UNVERIFIED_SIGNATURE_BYTES = 64 << 10;
+
+  /** The framing of a transaction, and its validity flag in the metadata. */
+  private static final int BYTES_PER_TRANSACTION = 7;
+
+  /** The framing of a signature. */
+  private static final int BYTES_PER_SIGNATURE = 12;
+
   private final ChannelId channel;
   private final SigningPolicy policy;
   private final HashFunction hash;
@@ -128,7 +144,14 @@ public final class FabricBlockVerifier {
   /** Verifies everything about a block except who signed it. */
   public BlockVerdict verifyContent(long claimedNumber, Bytes serialized) {
     return verdict(
-        serialized, block -> problemWithContent(claimedNumber, block, this::problemWithData));
+        serialized,
+        block ->
+            problemWithContent(claimedNumber, block, this::problemWithData)
+                .or(() -> problemWithPadding(serialized, block, unverifiedSignatureBytes(block))));
+  }
+
+  private static long unverifiedSignatureBytes(Block block) {
+    return Math.min(block.getMetadata().getMetadata(0).size(), MAX_UNVERIFIED_SIGNATURE_BYTES);
   }
 
   /** Verifies a block that was sent without its transactions. */
@@ -138,7 +161,7 @@ public final class FabricBlockVerifier {
 
   private BlockVerdict verify(
       long claimedNumber, Bytes serialized, Function<Block, Optional<String>> checkOfData) {
-    return verdict(serialized, block -> problem(claimedNumber, block, checkOfData));
+    return verdict(serialized, block -> problem(claimedNumber, serialized, block, checkOfData));
   }
 
   /** A check that returns a block's problem, or empty if there is none. */
@@ -161,10 +184,15 @@ public final class FabricBlockVerifier {
   }
 
   private Optional<String> problem(
-      long claimedNumber, Block block, Function<Block, Optional<String>> checkOfData)
+      long claimedNumber,
+      Bytes serialized,
+      Block block,
+      Function<Block, Optional<String>> checkOfData)
       throws InvalidProtocolBufferException {
     Optional<String> problemWithContent = problemWithContent(claimedNumber, block, checkOfData);
-    return problemWithContent.isPresent() ? problemWithContent : problemWithSigners(block);
+    return problemWithContent.isPresent()
+        ? problemWithContent
+        : problemWithSigners(serialized, block);
   }
 
   /**
@@ -226,11 +254,13 @@ public final class FabricBlockVerifier {
         : Optional.empty();
   }
 
-  private Optional<String> problemWithSigners(Block block) throws InvalidProtocolBufferException {
+  private Optional<String> problemWithSigners(Bytes serialized, Block block)
+      throws InvalidProtocolBufferException {
     Metadata signatures = SerializedBlocks.signatures(block);
     ByteString header = ZeroCopy.toByteString(BlockHashes.headerBytes(block.getHeader()));
     Map<String, Member> signers = new LinkedHashMap<>();
     String firstRejection = "";
+    long signedBytes = signatures.getValue().size();
     BoundedParser parser = BoundedParser.of(ZeroCopy.toBytes(block.getMetadata().getMetadata(0)));
     for (MetadataSignature signature : signatures.getSignaturesList()) {
       Optional<MspValidation> signer = signer(signature, parser).map(policy::validate);
@@ -238,13 +268,15 @@ public final class FabricBlockVerifier {
           && !signers.containsKey(member.identifier())
           && isValid(signature, signatures.getValue(), header, member)) {
         signers.put(member.identifier(), member);
+        signedBytes +=
+            signerHeader(signature).size() + signature.getSignature().size() + BYTES_PER_SIGNATURE;
       } else if (signer.orElse(null) instanceof MspValidation.Rejected rejected
           && firstRejection.isEmpty()) {
         firstRejection = " (" + rejected.detail() + ")";
       }
     }
     return policy.isSatisfiedBy(List.copyOf(signers.values()))
-        ? Optional.empty()
+        ? problemWithPadding(serialized, block, signedBytes)
         : Optional.of(
             "its signatures do not satisfy the channel's policy: %s of its %s signatures are valid%s; its last configuration is in block %s"
                 .formatted(
@@ -252,6 +284,18 @@ public final class FabricBlockVerifier {
                     signatures.getSignaturesCount(),
                     firstRejection,
                     Long.toUnsignedString(SerializedBlocks.lastConfiguration(signatures))));
+  }
+
+  /** Measures the serialized block, so that unknown and repeated fields count too. */
+  private static Optional<String> problemWithPadding(
+      Bytes serialized, Block block, long signedBytes) {
+    long unsigned = serialized.length() - signedBytes;
+    for (ByteString transaction : block.getData().getDataList()) {
+      unsigned -= transaction.size() + BYTES_PER_TRANSACTION;
+    }
+    return unsigned > MAX_UNSIGNED_BYTES
+        ? Optional.of("it is padded with " + unsigned + " bytes that no orderer has signed")
+        : Optional.empty();
   }
 
   /** Returns the signer's identity, or empty if the consenter number is unknown. */
@@ -274,13 +318,15 @@ public final class FabricBlockVerifier {
         && !signature.getIdentifierHeader().isEmpty();
   }
 
+  private ByteString signerHeader(MetadataSignature signature) {
+    return namesConsenter(signature)
+        ? signature.getIdentifierHeader()
+        : signature.getSignatureHeader();
+  }
+
   private boolean isValid(
       MetadataSignature signature, ByteString value, ByteString header, Member signer) {
-    ByteString signerHeader =
-        namesConsenter(signature)
-            ? signature.getIdentifierHeader()
-            : signature.getSignatureHeader();
-    Bytes message = ZeroCopy.toBytes(value.concat(signerHeader).concat(header));
+    Bytes message = ZeroCopy.toBytes(value.concat(signerHeader(signature)).concat(header));
     return signer.key().verify(ZeroCopy.toBytes(signature.getSignature()), message);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
 import dev.hearsay.crypto.fixture.TestBlocks;
 import dev.hearsay.crypto.fixture.TestOrg;
 import dev.hearsay.crypto.msp.Msp;
@@ -47,6 +48,50 @@ final class FabricBlockVerifierTest {
   void blockSignedByAnOrdererIsValid() {
     assertValid(TestBlocks.signed(block(transaction(), transaction()), List.of(orderer)));
     assertValid(TestBlocks.signed(block(transaction()), List.of(peer, orderer)));
+  }
+
+  @Test
+  void paddedBlockIsRejected() {
+    Block good = TestBlocks.signed(block(transaction()), List.of(orderer));
+    ByteString padding = ByteString.copyFrom(new byte[100_000]);
+    UnknownFieldSet unknown =
+        UnknownFieldSet.newBuilder()
+            .addField(99, UnknownFieldSet.Field.newBuilder().addLengthDelimited(padding).build())
+            .build();
+    ByteString bogusSignature =
+        Metadata.newBuilder()
+            .addSignatures(MetadataSignature.newBuilder().setSignature(padding))
+            .build()
+            .toByteString();
+    ByteString signatures = good.getMetadata().getMetadata(0).concat(bogusSignature);
+
+    for (Block.Builder padded :
+        List.of(
+            good.toBuilder().setMetadata(good.getMetadata().toBuilder().addMetadata(padding)),
+            good.toBuilder().setMetadata(good.getMetadata().toBuilder().setMetadata(0, signatures)),
+            good.toBuilder().setData(good.getData().toBuilder().setUnknownFields(unknown)),
+            good.toBuilder().setUnknownFields(unknown))) {
+      assertRejected(padded.build(), "padded");
+      assertThat(verifier.verifyContent(NUMBER, bytes(padded.build())))
+          .isInstanceOf(BlockVerdict.Refused.class);
+    }
+  }
+
+  @Test
+  void validityFlagsOfManyTransactionsAreNotPadding() {
+    int count = 5_000;
+    ByteString large =
+        envelope(transaction()).toBuilder()
+            .setSignature(ByteString.copyFrom(new byte[1_000]))
+            .build()
+            .toByteString();
+    Block good =
+        TestBlocks.signed(
+            TestBlocks.unsigned(NUMBER, Collections.nCopies(count, large)), List.of(orderer));
+    ByteString flags = ByteString.copyFrom(new byte[count]);
+
+    assertValid(
+        good.toBuilder().setMetadata(good.getMetadata().toBuilder().addMetadata(flags)).build());
   }
 
   @Test
