@@ -17,7 +17,10 @@ import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
+import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -186,6 +189,12 @@ public final class BcMessageCryptoService implements MessageCryptoService {
   @Override
   public void verifyPresent(ChannelId channel) {
     past.remove(channel);
+  }
+
+  @Override
+  public Optional<BlockVerifier> verifierOf(ChannelConfig config) {
+    ChannelMspManager msps = trust.managerOf(config);
+    return Optional.of((channel, number, block) -> msps.verifyBlock(number, block));
   }
 
   @Override

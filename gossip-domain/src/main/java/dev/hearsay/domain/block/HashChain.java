@@ -8,6 +8,7 @@ import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.limit.BoundedCollections;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -58,16 +59,13 @@ final class HashChain {
     if (differs(hashOf(number), link.hash())) {
       return Optional.of("another block with this number is known");
     }
-    if (!isFirstOfChain(number, link) && differs(hashOf(number - 1), link.previousHash())) {
+    if (number != 0
+        && !link.follows(number, Objects.requireNonNullElse(hashOf(number - 1), Bytes.EMPTY))) {
       return Optional.of("its previous hash does not match the preceding block");
     }
     return differs(previousHashOf(number + 1), link.hash()) && !displacesNext(number, link)
         ? Optional.of("its hash does not match the previous hash in the next block")
         : Optional.empty();
-  }
-
-  private static boolean isFirstOfChain(long number, BlockLink link) {
-    return number == 0 || (number == 1 && link.hasZerosAsPrevious());
   }
 
   /**

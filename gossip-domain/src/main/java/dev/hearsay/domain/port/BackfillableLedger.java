@@ -23,4 +23,31 @@ public interface BackfillableLedger extends Ledger {
    *     reserved for new blocks
    */
   boolean prepend(long number, Bytes block);
+
+  /**
+   * Returns the number of the lowest block that is known to have valid signatures, as do all later
+   * blocks. Appended blocks count as verified, but prepended blocks count only after {@link
+   * #markVerified}. The node does not serve unverified blocks. The default implementation returns
+   * {@link #first}, so blocks that are still unverified when the node stops are never verified.
+   */
+  default long firstVerified() {
+    return first();
+  }
+
+  /**
+   * Records that the prepended blocks from the given number onward have valid signatures. A crash
+   * may lose the record. A number that is not in the ledger is ignored.
+   */
+  default void markVerified(long first) {}
+
+  /**
+   * Durably replaces a prepended block with a copy that differs only in its metadata. Blocks are
+   * replaced in descending order.
+   *
+   * @return false if nothing was stored; the default implementation never stores anything
+   * @throws java.io.UncheckedIOException in the same cases as {@link #prepend}
+   */
+  default boolean replace(long number, Bytes block) {
+    return false;
+  }
 }

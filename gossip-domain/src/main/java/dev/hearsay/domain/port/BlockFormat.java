@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ConfigElement;
 import dev.hearsay.domain.config.ConfigElements;
@@ -48,6 +49,19 @@ public interface BlockFormat {
    * @return the transaction, or empty if the block is malformed or is not a configuration block
    */
   Optional<ConfigTransaction> configTransaction(Bytes block);
+
+  /**
+   * Returns the unsigned sequence number of the configuration in a block, or empty if the block has
+   * no readable configuration. Never throws.
+   */
+  @InternalApi
+  default Optional<Long> configSequence(Bytes block) {
+    try {
+      return configTransaction(block).map(ConfigTransaction::sequence);
+    } catch (InvalidConfigException malformed) {
+      return Optional.empty();
+    }
+  }
 
   /**
    * The metadata of a block.

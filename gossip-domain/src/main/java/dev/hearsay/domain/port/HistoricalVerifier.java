@@ -3,6 +3,7 @@ package dev.hearsay.domain.port;
 
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
+import java.util.Optional;
 
 /**
  * The part of {@link MessageCryptoService} that selects an earlier configuration for verifying
@@ -26,4 +27,16 @@ public interface HistoricalVerifier {
 
   /** Switches back to verifying all of a channel's blocks with its current configuration. */
   default void verifyPresent(ChannelId channel) {}
+
+  /**
+   * Returns a verifier for the blocks that were created under a configuration, without affecting
+   * any other verification. A node uses it to check the signatures of backfilled blocks. The
+   * default implementation returns empty, in which case only the content of those blocks is
+   * checked.
+   *
+   * @throws IllegalArgumentException if the configuration cannot be used
+   */
+  default Optional<BlockVerifier> verifierOf(ChannelConfig config) {
+    return Optional.empty();
+  }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.port;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.PeerIdentity;
 import dev.hearsay.domain.id.ValidatedIdentity;
@@ -81,6 +82,21 @@ public interface MessageCryptoService
      */
     public boolean hasZerosAsPrevious() {
       return previousHash.equals(ZEROS);
+    }
+
+    /**
+     * Returns whether this block may follow the block with the given hash. This is the rule of the
+     * hash chain. It holds trivially if either hash is unknown.
+     *
+     * @param number the number of this block, unsigned
+     * @param predecessor the hash of the previous block, or empty if it is unknown
+     */
+    @InternalApi
+    public boolean follows(long number, Bytes predecessor) {
+      return !isKnown()
+          || predecessor.isEmpty()
+          || previousHash.equals(predecessor)
+          || (number == 1 && hasZerosAsPrevious());
     }
   }
 
