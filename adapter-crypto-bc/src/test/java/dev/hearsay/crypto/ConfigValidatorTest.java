@@ -37,7 +37,6 @@ import dev.hearsay.wire.config.ConfigVerdict;
 import dev.hearsay.wire.config.ConfigVerdict.Accepted;
 import dev.hearsay.wire.config.ConfigVerdict.Ignored;
 import dev.hearsay.wire.config.ConfigVerdict.Refused;
-import dev.hearsay.wire.config.ConfigVerdict.Unproven;
 import dev.hearsay.wire.config.GenesisBlocks;
 import dev.hearsay.wire.config.NewChannel;
 import dev.hearsay.wire.config.NewChannel.Orderer;
@@ -504,15 +503,10 @@ class ConfigValidatorTest {
   }
 
   @Test
-  void afterAGapAnyUsableNewerConfigurationIsPossible() {
+  void configurationAfterMissingOnesIsRefused() {
     Bytes later = block(withSequence(3).toBuilder().clearLastUpdate().build());
 
-    assertThat(afterGap(GENESIS, later)).isInstanceOf(Unproven.class);
-    assertThat(refused(afterGap(later, GENESIS))).startsWith("its sequence number is 0");
-    ConfigEnvelope unusable = withResult(root -> root.removeGroups("Application"));
-    Config third = unusable.getConfig().toBuilder().setSequence(3).build();
-    assertThat(refused(afterGap(GENESIS, block(unusable.toBuilder().setConfig(third).build()))))
-        .isEqualTo("/Channel has no group Application");
+    assertThat(refused(afterGap(GENESIS, later))).startsWith("its sequence number is 3");
   }
 
   @Test

@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The default ledger store. It uses one directory, which holds a gapless block log for each
- * channel. Because the operator did not explicitly ask for these ledgers, an unusable log never
- * prevents the node from starting. Instead, the log is renamed and replaced with a new one, or the
- * channel runs without a ledger. Not thread-safe.
+ * channel. Because the operator did not explicitly ask for these ledgers, a damaged or unreadable
+ * log never prevents the node from starting. Instead, the log is renamed and replaced with a new
+ * one, or the channel runs without a ledger. Not thread-safe.
  */
 @InternalApi
 public final class BlockLogDirectory implements LedgerStore {

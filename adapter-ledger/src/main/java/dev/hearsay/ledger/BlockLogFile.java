@@ -29,6 +29,7 @@ public record BlockLogFile(Path file, String option, CryptoAdapter crypto, Block
    * @throws java.io.UncheckedIOException if a file cannot be deleted
    */
   public static void delete(Path file) {
+    BlockLog.delete(HistoryLog.auditFileOf(file));
     BlockLog.delete(HistoryLog.fileOf(file));
     BlockLog.delete(file);
   }

@@ -3,6 +3,7 @@
 package dev.hearsay.ledger;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.ForeignChainException;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.StoredBlocks;
 import dev.hearsay.application.ledger.BlockLog;
@@ -19,22 +20,16 @@ import java.nio.file.Path;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Detects a block log that belongs to a different channel, even one with the same name. Such a log
- * is left behind when a network's keys are regenerated.
+ * Checks that a block log holds blocks of the right channel, and opens it together with its
+ * history.
  *
- * <p>To distinguish channels that have the same name, this class examines the block that follows
- * the join block. That block belongs to the channel if it contains the join block's hash, or if its
- * signatures satisfy the join block's configuration. A log that does not contain that block is
- * accepted. Later blocks cannot be checked in the same way, because the channel's orderers may have
- * changed since the join block.
+ * <p>The committer compares the join block with the stored chain by their hashes. If the block that
+ * follows the join block has no usable hash, this class checks instead that its signatures satisfy
+ * the join block's configuration.
  */
 final class BlockLogOrigin {
-  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
-
   private final String setting;
   private final Path blockLog;
   private final JoinBlock channel;
@@ -107,7 +102,7 @@ final class BlockLogOrigin {
     long first = log.first();
     Predicate<Bytes> precedesLog = block -> precedes(linkOf(block).hash(), log, first);
     return new LedgerWithHistory(
-        log, new HistoryLog(blockLog, first, precedesLog, DiskReserve.DEFAULT));
+        name(), log, new HistoryLog(blockLog, first, precedesLog, DiskReserve.DEFAULT));
   }
 
   /** Returns whether the block with this hash precedes the first block of a log. */
@@ -127,14 +122,6 @@ final class BlockLogOrigin {
       log.read(joined + 1).ifPresent(this::check);
     }
     log.read(log.height() - 1).ifPresent(last -> checkLast(log.height() - 1, last));
-    boolean isOther =
-        log.read(joined)
-            .map(this::linkOf)
-            .filter(stored -> stored.isKnown() && !stored.hash().equals(start))
-            .isPresent();
-    if (isOther && !hasDecided) {
-      throw wrongNetwork(joined, "does not match " + channel.source());
-    }
   }
 
   private void checkConfiguration(Bytes block) {
@@ -194,26 +181,13 @@ final class BlockLogOrigin {
   }
 
   private void checkNetwork(long number, Bytes block, BlockLink link) {
-    if (link.isKnown() && link.previousHash().equals(start)) {
-      return;
-    }
-    if (!hasRequiredSignatures(number, block)) {
-      throw wrongNetwork(number, "does not follow " + channel.source());
-    }
-    if (link.isKnown() && !link.hasZerosAsPrevious()) {
-      LOG.warn(
-          "block {} in {} does not follow {}: if the channel was re-created, move the log aside",
-          Long.toUnsignedString(number),
-          blockLog,
-          channel.source());
+    if ((!link.isKnown() || link.hasZerosAsPrevious()) && !hasRequiredSignatures(number, block)) {
+      throw new ForeignChainException(channel, name(), number, "does not follow");
     }
   }
 
-  private SetupException wrongNetwork(long number, String reason) {
-    return new SetupException(
-        "%s: %s holds blocks from another network that also has a channel '%s': block %s %s; move the log aside, or specify another file"
-            .formatted(
-                setting, blockLog, channel.channel(), Long.toUnsignedString(number), reason));
+  private String name() {
+    return setting + ": " + blockLog;
   }
 
   /**

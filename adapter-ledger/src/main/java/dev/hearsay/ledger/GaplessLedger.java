@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A ledger backed by a block log that has no gaps. The log starts with the join block. If blocks
- * are skipped, the ledger starts a new log that begins with the newest configuration block, and
- * keeps the old log under a different name. If the log is corrupt, the ledger likewise switches to
- * a new log, which continues from the last intact block.
+ * A ledger backed by a block log that has no gaps. The log starts with the join block. If it skips
+ * to a later join block, the ledger starts a new log that begins with the newest configuration
+ * block, and keeps the old log under a different name. If the log is corrupt, the ledger likewise
+ * switches to a new log, which continues from the last intact block.
  */
 final class GaplessLedger implements Ledger {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");

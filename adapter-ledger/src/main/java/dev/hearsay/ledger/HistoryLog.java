@@ -25,6 +25,11 @@ import org.slf4j.LoggerFactory;
  * numbers. The file is therefore a block log that stores block <i>n</i> under the number
  * 2<sup>64</sup> - 2 - <i>n</i>.
  *
+ * <p>A second log with the same numbering, the audit log, records the verification of signatures.
+ * It has the replacement for each block whose signatures were invalid, and an empty record for each
+ * block down to which the history was {@linkplain #markVerified marked} as verified. Blocks are
+ * verified from newest to oldest, so the last record tells how far verification has come.
+ *
  * <p>The blocks can be fetched again, so a file that is damaged or does not fit the ledger is moved
  * aside, and the history starts over. Thread-safe.
  */
@@ -39,6 +44,7 @@ final class HistoryLog implements AutoCloseable {
   private static final long FLUSH_BYTES = 8 << 20;
 
   private final Path file;
+  private final Path auditFile;
   private final DiskReserve reserve;
   private final Lock writing = new ReentrantLock();
 
@@ -48,8 +54,8 @@ final class HistoryLog implements AutoCloseable {
   private long unflushedBytes;
   private boolean closed;
 
-  /** An open file whose blocks end at {@code end}, exclusive. */
-  private record Run(BlockLog log, long end) {
+  /** The open files of a history whose blocks end at {@code end}, exclusive. */
+  private record Run(BlockLog log, BlockLog audit, long end) {
 
     long first() {
       return end - log.size();
@@ -64,6 +70,7 @@ final class HistoryLog implements AutoCloseable {
    */
   HistoryLog(Path blockLog, long end, Predicate<Bytes> precedesLog, DiskReserve reserve) {
     this.file = fileOf(blockLog);
+    this.auditFile = auditFileOf(blockLog);
     this.reserve = reserve;
     if (Files.exists(file)) {
       resume(end, precedesLog);
@@ -72,6 +79,10 @@ final class HistoryLog implements AutoCloseable {
 
   static Path fileOf(Path blockLog) {
     return FileNames.sibling(blockLog, SUFFIX);
+  }
+
+  static Path auditFileOf(Path blockLog) {
+    return FileNames.sibling(blockLog, SUFFIX + ".audit");
   }
 
   private void resume(long end, Predicate<Bytes> precedesLog) {
@@ -89,11 +100,42 @@ final class HistoryLog implements AutoCloseable {
   }
 
   private Run open(long end) {
-    Run opened = new Run(BlockLog.openLedger(file, keyOf(end - 1), (before, block) -> false), end);
+    if (Files.notExists(file)) {
+      BlockLog.delete(auditFile);
+    }
+    BlockLog log = openLog(file, end);
+    Run opened;
+    try {
+      opened = new Run(log, openAudit(log, end), end);
+    } catch (RuntimeException failure) {
+      log.close();
+      throw failure;
+    }
     run = opened;
     return opened;
   }
 
+  /** Opens the audit log. If it is damaged or ahead of the history, verification starts over. */
+  private BlockLog openAudit(BlockLog history, long end) {
+    try {
+      BlockLog audit = openLog(auditFile, end);
+      if (!BlockNumbers.isBelow(history.height(), audit.height())) {
+        return audit;
+      }
+      audit.close();
+    } catch (UncheckedIOException damaged) {
+      LOG.warn(
+          "the backfilled blocks in {} will be verified again: {}", file, damaged.getMessage());
+    }
+    BlockLog.delete(auditFile);
+    return openLog(auditFile, end);
+  }
+
+  private static BlockLog openLog(Path path, long end) {
+    return BlockLog.openLedger(path, keyOf(end - 1), (before, block) -> false);
+  }
+
+  /** Converts a block number to its number in the files, or back. */
   private static long keyOf(long number) {
     return BlockNumbers.HIGHEST - 1 - number;
   }
@@ -112,12 +154,9 @@ final class HistoryLog implements AutoCloseable {
     }
   }
 
-  /** Replaces the file that was moved aside last, so that discarded histories do not pile up. */
   private Path moveAside() {
-    Path aside = FileNames.sibling(file, ".old");
-    BlockLog.delete(aside);
-    GaplessLedger.move(file, aside);
-    return aside;
+    BlockLog.delete(auditFile);
+    return GaplessLedger.putAside(file);
   }
 
   /** Returns the first block of a ledger whose block log starts at {@code end}. */
@@ -128,7 +167,53 @@ final class HistoryLog implements AutoCloseable {
 
   Optional<Bytes> read(long number) {
     Run current = run;
-    return current == null ? Optional.empty() : current.log().read(keyOf(number));
+    if (current == null) {
+      return Optional.empty();
+    }
+    long key = keyOf(number);
+    return current
+        .audit()
+        .read(key)
+        .filter(block -> !block.isEmpty())
+        .or(() -> current.log().read(key));
+  }
+
+  /** Returns the first verified block of a ledger whose block log starts at {@code end}. */
+  long firstVerified(long end) {
+    Run current = run;
+    return current == null || current.end() != end || current.audit().size() == 0
+        ? end
+        : keyOf(current.audit().height() - 1);
+  }
+
+  /** Records that the blocks from the given number up to {@code end} are verified. */
+  void markVerified(long end, long first) {
+    var ignored = audit(end, first, Bytes.EMPTY, /* isDurable= */ false);
+  }
+
+  /** Replaces the highest block that is not verified yet, and returns whether that was possible. */
+  boolean replace(long end, long number, Bytes block) {
+    reserve.require(file);
+    return audit(end, number, block, /* isDurable= */ true);
+  }
+
+  private boolean audit(long end, long number, Bytes record, boolean isDurable) {
+    writing.lock();
+    try {
+      Run current = run;
+      if (current == null
+          || BlockNumbers.isBelow(number, firstBelow(end))
+          || !BlockNumbers.isBelow(number, firstVerified(end))) {
+        return false;
+      }
+      current.audit().appendLater(keyOf(number), record);
+      if (isDurable || number == 0) {
+        current.audit().force();
+      }
+      return true;
+    } finally {
+      writing.unlock();
+    }
   }
 
   /**
@@ -178,8 +263,10 @@ final class HistoryLog implements AutoCloseable {
     run = null;
     unflushedBytes = 0;
     if (current != null) {
-      try (BlockLog log = current.log()) {
+      try (BlockLog log = current.log();
+          BlockLog audit = current.audit()) {
         log.force();
+        audit.force();
       }
     }
   }

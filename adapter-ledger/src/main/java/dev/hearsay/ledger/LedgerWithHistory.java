@@ -13,10 +13,17 @@ import java.util.Optional;
  */
 final class LedgerWithHistory implements BackfillableLedger {
 
+  private final String name;
   private final Ledger recent;
   private final HistoryLog history;
 
-  LedgerWithHistory(Ledger recent, HistoryLog history) {
+  /**
+   * Combines two open logs.
+   *
+   * @param name describes the block log in messages for the operator
+   */
+  LedgerWithHistory(String name, Ledger recent, HistoryLog history) {
+    this.name = name;
     this.recent = recent;
     this.history = history;
   }
@@ -29,6 +36,21 @@ final class LedgerWithHistory implements BackfillableLedger {
   @Override
   public boolean prepend(long number, Bytes block) {
     return history.prepend(recent.first(), number, block);
+  }
+
+  @Override
+  public long firstVerified() {
+    return history.firstVerified(recent.first());
+  }
+
+  @Override
+  public void markVerified(long first) {
+    history.markVerified(recent.first(), first);
+  }
+
+  @Override
+  public boolean replace(long number, Bytes block) {
+    return history.replace(recent.first(), number, block);
   }
 
   @Override
@@ -59,6 +81,11 @@ final class LedgerWithHistory implements BackfillableLedger {
   @Override
   public void force() {
     recent.force();
+  }
+
+  @Override
+  public String toString() {
+    return name;
   }
 
   @Override

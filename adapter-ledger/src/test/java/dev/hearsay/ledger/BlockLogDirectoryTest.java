@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.Committer;
+import dev.hearsay.application.ledger.BlockLog;
 import dev.hearsay.crypto.block.BlockMaker;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A ledger that a node has stored, and what happens to it at the next start. */
 class BlockLogDirectoryTest {
   @TempDir private Path temporary;
+  private SampleNetwork network;
   private CryptoAdapter crypto;
   private ChannelFile genesis;
   private Path folder;
@@ -36,7 +38,7 @@ class BlockLogDirectoryTest {
 
   @BeforeEach
   void storeBlocks() {
-    SampleNetwork network = new SampleNetwork(temporary);
+    network = new SampleNetwork(temporary);
     crypto = network.crypto();
     genesis = network.channels("mychannel").getFirst();
     folder = temporary.resolve("ledgers");
@@ -60,7 +62,24 @@ class BlockLogDirectoryTest {
     BlockFormat format = new FabricBlockFormat();
     return Committer.open(
         genesis,
-        new CommitPorts(crypto.service(), format, new BlockLogDirectory(folder, crypto, format)));
+        new CommitPorts(crypto.service(), format, new BlockLogDirectory(folder, crypto, format)),
+        _ -> {});
+  }
+
+  @Test
+  void genesisBlockOfARecreatedChannelIsRefusedAndNothingIsMoved() throws IOException {
+    BlockLog.delete(log);
+    open().close();
+    byte[] before = Files.readAllBytes(log);
+    Files.delete(genesis.file());
+    genesis =
+        ChannelFile.named("--channel", network.channel("mychannel", network.firstOrgInChannel()));
+
+    assertThatThrownBy(this::open)
+        .isInstanceOf(SetupException.class)
+        .hasMessageContainingAll(log.toString(), "re-created", "move the log aside");
+    assertThat(log).hasBinaryContent(before);
+    assertThat(aside()).doesNotExist();
   }
 
   private Path aside() {

@@ -68,12 +68,8 @@ class BlockLogOriginTest {
   }
 
   @Test
-  void logOfANetworkWithOtherKeysIsRejected() throws IOException {
-    SampleNetwork other = otherNetwork();
-    ChannelFile theirs = other.channels("mychannel").getFirst();
-
-    assertOfAnotherNetwork(after(theirs, orderer(other)).next(10));
-    assertOfAnotherNetwork(orderer(other).next(10));
+  void blockWithoutAPreviousHashIsRejectedIfOtherKeysSignedIt() throws IOException {
+    assertOfAnotherNetwork(orderer(otherNetwork()).next(10));
   }
 
   @Test
@@ -99,22 +95,6 @@ class BlockLogOriginTest {
     BlockMaker successor = orderer(otherNetwork()).after(1, Bytes.wrap(new byte[32]), 1);
 
     assertAccepted(successor.next(10));
-  }
-
-  @Test
-  void logIsKeptWithAWarningIfTheSameOrderersHaveANewGenesisBlock() throws IOException {
-    Files.delete(genesis.file());
-    ChannelFile again =
-        ChannelFile.named("--channel", network.channel("mychannel", network.firstOrgInChannel()));
-    MadeBlock block = after(genesis, orderer(network)).next(10);
-
-    try (LogCapture log = new LogCapture("hearsay.node")) {
-      new BlockLogOrigin("--block-log", LOG, again, network.crypto(), new FabricBlockFormat())
-          .check(block.serialized());
-
-      assertThat(log.contains("block 1 in " + LOG + " does not follow " + again.file(), 1))
-          .isTrue();
-    }
   }
 
   @Test

@@ -38,7 +38,7 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
     BlockLog recent = BlockLog.openLedger(log(), 0, (_, _) -> false);
     DiskReserve reserve = _ -> DiskReserve.require(isDiskLow ? 1 : 100, 100);
     return new LedgerWithHistory(
-        recent, new HistoryLog(log(), recent.first(), _ -> precedesLog, reserve));
+        "blocks", recent, new HistoryLog(log(), recent.first(), _ -> precedesLog, reserve));
   }
 
   /** Stores block 10, and backfills blocks 9 to 5. */
@@ -91,7 +91,7 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
     Files.writeString(history(), "something else");
 
     assertStartsOver();
-    assertThat(directory.resolve("blocks.history.old")).hasContent("something else");
+    assertThat(directory.resolve("blocks.history.old-1")).hasContent("something else");
   }
 
   @Test
@@ -100,7 +100,54 @@ final class LedgerWithHistoryTest extends BackfillableLedgerContract {
     precedesLog = false;
 
     assertStartsOver();
-    assertThat(directory.resolve("blocks.history.old")).exists();
+    assertThat(directory.resolve("blocks.history.old-1")).exists();
+  }
+
+  @Test
+  void secondDiscardedHistoryDoesNotOverwriteTheFirst() {
+    backfillHalfway();
+    precedesLog = false;
+
+    assertStartsOver();
+    assertStartsOver();
+
+    assertThat(directory.resolve("blocks.history.old-1")).exists();
+    assertThat(directory.resolve("blocks.history.old-2")).exists();
+  }
+
+  @Test
+  void verificationAndReplacementsSurviveARestart() {
+    Bytes repaired = Bytes.utf8("repaired");
+    backfillHalfway();
+    try (BackfillableLedger ledger = open()) {
+      assertThat(ledger.firstVerified()).isEqualTo(10);
+      ledger.markVerified(9);
+      assertThat(ledger.replace(9, repaired)).isFalse();
+      assertThat(ledger.replace(7, repaired)).isTrue();
+      ledger.markVerified(6);
+      ledger.markVerified(4);
+    }
+
+    try (BackfillableLedger ledger = open()) {
+      assertThat(ledger.firstVerified()).isEqualTo(6);
+      assertThat(ledger.read(7)).contains(repaired);
+      assertThat(ledger.read(6)).contains(BLOCK);
+      assertThat(ledger.read(9)).contains(BLOCK);
+    }
+  }
+
+  @Test
+  void verificationStartsOverIfACrashLostVerifiedBlocks() throws IOException {
+    backfillHalfway();
+    try (BackfillableLedger ledger = open()) {
+      ledger.markVerified(5);
+    }
+    byte[] bytes = Files.readAllBytes(history());
+    Files.write(history(), Arrays.copyOf(bytes, bytes.length - 30));
+
+    try (BackfillableLedger ledger = open()) {
+      assertThat(ledger.firstVerified()).isEqualTo(10);
+    }
   }
 
   private void assertStartsOver() {

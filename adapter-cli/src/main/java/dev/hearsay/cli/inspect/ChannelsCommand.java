@@ -64,6 +64,7 @@ public final class ChannelsCommand extends StateCommand {
           "%s receives no blocks from orderers: %s; run 'hearsay doctor' for advice",
           name,
           channel.text("ordererProblem"));
+      add(sentences, "%s is waiting: %s", name, channel.text("waiting"));
       add(sentences, "%s has stopped: %s", name, channel.text("stopped"));
     }
     return Stream.concat(table.lines().stream(), sentences.stream()).toList();

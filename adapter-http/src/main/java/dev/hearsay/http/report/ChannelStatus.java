@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstBlock the number of the first stored block, or empty if no blocks are stored
  * @param lastConfig the number of the newest configuration block
  * @param stopped the reason why the ledger has stopped accepting blocks, or empty if it has not
+ * @param waiting the block that the ledger is waiting for and the remedy, or empty if there is none
  * @param backfill the progress of fetching the blocks before the first stored block
  * @param outside the ledger's state if the node's organization is not a member, or null if it is
  */
@@ -29,6 +30,7 @@ public record ChannelStatus(
     OptionalLong firstBlock,
     long lastConfig,
     String stopped,
+    String waiting,
     BackfillStatus backfill,
     @Nullable Outside outside) {
 

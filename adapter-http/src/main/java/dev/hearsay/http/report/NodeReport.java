@@ -208,6 +208,7 @@ public final class NodeReport {
     status.firstBlock().ifPresent(first -> json.put("firstBlock", first));
     json.put("lastConfig", status.lastConfig());
     json.put("stopped", status.stopped());
+    json.put("waiting", status.waiting());
     json.put("member", status.outside() == null);
     json.put("backfillRemaining", status.backfill().remaining());
     json.put("backfillProblem", status.backfill().describeProblem());

@@ -2,6 +2,7 @@
 package dev.hearsay.bootstrap.lab;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.bootstrap.log.LogConfigurator;
 import dev.hearsay.bootstrap.log.LogLibrary;
 import dev.hearsay.bootstrap.plugin.AdapterCatalog;
 import dev.hearsay.bootstrap.plugin.BlockStrategies;
@@ -73,6 +74,11 @@ public final class Lab implements LabHost {
   @Override
   public List<String> command(List<String> arguments) {
     return SelfInvocation.command(arguments);
+  }
+
+  @Override
+  public Runnable muteLog() {
+    return LogLibrary.isLogback() ? LogConfigurator.mute() : () -> {};
   }
 
   @Override

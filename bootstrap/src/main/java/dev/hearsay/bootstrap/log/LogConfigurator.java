@@ -8,10 +8,13 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
+import ch.qos.logback.classic.turbo.DynamicThresholdFilter;
+import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Configures Logback, which discovers this class as a service. Each event is written as one line to
@@ -90,6 +93,20 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
       logging.getLogger(library).setLevel(Level.WARN);
     }
     logging.getLogger("dev.hearsay.testkit.containers").setLevel(Level.INFO);
+  }
+
+  /** Turns the log off unless {@value #LEVEL} is set, and returns an action that restores it. */
+  public static Runnable mute() {
+    List<TurboFilter> filters =
+        ((LoggerContext) LoggerFactory.getILoggerFactory()).getTurboFilterList();
+    DynamicThresholdFilter off = new DynamicThresholdFilter();
+    off.setKey(LEVEL);
+    off.setDefaultThreshold(Level.OFF);
+    off.start();
+    if (System.getenv(LEVEL) == null) {
+      filters.add(off);
+    }
+    return () -> filters.remove(off);
   }
 
   /** Sets the log levels, and returns whether an environment variable specified them. */

@@ -18,8 +18,6 @@ import dev.hearsay.http.admin.LedgerInfo;
 import dev.hearsay.ledger.ChannelFile;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** Executes admin API requests on a running node. */
 final class AdminBackend implements AdminServer.Backend {
@@ -31,12 +29,6 @@ final class AdminBackend implements AdminServer.Backend {
 
   /** Runs whenever the node may have joined a channel. */
   private final Runnable afterJoin;
-
-  /**
-   * Publishing holds the read lock, and leaving holds the write lock, so that no block is being
-   * added to a ledger while it is closed.
-   */
-  private final ReadWriteLock ledgersInUse = new ReentrantReadWriteLock(true);
 
   AdminBackend(
       FullNode node,
@@ -75,7 +67,6 @@ final class AdminBackend implements AdminServer.Backend {
 
   @Override
   public Optional<String> publish(ChannelId channel, Bytes block) {
-    ledgersInUse.readLock().lock();
     try {
       Optional<String> rejection = node.publisher().publish(channel, block);
       if (rejection.isEmpty()) {
@@ -84,8 +75,6 @@ final class AdminBackend implements AdminServer.Backend {
       return rejection;
     } catch (UnknownChannelException left) {
       return Optional.of("the node has left channel '" + channel + "'");
-    } finally {
-      ledgersInUse.readLock().unlock();
     }
   }
 
@@ -104,12 +93,7 @@ final class AdminBackend implements AdminServer.Backend {
 
   @Override
   public boolean leave(ChannelId channel) {
-    ledgersInUse.writeLock().lock();
-    try {
-      return participation.leave(node.channels(), channel);
-    } finally {
-      ledgersInUse.writeLock().unlock();
-    }
+    return participation.leave(node.channels(), channel);
   }
 
   /** Joins the channels whose blocks have appeared, and returns the problems that remain. */

@@ -2,10 +2,9 @@
 
 package dev.hearsay.bootstrap.node;
 
+import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
-import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
 import dev.hearsay.application.commit.Committer;
-import dev.hearsay.application.startup.FullNode;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
@@ -19,25 +18,21 @@ final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
   private final PkiId self;
   private final ChannelManager channels;
   private final DeclaredLeaders leaders;
-  private final FullNode node;
 
-  ChannelStatuses(PkiId self, ChannelManager channels, DeclaredLeaders leaders, FullNode node) {
+  ChannelStatuses(PkiId self, ChannelManager channels, DeclaredLeaders leaders) {
     this.self = self;
     this.channels = channels;
     this.leaders = leaders;
-    this.node = node;
   }
 
   @Override
   public List<ChannelStatus> get() {
-    List<DeliveryView> fetched = node.deliveries();
-    return channels.all().stream().map(channel -> status(channel, fetched)).toList();
+    return channels.all().stream().map(this::status).toList();
   }
 
-  private ChannelStatus status(JoinedChannel joined, List<DeliveryView> fetched) {
-    ChannelId channel = joined.follower().channel();
-    Optional<DeliveryView> delivery =
-        fetched.stream().filter(view -> view.channel().equals(channel)).findFirst();
+  private ChannelStatus status(ChannelLifecycle joined) {
+    ChannelId channel = joined.joinBlock().channel();
+    Optional<DeliveryView> delivery = joined.delivery();
     return new ChannelStatus(
         channel,
         delivery.isPresent() ? self : leaders.of(channel),
@@ -45,7 +40,8 @@ final class ChannelStatuses implements Supplier<List<ChannelStatus>> {
         joined.committer().firstStored(),
         joined.committer().position().lastConfig(),
         joined.failure().map(reason -> String.valueOf(reason.getMessage())).orElse(""),
-        node.backfill(channel),
+        joined.waiting(),
+        joined.backfill(),
         joined.committer().isMember() ? null : outside(joined.committer()));
   }
 

@@ -251,7 +251,7 @@ final class NodeFactory implements AutoCloseable {
                 node, participation, channels, published, NodeFactory.this::reportUnusedOrderers);
         int port = transport.port().getAsInt();
         ChannelStatuses statuses =
-            new ChannelStatuses(assembled.self().pkiId(), channels, leaders(service, own), node);
+            new ChannelStatuses(assembled.self().pkiId(), channels, leaders(service, own));
         return new ActiveNode(service, assembled.self(), port, admin, statuses, own);
       } catch (RuntimeException | Error e) {
         own.close();
@@ -296,7 +296,7 @@ final class NodeFactory implements AutoCloseable {
     List<ChannelId> ordered =
         channels.all().stream()
             .filter(channel -> !channel.committer().orderers().orderers().isEmpty())
-            .map(channel -> channel.follower().channel())
+            .map(channel -> channel.joinBlock().channel())
             .filter(withUnusedOrderers::add)
             .toList();
     if (settings.delivery().leadership() == Leadership.NONE && !ordered.isEmpty()) {

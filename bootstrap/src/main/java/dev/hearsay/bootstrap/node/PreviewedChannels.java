@@ -39,8 +39,7 @@ final class PreviewedChannels implements ChannelHost {
   /** Checks the channels together, as a node does at startup. */
   void joinAll(List<JoinBlock> blocks) {
     try (ChannelManager manager = new ChannelManager(blocks)) {
-      manager.setCanFetchFromOutside(startup.plan().canFetchFromOutside());
-      manager.check(startup.commit(), trust);
+      manager.check(startup.commit(), startup.plan().canFetchFromOutside(), trust);
     }
     blocks.forEach(block -> channels.put(block.channel(), block));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.bootstrap.interop.HearsayPeer.Role;
+import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.fixtures.NewConfigurations;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,13 +50,14 @@ class BackfillInteropTest {
   }
 
   @FabricTest
-  void blocksSkippedBesideASnapshotAreBackfilledWhenTheOrdererReturns(FabricNetwork network)
+  void nodeWaitsNextToASnapshotAndCatchesUpWhenTheOrdererReturns(FabricNetwork network)
       throws IOException, InterruptedException {
     startAll(network);
     latestConfiguration(network);
     network.addBlocks(5);
     long firstOfPeer = network.height();
-    try (FabricPeer fromSnapshot = network.newFabricPeer(1);
+    try (LogCapture log = new LogCapture("hearsay.node");
+        FabricPeer fromSnapshot = network.newFabricPeer(1);
         HearsayPeer node = node(network, network.genesis(), Role.STATIC_LEADER, fromSnapshot)) {
       fromSnapshot.startWithBootstrap(network.peer(1, 0));
       fromSnapshot.joinBySnapshot(network.peer(1, 0).snapshot(firstOfPeer));
@@ -64,16 +66,16 @@ class BackfillInteropTest {
       network.peers().forEach(FabricPeer::stop);
       network.orderer().stop();
       node.start();
-      node.awaitHeight(network.height());
-      assertThat(node.firstBlock()).isEqualTo(firstOfPeer);
+      await("the node reports the gap")
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> log.contains("is waiting: block 1 has not arrived", 1));
+      assertThat(node.firstBlock()).isZero();
       assertThat(sequenceOf(node)).isZero();
 
       network.orderer().start();
 
       node.awaitWholeChain(network.height());
-      await("the skipped configuration takes effect")
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> sequenceOf(node) > 0);
+      assertThat(sequenceOf(node)).isPositive();
     }
   }
 

@@ -7,10 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.ledger.BlockLog;
+import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.ChainNews;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.application.service.Subscription;
@@ -32,7 +36,6 @@ import dev.hearsay.domain.message.Content;
 import dev.hearsay.domain.message.GossipMessage;
 import dev.hearsay.domain.message.Tag;
 import dev.hearsay.fixtures.ForwardingService;
-import dev.hearsay.fixtures.LogCapture;
 import dev.hearsay.wire.config.FabricBlockFormat;
 import dev.hearsay.wire.msp.FabricMSPConfig;
 import dev.hearsay.wire.msp.MSPConfig;
@@ -47,7 +50,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -93,43 +98,6 @@ class ChannelManagerTest {
       }
     }
     assertThat(loggedHeight()).isEqualTo(4);
-  }
-
-  @Test
-  void ledgerBeginsAgainWhereNobodyHasTheNextBlock() throws IOException {
-    folder
-        .with("peer.gossip.pullInterval", "1s")
-        .with("peer.gossip.digestWaitTime", "300ms")
-        .with("peer.gossip.responseWaitTime", "600ms");
-    Path one = folder.with("hearsay.ledger", "off").write("one.yaml");
-    String first = folder.value("peer.gossip.endpoint");
-    Path data = temporary.resolve("data");
-    folder.without("hearsay.ledger").with("peer.fileSystemPath", data.toString());
-    Path two = folder.configureSecondPeer().with("peer.gossip.bootstrap", first).write("two.yaml");
-    BlockMaker maker = maker();
-    NodeOptions options = NodeOptions.joining(folder.channels("mychannel"));
-    try (NodeProcess publisher = start(options, one);
-        NodeProcess follower = start(options, two)) {
-      publish(publisher, maker.next(100));
-      publish(publisher, maker.next(100));
-      awaitHeight(follower, 3);
-    }
-    maker.next(100);
-    maker.next(100);
-
-    try (LogCapture log = new LogCapture("hearsay.node");
-        NodeProcess publisher = start(options, one);
-        NodeProcess follower = start(options, two)) {
-      assertThat(height(follower)).isEqualTo(3);
-      await().atMost(TIMEOUT).until(() -> !publisher.service().peersOfChannel(CHANNEL).isEmpty());
-      publish(publisher, maker.next(100));
-
-      awaitHeight(follower, 6);
-      assertThat(log.contains("restarts at block 5 because no peer has", 1)).isTrue();
-    }
-    try (NodeProcess alone = start(options, two)) {
-      assertThat(height(alone)).isEqualTo(6);
-    }
   }
 
   private static NodeProcess start(NodeOptions options, Path config) {
@@ -251,8 +219,16 @@ class ChannelManagerTest {
             new PeerSettingsReader().read(folder.write("core.yaml")),
             NodeOptions.joining(List.of()))) {
       GossipService service = rejecting("bad", opened, node.service());
+      ChannelLifecycle.Node joining =
+          new ChannelLifecycle.Node(
+              name -> new ServiceGossip(service, name),
+              ports,
+              List.of(),
+              DeliveryClientSettings.defaults(Leadership.NONE),
+              Assertions::fail,
+              new Semaphore(1));
 
-      assertThatThrownBy(() -> channels.join(service, ports, List.of(), joined -> {}))
+      assertThatThrownBy(() -> channels.join(joining, false))
           .hasMessageContaining("bad cannot be joined");
       channels.close();
 

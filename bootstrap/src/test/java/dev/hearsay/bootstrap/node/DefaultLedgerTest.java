@@ -48,13 +48,17 @@ class DefaultLedgerTest {
   }
 
   private CommandInThread node(String... more) {
+    CommandInThread node = starting(more);
+    node.awaitOutput("serving at");
+    return node;
+  }
+
+  private CommandInThread starting(String... more) {
     String config = folder.write("core.yaml").toString();
     List<String> arguments = new ArrayList<>(List.of("node", "--config", config));
     arguments.addAll(List.of("--channel", folder.channel("mychannel")));
     arguments.addAll(List.of(more));
-    CommandInThread node = new CommandInThread(arguments.toArray(String[]::new));
-    node.awaitOutput("serving at");
-    return node;
+    return new CommandInThread(arguments.toArray(String[]::new));
   }
 
   private void publish(int blocks) {
@@ -117,27 +121,30 @@ class DefaultLedgerTest {
   }
 
   @Test
-  void blocksOfAnOlderNetworkArePutAside() throws Exception {
+  void joinBlockOfAnotherNetworkIsRefusedAndTheLedgerIsKept() throws Exception {
     try (CommandInThread _ = node()) {
       publish(2);
     }
     Path old = stored().getFirst();
-    byte[] before = Files.readAllBytes(old);
     String address = folder.value("peer.listenAddress");
     temporary = Files.createDirectory(temporary.resolve("again"));
     folder = new NodeFolder(temporary);
     folder.with("hearsay.adminAddress", admin.text()).with("peer.fileSystemPath", data.toString());
     folder.with("peer.listenAddress", address);
 
-    try (LogCapture log = new LogCapture("hearsay.node");
-        CommandInThread _ = node()) {
-      assertThat(height()).isEqualTo(1);
-      publish(1);
-      assertThat(log.contains("holds blocks from another network", 1)).isTrue();
+    assertRefused(old);
+  }
+
+  private void assertRefused(Path ledger) throws IOException {
+    byte[] before = Files.readAllBytes(ledger);
+
+    try (CommandInThread node = starting()) {
+      assertThat(node.awaitEnd()).isEqualTo(2);
+      assertThat(node.err()).contains("holds blocks from another network", "move the log aside");
     }
 
-    assertThat(stored()).hasSize(2);
-    assertThat(old.resolveSibling(old.getFileName() + ".old-1")).hasBinaryContent(before);
+    assertThat(stored()).containsExactly(ledger);
+    assertThat(ledger).hasBinaryContent(before);
   }
 
   /** Starts a node beside a file that it cannot use as its ledger, and publishes a block. */
@@ -181,7 +188,7 @@ class DefaultLedgerTest {
   }
 
   @Test
-  void ledgerOfAnOlderNetworkWithoutBlocksIsPutAside() throws Exception {
+  void joinBlockIsRefusedEvenIfTheLedgerHasOnlyAnotherGenesisBlock() throws Exception {
     Path ledger = ledger();
     NodeFolder old = new NodeFolder(Files.createDirectory(temporary.resolve("old")));
     ChannelFile genesis = old.channels("mychannel").getFirst();
@@ -190,7 +197,7 @@ class DefaultLedgerTest {
       blocks.append(0, genesis.block());
     }
 
-    assertPutAside(ledger, "holds blocks from another network");
+    assertRefused(ledger);
   }
 
   @Test

@@ -342,7 +342,7 @@ class JoinAndLeaveTest {
     try (NodeProcess _ = start(genesis)) {
       Files.write(genesis.file(), newer.toArray());
 
-      assertThat(join(genesis.file()).text()).contains("already joined");
+      assertThat(join(genesis.file()).text()).contains("mychannel: joined");
     }
   }
 

@@ -13,8 +13,7 @@ import java.util.Optional;
 
 /**
  * The configuration that is in effect after the last block of a ledger. The next configuration is
- * validated against this one. Full validation is possible only if no block between the two is
- * missing.
+ * validated against this one.
  */
 final class ActiveConfiguration {
   private final BlockFormat format;
@@ -24,18 +23,12 @@ final class ActiveConfiguration {
 
   private volatile OrderingService orderers;
 
-  /**
-   * The number of the last block in the unbroken sequence that starts at the configuration block.
-   */
-  private long last;
-
   ActiveConfiguration(BlockFormat format, long number, Bytes block, ChannelConfig config) {
     this.format = format;
     this.number = number;
     this.block = block;
     this.config = config;
     this.orderers = format.orderingService(block).orElse(OrderingService.NONE);
-    this.last = number;
   }
 
   ChannelConfig config() {
@@ -60,24 +53,7 @@ final class ActiveConfiguration {
     if (!BlockNumbers.isBelow(number, next)) {
       return Optional.empty();
     }
-    ConfigUpdateValidator validator = new ConfigUpdateValidator(format, crypto);
-    return next == last + 1
-        ? validator.validate(block, candidate)
-        : validator.validateAfterGap(block, candidate);
-  }
-
-  /** Records that a block without a new configuration was committed. */
-  void passed(long committed) {
-    if (committed == last + 1) {
-      last = committed;
-    }
-  }
-
-  /** Records that all blocks from {@code first} through {@code end} are in the ledger. */
-  void passed(long first, long end) {
-    if (!BlockNumbers.isBelow(last + 1, first) && BlockNumbers.isBelow(last, end)) {
-      last = end;
-    }
+    return new ConfigUpdateValidator(format, crypto).validate(block, candidate);
   }
 
   /** Replaces this configuration with the one in a later block. */
@@ -86,6 +62,5 @@ final class ActiveConfiguration {
     block = containing;
     config = next;
     orderers = format.orderingService(containing).orElse(OrderingService.NONE);
-    last = newer;
   }
 }

@@ -1,59 +1,78 @@
 // SPDX-License-Identifier: Apache-2.0
+
 package dev.hearsay.application.commit;
 
+import static dev.hearsay.domain.id.BlockNumbers.higher;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static dev.hearsay.domain.id.BlockNumbers.lower;
+
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.history.ChannelLedger;
+import dev.hearsay.application.history.VerifiedBlocks;
+import dev.hearsay.application.ledger.ChannelGossip;
+import dev.hearsay.application.ledger.CommitTarget;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.channel.ChannelView;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.configupdate.ConfigDecision;
-import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.BlockFormat.BlockSummary;
 import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits the blocks of one channel in order. The configuration in a block takes effect before the
- * next block is accepted, as it does on every peer in the channel (channel configuration §1.1). For
- * each block, the caller:
+ * Decides which blocks enter the ledger of one channel, and appends them. It trusts only what it
+ * can prove from the join block:
  *
- * <ol>
- *   <li>calls {@link #validate}, which checks the hash chain and any configuration update;
- *   <li>applies the resulting {@link ChannelChange} to the node and waits for the change to
- *       complete;
- *   <li>calls {@link #commit}, which appends the block to the ledger.
- * </ol>
+ * <ul>
+ *   <li>A configuration takes effect only if it is the join block, or follows from the previous
+ *       configuration by a valid update. It takes effect before the next block is accepted, as it
+ *       does on every peer in the channel (channel configuration §1.1).
+ *   <li>A stored ledger skips blocks only to reach the join block.
+ *   <li>A join block that contradicts the stored blocks is refused.
+ * </ul>
  *
  * <p>A process may replace its gossip node while the committer stays open, so successive nodes
- * {@link #attach} to the same committer, one at a time. Unless noted otherwise, the committer's
- * methods must not be called concurrently.
+ * {@link #attach} to the same committer, one at a time. Confined to the channel's loop, unless
+ * noted otherwise.
  */
 @InternalApi
-public final class Committer implements AutoCloseable {
+public final class Committer implements ChannelLedger, AutoCloseable {
 
   private final ChannelId channel;
+  private final BlockFormat format;
   private final StoredBlocks blocks;
   private final Ledger ledger;
-  private final boolean backfills;
+  private final VerifiedBlocks verified;
   private final JoinBlock joinBlock;
   private final long joinNumber;
+  private final BlockLink joinLink;
   private final ConfigurationTracker configurations;
   private final Consumer<CommitWarning> warnings;
-  private MessageCryptoService crypto;
-  private List<CommitListener> listeners = List.of();
+  private volatile MessageCryptoService crypto;
 
-  private volatile Runnable watcher = () -> {};
+  /**
+   * Whether the ledger has a gap above the join block, or had one that backfilling has filled, and
+   * there are configurations in or after that gap. They have not been checked against the join
+   * block.
+   */
+  private volatile boolean isUnproven;
 
   /** The action that retries the last failed append, or null if no append needs to be retried. */
   private @Nullable Runnable unstored;
@@ -65,9 +84,6 @@ public final class Committer implements AutoCloseable {
    * The number of the last configuration block that was reported missing, or 0 if there is none.
    */
   private long reportedMissing;
-
-  /** The number of the configuration block that the last block refers to. */
-  private volatile long referencedConfig;
 
   private volatile Position position;
 
@@ -81,60 +97,20 @@ public final class Committer implements AutoCloseable {
    */
   public record Position(long height, Bytes lastHash, long lastConfig) {}
 
-  /** A change that the node must apply before a block is committed. */
-  public sealed interface ChannelChange {
-    /** No change is needed. */
-    record None() implements ChannelChange {}
-
-    /** The node must rejoin the channel with this configuration. */
-    record Reconfigure(ChannelConfig config) implements ChannelChange {}
-
-    /** The node must leave the channel because its organization was removed. */
-    record Leave() implements ChannelChange {}
-  }
-
-  /** A block that has passed {@link #validate}. */
-  public static final class ValidatedBlock {
-    private final long number;
-    private final Bytes block;
-    private final BlockSummary summary;
-    private final Bytes hash;
-    private boolean isConfigBlock;
-    private @Nullable ChannelConfig config;
-    private ChannelChange change = new ChannelChange.None();
-
-    private ValidatedBlock(long number, Bytes block, BlockSummary summary, Bytes hash) {
-      this.number = number;
-      this.block = block;
-      this.summary = summary;
-      this.hash = hash;
-    }
-
-    /** Returns the change that the node must apply before the block is committed. */
-    public ChannelChange change() {
-      return change;
-    }
-  }
-
   /**
    * Opens a channel's ledger and resumes after its last block. If the ledger is unusable, opens a
    * replacement instead.
    *
-   * @throws SetupException if the ledger, or a configuration in it, cannot be used
-   */
-  public static Committer open(JoinBlock start, CommitPorts ports) {
-    return open(start, ports, new CommitWarningLog(start.channel()));
-  }
-
-  /**
-   * Opens a ledger like {@link #open(JoinBlock, CommitPorts)}, but sends warnings to a consumer
-   * instead of the log.
+   * @throws SetupException if the ledger, or a configuration in it, cannot be used, or if the join
+   *     block contradicts the ledger
    */
   public static Committer open(
       JoinBlock start, CommitPorts ports, Consumer<CommitWarning> warnings) {
     Bytes block = start.block();
     try {
       return open(start, block, ports, ports.ledgers().open(start), warnings);
+    } catch (ForeignChainException refused) {
+      throw refused;
     } catch (SetupException unusable) {
       return open(start, block, ports, ports.ledgers().replace(start, unusable), warnings);
     }
@@ -162,133 +138,187 @@ public final class Committer implements AutoCloseable {
       Consumer<CommitWarning> warnings) {
     this.crypto = ports.crypto();
     this.channel = start.channel();
-    this.blocks = new StoredBlocks(ports.format());
+    this.format = ports.format();
+    this.blocks = new StoredBlocks(format);
     this.ledger = ledger;
-    this.backfills = ports.ledgers().backfills();
+    this.verified = new VerifiedBlocks(ledger);
     this.warnings = warnings;
     this.joinBlock = start;
     this.joinNumber = blocks.summary(block).number();
+    this.joinLink = crypto.linkOf(block);
     this.configurations =
         new ConfigurationTracker(
-            ports.format(),
-            crypto,
-            new ActiveConfiguration(ports.format(), joinNumber, block, start.config()));
+            format, crypto, new ActiveConfiguration(format, joinNumber, block, start.config()));
     this.position = after(block, joinNumber);
     continueFromLedger();
+    long named =
+        ledger.read(height() - 1).map(last -> blocks.summary(last).lastConfiguration()).orElse(0L);
+    this.isUnproven =
+        isBelow(joinNumber + 1, verified.first())
+            && isBelow(joinNumber, higher(named, configurations.activeNumber()));
   }
 
   // ---- Committing a block
 
-  /**
-   * Validates the next block. The node must already have verified its orderer signatures.
-   *
-   * @param number the block number: {@link Position#height}, or higher if the blocks in between
-   *     were skipped
-   * @throws RefusedBlockException if the block does not continue the hash chain or contains a
-   *     configuration that is not allowed; the ledger stops before this block
-   */
-  public ValidatedBlock validate(long number, Bytes block) {
-    BlockLink link = crypto.linkOf(block);
-    ValidatedBlock next = new ValidatedBlock(number, block, blocks.summary(block), link.hash());
-    requireContinuation(next.summary.number(), link);
-    if (configurations.catchUp(number)) {
+  /** The committer while one node supplies its blocks. */
+  private final class Attachment implements CommitTarget {
+    private final ChannelGossip node;
+    private final List<CommitListener> listeners;
+
+    /** Blocks below this number may have been verified before the last configuration update. */
+    private long staleBelow;
+
+    Attachment(ChannelGossip node, List<CommitListener> listeners) {
+      this.node = node;
+      this.listeners = List.copyOf(listeners);
+    }
+
+    @Override
+    public long height() {
+      return position.height();
+    }
+
+    @Override
+    public Bytes lastHash() {
+      return position.lastHash();
+    }
+
+    /** {@inheritDoc} Without a ledger, any gap may be skipped that has no configuration in it. */
+    @Override
+    public boolean maySkipTo(long number, Bytes block) {
+      if (isStored()) {
+        return number == joinNumber && crypto.linkOf(block).equals(joinLink);
+      }
+      return !isBelow(position.lastConfig(), blocks.summary(block).lastConfiguration())
+          || format.configSequence(block).equals(Optional.of(config().sequence() + 1));
+    }
+
+    /** {@inheritDoc} The node must already have verified the block's signatures. */
+    @Override
+    public Preparation prepare(long number, Bytes block) {
+      BlockLink link = crypto.linkOf(block);
+      Optional<String> problem = problemWith(number, block, link);
+      if (problem.isPresent()) {
+        return new Discarded(
+            "block %s: %s".formatted(Long.toUnsignedString(number), problem.get()));
+      }
+      if (number == joinNumber && !link.equals(joinLink)) {
+        SetupException fork =
+            new ForeignChainException(joinBlock, ledger, number, "does not match");
+        throw new RefusedBlockException(String.valueOf(fork.getMessage()));
+      }
+      if (configurations.catchUp(number)) {
+        position = new Position(height(), lastHash(), configurations.activeNumber());
+        markStale();
+      }
+      Optional<ConfigDecision> decision = configurations.validate(number, block);
+      Optional<ChannelConfig> config = decision.flatMap(found -> accepted(number, found));
+      Runnable append = () -> commit(number, block, link, decision.isPresent(), config);
+      return config.isEmpty()
+          ? new Ready(append)
+          : new Pending(apply(number, config.get()), append);
+    }
+
+    private Optional<String> problemWith(long number, Bytes block, BlockLink link) {
+      if (number != height()) {
+        return isStored() ? Optional.empty() : staleSignatures(number, block);
+      }
+      return link.follows(number, lastHash())
+          ? staleSignatures(number, block)
+          : Optional.of("its previous hash does not match the ledger's last block");
+    }
+
+    private Optional<String> staleSignatures(long number, Bytes block) {
+      return isBelow(number, staleBelow)
+              && crypto.verifyBlock(channel, number, block)
+                  instanceof BlockVerdict.Refused(var detail)
+          ? Optional.of(detail)
+          : Optional.empty();
+    }
+
+    private void markStale() {
+      staleBelow =
+          higher(
+              staleBelow, node.view().channel(channel).map(ChannelView::provenHeight).orElse(0L));
+    }
+
+    private CompletionStage<Void> apply(long number, ChannelConfig config) {
+      markStale();
+      try {
+        return configurations
+            .apply(config, node)
+            .exceptionally(failure -> {
+              Throwable cause =
+                  failure instanceof CompletionException ? failure.getCause() : failure;
+              throw cause instanceof IllegalArgumentException
+                  ? refusal(number, cause.getMessage())
+                  : new CompletionException(cause);
+            });
+      } catch (IllegalArgumentException unusable) {
+        throw refusal(number, unusable.getMessage());
+      }
+    }
+
+    /**
+     * Appends a block, which may not be durable until the next call to {@link #force}.
+     *
+     * @param config the configuration that takes effect with the block, if any
+     * @throws LedgerWriteException if the ledger cannot store the block; see {@link #recover}
+     */
+    private void commit(
+        long number,
+        Bytes block,
+        BlockLink link,
+        boolean isConfigBlock,
+        Optional<ChannelConfig> config) {
+      BlockSummary summary = blocks.summary(block);
+      boolean wasMember = isMember();
+      config.ifPresent(next -> {
+        configurations.committed(number, block, next);
+        markStale();
+      });
+      if (isStored() && number != ledger.height()) {
+        verified.restartAt(number);
+      }
       position =
-          new Position(position.height(), position.lastHash(), configurations.activeNumber());
+          new Position(number + 1, link.hash(), isConfigBlock ? number : position.lastConfig());
+      if (wasMember && !isMember()) {
+        warnings.accept(new CommitWarning.Removed(number, crypto.self().org()));
+      }
+      warnOfMissingConfiguration(summary);
+      listeners.forEach(listener -> listener.committing(channel, number, block));
+      boolean configures = configurations.activeNumber() == number;
+      boolean isOutdated = isBelow(number, configurations.activeNumber());
+      if (isOutdated || (isConfigBlock && !configures)) {
+        append(() -> ledger.appendInvalidConfiguration(number, block));
+      } else {
+        append(() -> ledger.append(number, block, configures));
+      }
+      listeners.forEach(listener -> listener.committed(summary, link.hash(), block.length()));
     }
-    Optional<ConfigDecision> decision = configurations.validate(number, block);
-    next.isConfigBlock = decision.isPresent();
-    decision
-        .flatMap(found -> accepted(next, found))
-        .ifPresent(config -> {
-          next.config = config;
-          next.change = changeFor(next, config);
-        });
-    return next;
-  }
 
-  /**
-   * Appends a block after its {@link ChannelChange} has been applied. The block may not be durable
-   * until the next call to {@link #force}.
-   *
-   * @throws LedgerWriteException if the ledger cannot store the block; see {@link #recover}
-   */
-  public void commit(ValidatedBlock next) {
-    long number = next.number;
-    boolean isWatched = next.config != null || number != position.height();
-    configurations.committed(number, next.block, next.config);
-    long stated = next.summary.number();
-    position =
-        new Position(stated + 1, next.hash, next.isConfigBlock ? stated : position.lastConfig());
-    warnOfRemoval(next);
-    warnOfMissingConfiguration(next.summary);
-    listeners.forEach(listener -> listener.committing(channel, number, next.block));
-    boolean configures = configurations.activeNumber() == number;
-    boolean isOutdated = BlockNumbers.isBelow(number, configurations.activeNumber());
-    if (isOutdated || (next.isConfigBlock && !configures)) {
-      append(() -> ledger.appendInvalidConfiguration(number, next.block));
-    } else {
-      append(() -> ledger.append(number, next.block, configures));
-    }
-    listeners.forEach(listener -> listener.committed(next.summary, next.hash, next.block.length()));
-    if (isWatched) {
-      watcher.run();
+    @Override
+    public void force() {
+      write(ledger::force);
     }
   }
 
-  /**
-   * Makes all committed blocks durable.
-   *
-   * @throws LedgerWriteException if the ledger cannot store them
-   */
-  public void force() {
-    write(ledger::force);
-  }
-
-  /**
-   * Creates the exception that stops the ledger from committing a block whose configuration is
-   * unusable.
-   */
-  public RefusedBlockException refusal(ValidatedBlock block, String reason) {
-    return new RefusedBlockException(
-        "block %s of channel '%s' has a configuration that was rejected: %s"
-            .formatted(Long.toUnsignedString(block.number), channel, reason));
-  }
-
-  private void requireContinuation(long number, BlockLink link) {
-    if (link.isKnown()
-        && number == position.height()
-        && !link.previousHash().equals(position.lastHash())
-        && !(number == 1 && link.hasZerosAsPrevious())) {
-      throw new RefusedBlockException(
-          "block %s of channel '%s' does not extend the ledger: its previous hash does not match"
-              .formatted(Long.toUnsignedString(number), channel));
-    }
-  }
-
-  private Optional<ChannelConfig> accepted(ValidatedBlock block, ConfigDecision decision) {
+  private Optional<ChannelConfig> accepted(long number, ConfigDecision decision) {
     switch (decision) {
       case ConfigDecision.Accepted ignored -> {}
       case ConfigDecision.Unproven(var config, String reason) ->
-          warnings.accept(new CommitWarning.Unproven(block.number, reason));
+          warnings.accept(new CommitWarning.Unproven(number, reason));
       case ConfigDecision.Ignored(String reason) ->
-          warnings.accept(new CommitWarning.Ignored(block.number, reason));
-      case ConfigDecision.Refused(String reason) -> throw refusal(block, reason);
+          warnings.accept(new CommitWarning.Ignored(number, reason));
+      case ConfigDecision.Refused(String reason) -> throw refusal(number, reason);
     }
     return decision.adopted();
   }
 
-  private ChannelChange changeFor(ValidatedBlock block, ChannelConfig config) {
-    try {
-      return configurations.prepare(config);
-    } catch (IllegalArgumentException unusable) {
-      throw refusal(block, String.valueOf(unusable.getMessage()));
-    }
-  }
-
-  private void warnOfRemoval(ValidatedBlock block) {
-    if (block.change instanceof ChannelChange.Leave) {
-      warnings.accept(new CommitWarning.Removed(block.number, crypto.self().org()));
-    }
+  private RefusedBlockException refusal(long number, @Nullable String reason) {
+    return new RefusedBlockException(
+        "block %s of channel '%s' has a configuration that was rejected: %s"
+            .formatted(Long.toUnsignedString(number), channel, reason));
   }
 
   /**
@@ -297,8 +327,7 @@ public final class Committer implements AutoCloseable {
    */
   private void warnOfMissingConfiguration(BlockSummary block) {
     long expected = block.lastConfiguration();
-    referencedConfig = expected;
-    if (BlockNumbers.isBelow(position.lastConfig(), expected) && expected != reportedMissing) {
+    if (isBelow(position.lastConfig(), expected) && expected != reportedMissing) {
       reportedMissing = expected;
       warnings.accept(new CommitWarning.MissingConfiguration(block.number(), expected));
     }
@@ -325,18 +354,40 @@ public final class Committer implements AutoCloseable {
   // ---- Resuming after a restart
 
   /**
-   * Prepares a new gossip node to verify the next blocks. The node then joins the channel with
-   * {@link #config()}. The previous node must no longer pass blocks to this committer.
+   * Prepares a gossip node to verify the next blocks. The node then joins the channel with {@link
+   * #config()}. The previous node must no longer pass blocks to this committer.
    *
    * @param nodeCrypto the crypto service of the new node
-   * @param observers the listeners to notify of blocks committed from now on
+   * @param listeners the listeners to notify of blocks committed from now on
+   * @return the target to which the node passes its blocks
    * @throws IllegalArgumentException if the crypto service cannot use a stored configuration
+   * @throws SetupException if a stored configuration does not follow from the join block
    */
-  public void attach(MessageCryptoService nodeCrypto, List<CommitListener> observers) {
+  public CommitTarget attach(
+      ChannelGossip node, MessageCryptoService nodeCrypto, List<CommitListener> listeners) {
     crypto = nodeCrypto;
-    listeners = List.copyOf(observers);
     configurations.use(nodeCrypto);
+    long stored = configurations.activeNumber();
+    boolean proves = canProveConfigurations();
+    if (proves) {
+      configurations.rewind(joinNumber, joinBlock.block(), joinBlock.config());
+    }
     configurations.revalidate(configurationsAfter(configurations.activeNumber()), ledger, warnings);
+    if (isBelow(configurations.activeNumber(), stored)) {
+      throw new SetupException(
+          "%s: the configuration in block %s of channel '%s' does not follow from %s by valid updates; move the log aside, or join with a newer configuration block"
+              .formatted(ledger, Long.toUnsignedString(stored), channel, joinBlock.source()));
+    }
+    isUnproven &= !proves;
+    return new Attachment(node, listeners);
+  }
+
+  /**
+   * Returns whether backfilling has closed the gap above the join block, so that the next call to
+   * {@link #attach} checks the configurations after that gap. Thread-safe.
+   */
+  public boolean canProveConfigurations() {
+    return isUnproven && !isBelow(joinNumber + 1, ledger.first());
   }
 
   /**
@@ -351,32 +402,73 @@ public final class Committer implements AutoCloseable {
       write(unstored);
     }
     unstored = null;
-    force();
+    write(ledger::force);
+    if (!isBelow(verified.first(), ledger.height())) {
+      verified.restartAt(new VerifiedBlocks(ledger).first()); // A skip may have been lost.
+    }
     continueFromLedger();
   }
 
   private void continueFromLedger() {
+    requireSameChain(joinBlock, joinNumber, joinLink);
     ledger
         .configuration()
         .ifPresent(block -> {
           long number = blocks.summary(block).number();
           ChannelConfig stored = blocks.configuration(block).orElseThrow();
+          requireSameOrder(number, stored);
           configurations.resume(number, block, stored, ledger.height());
           position = after(block, number);
         });
-    continueAfterLastBlock();
-  }
-
-  private void continueAfterLastBlock() {
     ledger
         .read(ledger.height() - 1)
         .ifPresent(last -> {
           long named = blocks.summary(last).lastConfiguration();
-          referencedConfig = named;
           long known = position.lastConfig();
-          boolean isStored = BlockNumbers.isBelow(known, named) && ledger.read(named).isPresent();
+          boolean isStored = isBelow(known, named) && ledger.read(named).isPresent();
           position = after(last, isStored ? named : known);
         });
+  }
+
+  /**
+   * Checks that another join block does not contradict the stored blocks. Thread-safe.
+   *
+   * @throws ForeignChainException if it does
+   */
+  public void requireSameChain(JoinBlock other) {
+    Bytes block = other.block();
+    requireSameChain(other, blocks.summary(block).number(), crypto.linkOf(block));
+  }
+
+  /** Compares a join block with the stored block that has its number, and with both neighbors. */
+  private void requireSameChain(JoinBlock start, long number, BlockLink link) {
+    BlockLink same = storedLink(number);
+    if (same.isKnown() && !same.equals(link)) {
+      throw new ForeignChainException(start, ledger, number, "does not match");
+    }
+    if (!storedLink(number + 1).follows(number + 1, link.hash())) {
+      throw new ForeignChainException(start, ledger, number + 1, "does not follow");
+    }
+    if (number != 0 && !link.follows(number, storedLink(number - 1).hash())) {
+      throw new ForeignChainException(start, ledger, number - 1, "does not precede");
+    }
+  }
+
+  /** Within one chain, a later configuration block has a higher sequence number. */
+  private void requireSameOrder(long number, ChannelConfig stored) {
+    int bySequence = Long.compareUnsigned(stored.sequence(), joinBlock.config().sequence());
+    if (Integer.signum(Long.compareUnsigned(number, joinNumber)) != Integer.signum(bySequence)) {
+      throw new ForeignChainException(
+          joinBlock, ledger, number, "has a configuration that does not fit");
+    }
+  }
+
+  private BlockLink storedLink(long number) {
+    try {
+      return ledger.read(number).map(crypto::linkOf).orElse(BlockLink.UNKNOWN);
+    } catch (UncheckedIOException damaged) {
+      return BlockLink.UNKNOWN;
+    }
   }
 
   private Position after(Bytes block, long lastConfig) {
@@ -391,82 +483,21 @@ public final class Committer implements AutoCloseable {
   private List<Long> configurationsAfter(long number) {
     List<Long> later = new ArrayList<>();
     long next = position.lastConfig();
-    while (BlockNumbers.isBelow(number, next)) {
+    while (isBelow(number, next)) {
       later.addFirst(next);
       long before = next - 1;
       next =
           ledger
               .read(before)
-              .map(block -> BlockNumbers.lower(before, blocks.summary(block).lastConfiguration()))
+              .map(block -> lower(before, blocks.summary(block).lastConfiguration()))
               .orElse(number);
     }
     return later;
   }
 
-  // ---- Old blocks, and blocks that arrive while the node is outside the channel
+  // ---- State. These methods are thread-safe.
 
-  /**
-   * Sets the action to run after a block that follows a gap or changes the configuration. The
-   * action runs on the committing thread, so it must return quickly. Thread-safe.
-   */
-  public void watch(Runnable action) {
-    watcher = action;
-  }
-
-  /** Returns the ledger if it is to be backfilled, or empty otherwise. Thread-safe. */
-  public Optional<BackfillableLedger> backfillable() {
-    return backfills && ledger instanceof BackfillableLedger older
-        ? Optional.of(older)
-        : Optional.empty();
-  }
-
-  /** Returns the join block if it has the given number and can still be read. Thread-safe. */
-  public Optional<Bytes> joinBlock(long number) {
-    try {
-      return number == joinNumber ? Optional.of(joinBlock.block()) : Optional.empty();
-    } catch (SetupException unreadable) {
-      return Optional.empty();
-    }
-  }
-
-  /**
-   * Returns whether a block has referred to a configuration block that was skipped, and the ledger
-   * now has every block needed to validate that configuration. Thread-safe.
-   *
-   * @param first the number of the ledger's first block
-   */
-  public boolean hasMissedConfiguration(long first) {
-    long known = position.lastConfig();
-    return BlockNumbers.isBelow(known, referencedConfig) && !BlockNumbers.isBelow(known + 1, first);
-  }
-
-  /**
-   * Validates the configuration blocks that were skipped and have since been backfilled.
-   *
-   * @return the change that the node must apply
-   * @throws IllegalArgumentException if the crypto service cannot use one of the configurations
-   */
-  public ChannelChange adoptMissedConfigurations() {
-    if (!hasMissedConfiguration(ledger.first())) {
-      return new ChannelChange.None(); // The caller saw the ledger before its latest gap.
-    }
-    ChannelConfig before = config();
-    continueAfterLastBlock();
-    referencedConfig = position.lastConfig();
-    configurations.revalidate(configurationsAfter(configurations.activeNumber()), ledger, warnings);
-    if (config().equals(before)) {
-      return new ChannelChange.None();
-    }
-    watcher.run();
-    if (isMember()) {
-      return new ChannelChange.Reconfigure(config());
-    }
-    return isMember(before) ? new ChannelChange.Leave() : new ChannelChange.None();
-  }
-
-  // ---- State
-
-  /** Returns the newest known configuration, which a node uses to join the channel. Thread-safe. */
+  @Override
   public ChannelConfig config() {
     return configurations.newest().config();
   }
@@ -476,32 +507,61 @@ public final class Committer implements AutoCloseable {
     return configurations.isMember(config);
   }
 
-  /** Returns whether the newest known configuration lists the local organization. Thread-safe. */
+  @Override
   public boolean isMember() {
     return configurations.isMember();
   }
 
-  /** Returns the commit progress of the channel. Thread-safe. */
-  public Position position() {
-    return position;
-  }
-
-  /**
-   * Returns the number of the first stored block, or empty if no blocks are stored. Thread-safe.
-   */
-  public OptionalLong firstStored() {
-    long first = ledger.first();
-    return first == ledger.height() ? OptionalLong.empty() : OptionalLong.of(first);
-  }
-
-  /** Returns the orderers in the newest configuration. Thread-safe. */
+  @Override
   public OrderingService orderers() {
     return configurations.newest().orderers();
   }
 
-  /** Returns a stored block, or empty if it is not in the ledger. Thread-safe. */
-  public Optional<Bytes> read(long number) {
-    return ledger.read(number);
+  @Override
+  public long height() {
+    return position.height();
+  }
+
+  @Override
+  public long joinNumber() {
+    return joinNumber;
+  }
+
+  @Override
+  public Optional<Bytes> joinBlock() {
+    try {
+      return Optional.of(joinBlock.block());
+    } catch (SetupException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the commit progress of the channel. */
+  public Position position() {
+    return position;
+  }
+
+  /** Returns whether blocks are stored at all. */
+  public boolean isStored() {
+    return !(ledger instanceof NoLedger);
+  }
+
+  /** Returns the ledger if it can be backfilled, or empty otherwise. */
+  Optional<BackfillableLedger> backfillable() {
+    return ledger instanceof BackfillableLedger older ? Optional.of(older) : Optional.empty();
+  }
+
+  /** Returns the stored blocks that may be served to other peers. */
+  public VerifiedBlocks verified() {
+    return verified;
+  }
+
+  /**
+   * Returns the number of the first block that is stored and verified, or empty if there is none.
+   */
+  public OptionalLong firstStored() {
+    long first = verified.first();
+    return isBelow(first, ledger.height()) ? OptionalLong.of(first) : OptionalLong.empty();
   }
 
   /** Closes the ledger. No node may pass blocks to this committer afterward. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.commit;
 
-import dev.hearsay.application.commit.Committer.ChannelChange;
+import dev.hearsay.application.ledger.ChannelGossip;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.configupdate.ConfigDecision;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -12,8 +12,9 @@ import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.domain.port.MessageCryptoService;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which configuration governs a channel's members and which governs its next block, and
@@ -73,29 +74,21 @@ final class ConfigurationTracker {
   }
 
   /**
-   * Returns the change that a new configuration requires. If the node does not apply the
-   * configuration, it is used only to verify the blocks that follow it.
+   * Has the node apply a new configuration, or leave the channel if its organization was removed.
+   * If the node does not apply the configuration, it is used only to verify the blocks that follow.
    *
    * @throws IllegalArgumentException if the crypto service cannot use the configuration
    */
-  ChannelChange prepare(ChannelConfig config) {
+  CompletionStage<Void> apply(ChannelConfig config, ChannelGossip node) {
     if (!isBehind() && isMember(config)) {
-      return new ChannelChange.Reconfigure(config);
+      return node.join(config);
     }
     crypto.verifyPast(config, isBehind() && isMember ? newest.number() : BlockNumbers.HIGHEST);
-    return !isBehind() && isMember ? new ChannelChange.Leave() : new ChannelChange.None();
+    return !isBehind() && isMember ? node.leave() : CompletableFuture.completedStage(null);
   }
 
-  /**
-   * Records a committed block.
-   *
-   * @param config the configuration that takes effect with the block, or null if there is none
-   */
-  void committed(long number, Bytes block, @Nullable ChannelConfig config) {
-    if (config == null) {
-      active.passed(number);
-      return;
-    }
+  /** Records a committed block with which a configuration takes effect. */
+  void committed(long number, Bytes block, ChannelConfig config) {
     active.replace(number, block, config);
     boolean wasMember = isMember;
     isMember = isMember(newest.config());
@@ -116,6 +109,11 @@ final class ConfigurationTracker {
     }
   }
 
+  /** Goes back to the join block, so that {@link #revalidate} checks all later configurations. */
+  void rewind(long number, Bytes block, ChannelConfig joined) {
+    newest.replace(number, block, joined);
+  }
+
   /**
    * Validates the stored configuration blocks that come after the active one. Such a block was
    * either backfilled, or marked as invalid because the node had joined with a later configuration.
@@ -124,35 +122,29 @@ final class ConfigurationTracker {
    * @throws IllegalArgumentException if the crypto service cannot use a stored configuration
    */
   void revalidate(List<Long> later, Ledger ledger, Consumer<CommitWarning> warnings) {
-    long first = ledger.first();
     for (long number : later) {
-      if (adopt(number, first, ledger).orElse(null) instanceof ConfigDecision.Refused) {
+      if (adopt(number, ledger).orElse(null) instanceof ConfigDecision.Refused) {
         // The hash chain does not cover the references between configuration blocks, so a peer may
         // have hidden one. Look at every block instead.
-        for (long next = BlockNumbers.higher(first, active.number() + 1);
+        for (long next = BlockNumbers.higher(ledger.first(), active.number() + 1);
             BlockNumbers.isBelow(next, number + 1);
             next++) {
-          if (adopt(next, first, ledger).orElse(null)
-              instanceof ConfigDecision.Refused(String reason)) {
+          if (adopt(next, ledger).orElse(null) instanceof ConfigDecision.Refused(String reason)) {
             warnings.accept(new CommitWarning.Ignored(next, reason));
           }
         }
       }
-    }
-    if (first != ledger.height()) {
-      active.passed(first, ledger.height() - 1);
     }
     isMember = isMember(newest.config());
     configureVerification();
   }
 
   /** Validates a stored block's configuration, if it has one, and adopts it if it is valid. */
-  private Optional<ConfigDecision> adopt(long number, long first, Ledger ledger) {
+  private Optional<ConfigDecision> adopt(long number, Ledger ledger) {
     Optional<Bytes> stored =
         ledger.read(number).filter(block -> format.configTransaction(block).isPresent());
     return stored.flatMap(block -> {
       crypto.verifyPast(active.config(), newest.number());
-      active.passed(first, number - 1);
       Optional<ConfigDecision> decision = validate(number, block);
       decision
           .flatMap(ConfigDecision::adopted)

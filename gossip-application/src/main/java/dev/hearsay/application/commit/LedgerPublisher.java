@@ -2,10 +2,10 @@
 
 package dev.hearsay.application.commit;
 
-import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
 import dev.hearsay.application.ledger.RefusedBlockException;
 import dev.hearsay.application.service.ForkedBlockException;
 import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.UnknownChannelException;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -63,7 +63,7 @@ public final class LedgerPublisher {
    * Returns the reason for the rejection if a rejected block has stopped the channel, or empty
    * otherwise.
    */
-  private static Optional<String> refusal(JoinedChannel joined) {
+  private static Optional<String> refusal(ChannelLifecycle joined) {
     return joined
         .failure()
         .filter(RefusedBlockException.class::isInstance)
@@ -74,7 +74,7 @@ public final class LedgerPublisher {
     try {
       channels
           .find(channel)
-          .map(joined -> joined.follower().publish(number, block))
+          .map(joined -> joined.publish(number, block))
           .orElseGet(() -> service.gossipBlock(channel, number, block))
           .toCompletableFuture()
           .join();
@@ -82,6 +82,8 @@ public final class LedgerPublisher {
     } catch (CompletionException failed) {
       return switch (failed.getCause()) {
         case RefusedBlockException refused -> Optional.ofNullable(refused.getMessage());
+        case IllegalStateException stopped when channels.find(channel).isEmpty() ->
+            throw new UnknownChannelException(channel);
         case LedgerWriteException unstored -> Optional.ofNullable(unstored.getMessage());
         case RuntimeException reason -> throw reason;
         case null, default -> throw failed;
@@ -96,7 +98,7 @@ public final class LedgerPublisher {
   private void requireSameAsStored(ChannelId channel, long number, Bytes block) {
     channels
         .find(channel)
-        .flatMap(joined -> joined.committer().read(number))
+        .flatMap(joined -> joined.committer().verified().read(number))
         .filter(stored -> format.summarize(stored).isPresent())
         .filter(stored -> !crypto.linkOf(stored).hash().equals(crypto.linkOf(block).hash()))
         .ifPresent(other -> {

@@ -5,11 +5,12 @@
  * stored.
  *
  * <ul>
- *   <li>{@link dev.hearsay.application.commit.Committer} validates and commits the blocks of one
- *       channel. It has no thread and never waits for the node, so the simulator runs it unchanged.
- *   <li>{@link dev.hearsay.application.commit.ChannelManager} joins a running node to its channels,
- *       feeds each committer from a dedicated thread, and resumes a channel that stalled on a full
- *       disk.
+ *   <li>{@link dev.hearsay.application.commit.Committer} decides which blocks enter the ledger of
+ *       one channel.
+ *   <li>{@link dev.hearsay.application.commit.ChannelLifecycle} starts, suspends and stops
+ *       everything that works for one channel. Neither class has a thread of its own, so the
+ *       simulator runs both unchanged.
+ *   <li>{@link dev.hearsay.application.commit.ChannelManager} holds the channels of a real process.
  *   <li>{@link dev.hearsay.application.commit.CommitPorts} lists the adapters that they need.
  * </ul>
  */

@@ -1,18 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
+
 package dev.hearsay.application.delivery;
 
 import static dev.hearsay.domain.id.BlockNumbers.higher;
 
-import dev.hearsay.application.ledger.LedgerFollower;
-import dev.hearsay.application.loop.SystemScheduler;
-import dev.hearsay.application.loop.SystemTime;
-import dev.hearsay.application.node.ChannelMessage;
-import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.application.service.Subscription;
+import dev.hearsay.application.ledger.ChannelGossip;
+import dev.hearsay.application.ledger.Follower;
+import dev.hearsay.application.loop.LoopScope;
 import dev.hearsay.application.service.UnknownChannelException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.channel.ChannelView;
-import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.election.BlockProgress;
 import dev.hearsay.domain.election.ElectionPeers;
 import dev.hearsay.domain.election.ElectionSettings;
@@ -22,169 +19,113 @@ import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.LeadershipMessage;
-import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.port.SigningException;
-import dev.hearsay.domain.time.Now;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Participates in the {@link LeaderElection} of one channel and fetches the channel's blocks while
- * this node is the leader. Each candidate has its own virtual thread.
- *
- * <p>The candidate is idle while the node is not in the channel.
+ * Participates in the {@link LeaderElection} of one channel, and has the channel's blocks fetched
+ * while this node is the leader. The candidate is idle while the node is not in the channel, and
+ * withdraws when its follower stops. Confined to the follower's loop.
  */
-final class ChannelCandidate implements AutoCloseable {
+@InternalApi
+public final class ChannelCandidate {
 
   private static final Logger LOG = LoggerFactory.getLogger(ElectedDelivery.class);
 
-  private final GossipService service;
-  private final OrdererDelivery delivery;
-  private final LedgerFollower ledger;
-  private final Supplier<OrderingService> orderers;
-  private final ChannelId channel;
+  private final ChannelGossip gossip;
+  private final boolean gossipsBlocks;
+  private final Consumer<Runnable> lead;
+  private final Runnable resign;
   private final ElectionSettings settings;
-  private final SystemScheduler timers;
-  private final Supplier<Now> clock = new SystemTime();
-  private final ExecutorService thread;
+  private final LoopScope scope;
   private final LeaderElection election;
-  private final Subscription<ChannelMessage> messages;
 
-  /** Creates a candidate that does nothing until {@link #start} is called. */
-  ChannelCandidate(
-      GossipService service,
-      OrdererDelivery delivery,
-      LedgerFollower ledger,
-      Supplier<OrderingService> orderers,
+  /**
+   * Creates a candidate that does nothing until {@link #start} is called.
+   *
+   * @param gossipsBlocks whether the node, as the leader, publishes the blocks to its organization
+   * @param lead starts fetching blocks, and runs its argument if fetching ends on its own
+   * @param resign stops fetching blocks
+   */
+  public ChannelCandidate(
+      Follower ledger,
+      ChannelGossip gossip,
       ElectionSettings settings,
-      SystemScheduler timers) {
-    this.service = service;
-    this.delivery = delivery;
-    this.ledger = ledger;
-    this.orderers = orderers;
-    this.channel = ledger.channel();
+      boolean gossipsBlocks,
+      Consumer<Runnable> lead,
+      Runnable resign) {
+    this.gossip = gossip;
+    this.gossipsBlocks = gossipsBlocks;
+    this.lead = lead;
+    this.resign = resign;
     this.settings = settings;
-    this.timers = timers;
-    this.thread =
-        Executors.newSingleThreadExecutor(
-            Thread.ofVirtual().name("hearsay-election-" + channel).factory());
+    this.scope = ledger.scope().child((own, failure) -> suspend(failure));
     this.election =
         new LeaderElection(
-            service.selfMembershipInfo().pkiId(),
+            gossip.view().self().pkiId(),
             settings,
             new Peers(),
             this::leaderChanged,
-            timers.into(this::expired, ledger::abort));
-    this.messages =
-        service.accept(
-            MessageFilter.<ChannelMessage>everything().in(channel).saying(LeadershipMessage.class));
+            scope.timers(this::expired));
   }
 
   /** Starts participating in the election. */
-  void start() {
-    service.metrics().on(new GossipEvent.LeaderChanged(channel, false));
-    execute(election::start);
-    messages.consume(this::received);
+  public void start() {
+    gossip.metrics().on(new GossipEvent.LeaderChanged(gossip.channel(), false));
+    scope.onClose(election::stop);
+    gossip.subscribe(scope, election::receive);
+    scope.run(() -> election.start(scope.now()));
+  }
+
+  /** Withdraws from the election. Afterward, the leader adds no more blocks to the ledger. */
+  public void stop() {
+    scope.close();
   }
 
   private void expired(ElectionTimer timer) {
-    execute(now -> election.timer(timer, now));
+    election.timer(timer, scope.now());
   }
 
-  /**
-   * Handles a message synchronously so that any backlog builds up in the subscription's bounded
-   * queue.
-   */
-  private void received(ChannelMessage message) {
-    if (message.content() instanceof LeadershipMessage leadership) {
-      execute(
-          step -> CompletableFuture.runAsync(step, thread).join(),
-          now -> election.receive(leadership));
+  private void suspend(RuntimeException failure) {
+    if (!(failure instanceof UnknownChannelException)) {
+      LOG.error(
+          "channel '{}': leader election failed and is restarting", gossip.channel(), failure);
     }
-  }
-
-  private void execute(Consumer<Now> step) {
-    execute(thread, step);
-  }
-
-  /** Runs a step on this candidate's thread. */
-  private void execute(Executor executor, Consumer<Now> step) {
-    try {
-      executor.execute(() -> {
-        try {
-          run(step);
-        } catch (Error fatal) {
-          ledger.abort(fatal);
-        }
-      });
-    } catch (RejectedExecutionException closed) {
-      // The timer or message arrived after the candidate was closed.
-    }
-  }
-
-  private void run(Consumer<Now> step) {
-    try {
-      step.accept(clock.get());
-    } catch (UnknownChannelException left) {
-      suspend();
-    } catch (RuntimeException failure) {
-      LOG.error("channel '{}': leader election failed and is restarting", channel, failure);
-      suspend();
-    }
-  }
-
-  private void suspend() {
     election.stop();
-    timers
-        .<Consumer<Now>>into(this::execute, ledger::abort)
-        .schedule(settings.leaderAliveThreshold(), election::start);
+    scope.after(settings.leaderAliveThreshold(), () -> election.start(scope.now()));
   }
 
-  private void leaderChanged(boolean leader) {
-    service.metrics().on(new GossipEvent.LeaderChanged(channel, leader));
-    if (leader) {
-      delivery.startUntilGivenUp(
-          ledger, orderers, () -> execute(now -> election.yieldLeadership()));
+  private void leaderChanged(boolean leads) {
+    gossip.metrics().on(new GossipEvent.LeaderChanged(gossip.channel(), leads));
+    if (leads) {
+      lead.accept(() -> scope.execute(election::yieldLeadership));
     } else {
-      delivery.stop(channel);
+      resign.run();
     }
-  }
-
-  /**
-   * Withdraws from the election. After this method returns, the candidate adds no more blocks to
-   * the ledger.
-   */
-  @Override
-  public void close() {
-    messages.close();
-    execute(now -> election.stop());
-    thread.close();
   }
 
   /** The node's view of the local organization's peers in the channel. */
   private final class Peers implements ElectionPeers {
 
     /**
-     * {@inheritDoc}
+     * Returns the node's state in the channel.
      *
      * @throws UnknownChannelException if this node has left the channel
      */
+    private ChannelView channel() {
+      ChannelId name = gossip.channel();
+      return gossip.view().channel(name).orElseThrow(() -> new UnknownChannelException(name));
+    }
+
     @Override
     public Set<PkiId> alive() {
-      return service.peersOfChannel(channel).stream()
+      return channel().peers().stream()
           .map(peer -> peer.member().pkiId())
-          .filter(service::isInMyOrg)
+          .filter(gossip::isLocal)
           .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -194,27 +135,24 @@ final class ChannelCandidate implements AutoCloseable {
      */
     @Override
     public BlockProgress blocks() {
-      if (!delivery.gossipsBlocks()) {
+      if (!gossipsBlocks) {
         return new BlockProgress(0, 0, 0);
       }
-      Optional<ChannelView> view = service.view().channel(channel);
-      long height = view.map(ChannelView::ledgerHeight).orElse(0L);
+      ChannelView view = channel();
+      long height = view.ledgerHeight();
       return new BlockProgress(
-          height,
-          higher(height, BlockHandler.advertisedHeight(service, channel)),
-          view.map(ChannelView::pushedBlocks).orElse(0L));
+          height, higher(height, gossip.advertisedHeight()), view.pushedBlocks());
     }
 
-    /** {@inheritDoc} Throws the same exception as {@link #alive}. */
     @Override
     public void gossip(LeadershipMessage message) {
       if (alive().isEmpty()) {
         return;
       }
       try {
-        var ignored = service.gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, message));
+        gossip.gossip(message);
       } catch (SigningException failure) {
-        service.metrics().on(new GossipEvent.SigningFailed(String.valueOf(failure.getMessage())));
+        gossip.metrics().on(new GossipEvent.SigningFailed(String.valueOf(failure.getMessage())));
       }
     }
   }

@@ -1,211 +1,248 @@
 // SPDX-License-Identifier: Apache-2.0
+
 package dev.hearsay.application.delivery;
 
-import dev.hearsay.application.ledger.RefusedBlockException;
-import dev.hearsay.application.loop.SecureRandomness;
-import dev.hearsay.application.loop.SystemScheduler;
-import dev.hearsay.application.loop.SystemTime;
+import dev.hearsay.application.ledger.ChannelGossip;
+import dev.hearsay.application.ledger.Follower;
+import dev.hearsay.application.ledger.ReorderBuffer.Item;
+import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.service.ForkedBlockException;
+import dev.hearsay.application.service.UnknownChannelException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
 import dev.hearsay.domain.delivery.BlockStream;
 import dev.hearsay.domain.delivery.DeliveryOwner;
 import dev.hearsay.domain.delivery.DeliveryPorts;
 import dev.hearsay.domain.delivery.DeliverySettings;
+import dev.hearsay.domain.delivery.DeliveryTimer;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.OrdererListener;
 import dev.hearsay.domain.time.Now;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Queue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link BlockStream} of one channel on a virtual thread until the stream is stopped, the
- * stream gives up, or the ledger fails. An {@link Error} on that thread causes the ledger to fail.
+ * Feeds a {@link Follower} from the {@link BlockStream} of one channel, until the delivery is
+ * stopped, the stream gives up, or the follower stops. Each block is verified, published if block
+ * gossip is enabled, and committed before the stream sees its next event. Confined to the
+ * follower's loop, except for {@link #view}.
  */
-final class ChannelDelivery {
+@InternalApi
+public final class ChannelDelivery {
 
   private static final Logger LOG = LoggerFactory.getLogger(OrdererDelivery.class);
 
   /** The maximum number of events to handle before making their blocks durable. */
   private static final int MAX_GROUP = 64;
 
-  private static final int KEY_BITS = 32;
-  private static final Duration LAST_BLOCK_TIMEOUT = Duration.ofSeconds(10);
-
-  private final long key;
-  private final BlockHandler handler;
-  private final Supplier<OrderingService> orderers;
-  private final @Nullable Runnable gaveUp;
-  private final DeliveryLog log;
-  private final Supplier<Now> clock = new SystemTime();
-
   /**
-   * The pending events. In practice, the size of the queue is limited by the number of blocks that
-   * were requested from the orderer.
+   * What the deliveries of all of a node's channels have in common.
+   *
+   * @param clients supplies orderer clients that have not been started
+   * @param gossipsBlocks whether the node also publishes the blocks to its organization
    */
-  private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+  public record Source(
+      MessageCryptoService crypto,
+      Supplier<OrdererClient> clients,
+      DeliverySettings settings,
+      boolean gossipsBlocks) {}
 
-  private long lastDelivery;
+  private final Source source;
+  private final Follower ledger;
+  private final ChannelGossip gossip;
+  private final Supplier<OrderingService> orderers;
+  private final LoopScope scope;
+  private final FetchedBlockVerifier verifier;
+  private final PublishThrottle throttle;
+  private final DeliveryLog log;
+
+  /** The pending events. Their number is limited by the blocks requested from the orderer. */
+  private final Queue<Consumer<BlockStream>> events = new ArrayDeque<>();
+
+  private @Nullable BlockStream stream;
   private volatile DeliveryView view;
-  private volatile boolean stopping;
-  private volatile boolean isDone;
-  private volatile @Nullable Thread thread;
+  private long lastDelivery;
+  private int eventsInGroup;
 
-  /** An event for the stream to handle. */
-  @FunctionalInterface
-  private interface Event {
-    void apply(BlockStream stream, Now now);
-  }
+  /** Whether an event is being handled, or its block is still on its way into the ledger. */
+  private boolean isBusy;
+
+  private boolean hasBlockInProgress;
+  private boolean wasStopped;
 
   /**
    * Creates a delivery without starting it.
    *
-   * @param key the prefix for the ID of each delivery request that this object sends to an orderer
-   * @param gaveUp called if the delivery stops on its own; null for a static leader
+   * @param orderers supplies the orderers in the channel's newest configuration; called frequently
    */
-  ChannelDelivery(
-      int key,
-      BlockHandler handler,
-      Supplier<OrderingService> orderers,
-      @Nullable Runnable gaveUp) {
-    this.key = key;
-    this.handler = handler;
+  public ChannelDelivery(
+      Source source, Follower ledger, ChannelGossip gossip, Supplier<OrderingService> orderers) {
+    this.source = source;
+    this.ledger = ledger;
+    this.gossip = gossip;
     this.orderers = orderers;
-    this.gaveUp = gaveUp;
-    this.log = new DeliveryLog(handler.channel(), handler.metrics());
-    this.view = new DeliveryView(handler.channel(), Endpoint.NONE, Instant.now(), 0, Map.of(), "");
-  }
-
-  ChannelId channel() {
-    return handler.channel();
-  }
-
-  /** Returns the current delivery status. Thread-safe. */
-  DeliveryView view() {
-    return view;
-  }
-
-  /** Returns whether this object requested the delivery with the given ID. */
-  boolean hasRequested(long delivery) {
-    return delivery >>> KEY_BITS == key;
+    this.scope =
+        ledger.scope().child("channel '" + gossip.channel() + "': stopped fetching blocks");
+    this.verifier = new FetchedBlockVerifier(gossip.channel(), source.crypto(), ledger);
+    this.throttle = new PublishThrottle(gossip, scope);
+    this.log = new DeliveryLog(gossip.channel(), gossip.metrics());
+    this.view =
+        new DeliveryView(gossip.channel(), Endpoint.NONE, scope.now().wall(), 0, Map.of(), "");
   }
 
   /**
    * Starts fetching blocks.
    *
-   * @param onEnd called when this delivery has finished adding blocks to the ledger
+   * @param isStatic whether to keep trying no matter how long the orderers are unreachable
+   * @param onEnd called once if the delivery ends without a call to {@link #stop}
    */
-  void start(
-      DeliverySettings settings, OrdererClient client, SystemScheduler scheduler, Runnable onEnd) {
-    DeliveryPorts ports =
-        new DeliveryPorts(
-            client,
-            () -> key << KEY_BITS | ++lastDelivery,
-            scheduler.into(
-                timer -> events.add((stream, now) -> stream.wake(timer, now)), handler::abort),
-            new SecureRandomness());
-    Thread started =
-        Thread.ofVirtual()
-            .name("hearsay-delivery-" + channel())
-            .unstarted(() -> {
-              try {
-                run(settings, ports);
-              } catch (Error fatal) {
-                handler.abort(fatal);
-              }
-              onEnd.run();
-              if (!stopping && gaveUp != null) {
-                gaveUp.run();
-              }
-            });
-    thread = started;
-    started.start();
-  }
-
-  private void run(DeliverySettings settings, DeliveryPorts ports) {
-    BlockStream stream =
-        new BlockStream(channel(), settings, gaveUp == null, new Owner(), ports, clock.get());
-    try {
-      while (!stopping && !isDone) {
-        handle(events.take(), stream);
+  public void start(boolean isStatic, Runnable onEnd) {
+    scope.onClose(() -> {
+      if (!wasStopped) {
+        onEnd.run();
       }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    } catch (RefusedBlockException refused) {
-      // The ledger has already reported why it stopped.
-    } catch (RuntimeException failure) {
-      LOG.error("channel '{}': stopped fetching blocks", channel(), failure);
-    } finally {
-      stream.stop();
-      log.report(stream.view());
-    }
-  }
-
-  /**
-   * Handles a batch of events, so that blocks that arrived together share the cost of being made
-   * durable.
-   */
-  private void handle(Event first, BlockStream stream) {
-    Event next = first;
-    for (int handled = 1; next != null && !stopping; handled++) {
-      next.apply(stream, clock.get());
-      next = handled < MAX_GROUP ? events.poll() : null;
-    }
-    handler.force();
-    stream.stored(clock.get());
-    view = stream.view();
-    log.report(view);
-  }
-
-  /** Queues a block that has arrived. Never blocks. */
-  void received(long delivery, Bytes block) {
-    Now arrival = clock.get();
-    events.add((stream, now) -> stream.received(delivery, block, arrival, now));
-  }
-
-  /** Queues the notification that a delivery has ended. Never blocks. */
-  void ended(long delivery, DeliveryEnd cause, String detail) {
-    events.add((stream, now) -> {
-      LOG.debug("channel '{}': a connection to an orderer closed: {}", channel(), detail);
-      stream.ended(delivery, cause, detail, now);
+    });
+    scope.run(() -> {
+      OrdererClient client = source.clients().get();
+      scope.onClose(client::close);
+      client.start(new Events());
+      DeliveryPorts ports =
+          new DeliveryPorts(
+              client,
+              () -> ++lastDelivery,
+              scope.<DeliveryTimer>timers(timer -> enqueue(to -> to.wake(timer, scope.now()))),
+              scope.randomness());
+      BlockStream started =
+          new BlockStream(
+              gossip.channel(), source.settings(), isStatic, new Owner(), ports, scope.now());
+      stream = started;
+      scope.onClose(() -> {
+        started.stop();
+        log.report(started.view());
+        ledger.force();
+      });
     });
   }
 
-  /** Stops this delivery and waits, with a timeout, until the ledger has stored the last block. */
-  void stop() {
-    stopping = true;
-    handler.close();
-    events.add((stream, now) -> {});
-    Thread running = thread;
-    if (running == null || running.equals(Thread.currentThread())) {
+  /** Stops this delivery. Afterward, it adds no more blocks to the ledger. */
+  public void stop() {
+    wasStopped = true;
+    scope.close();
+  }
+
+  /** Returns the current delivery status. Thread-safe. */
+  public DeliveryView view() {
+    return view;
+  }
+
+  // ---- Events
+
+  /** Moves the client's events to the loop. */
+  private final class Events implements OrdererListener {
+    @Override
+    public void received(long delivery, Bytes block) {
+      Now arrival = scope.now();
+      scope.execute(() -> enqueue(to -> to.received(delivery, block, arrival, scope.now())));
+    }
+
+    @Override
+    public void ended(long delivery, DeliveryEnd cause, String detail) {
+      LOG.debug("channel '{}': a connection to an orderer closed: {}", gossip.channel(), detail);
+      scope.execute(() -> enqueue(to -> to.ended(delivery, cause, detail, scope.now())));
+    }
+  }
+
+  private void enqueue(Consumer<BlockStream> event) {
+    events.add(event);
+    if (!isBusy) {
+      isBusy = true;
+      scope.execute(this::next);
+    }
+  }
+
+  /** Handles the next event. Blocks that arrive together share the cost of being made durable. */
+  private void next() {
+    if (ledger.isWaitingForNode()) {
+      // The ledger's height and the configuration that verifies its next block do not match yet.
+      ledger.then(() -> scope.execute(this::next));
       return;
     }
-    try {
-      if (!running.join(LAST_BLOCK_TIMEOUT)) {
-        LOG.error(
-            "channel '{}': timed out waiting for the ledger to store its last block", channel());
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
+    BlockStream current = Objects.requireNonNull(stream);
+    if (events.isEmpty() || eventsInGroup == MAX_GROUP) {
+      eventsInGroup = 0;
+      ledger.force();
+      current.stored(scope.now());
+      view = current.view();
+      log.report(view);
     }
+    isBusy = !events.isEmpty();
+    if (isBusy && scope.isOpen()) {
+      eventsInGroup++;
+      events.remove().accept(current);
+      if (!hasBlockInProgress) {
+        scope.execute(this::next);
+      }
+    }
+  }
+
+  // ---- One block
+
+  private void publish(long number, Bytes block) {
+    scope.when(
+        gossip.publish(number, block),
+        published -> commit(number, block),
+        failure -> {
+          switch (failure) {
+            // The organization is not a member at this height, but a later block may add it.
+            case UnknownChannelException outside -> {}
+            // The node has seen another block with this number, which the ledger has not taken.
+            case ForkedBlockException fork -> warnUnpublished(number, fork);
+            case RejectedExecutionException busy -> warnUnpublished(number, busy);
+            default -> throw failure;
+          }
+          commit(number, block);
+        });
+  }
+
+  private void warnUnpublished(long number, RuntimeException reason) {
+    LOG.warn(
+        "channel '{}': block {} is stored but not published: {}",
+        gossip.channel(),
+        Long.toUnsignedString(number),
+        reason.getMessage());
+  }
+
+  private void commit(long number, Bytes block) {
+    ledger.add(new Item(number, block));
+    ledger.then(() -> scope.execute(this::finish));
+  }
+
+  private void finish() {
+    hasBlockInProgress = false;
+    Objects.requireNonNull(stream).leaveIfRemoved(scope.now());
+    next();
   }
 
   /** The stream's view of the ledger. */
   private final class Owner implements DeliveryOwner {
     @Override
     public long height() {
-      return handler.height();
+      return ledger.height();
     }
 
     @Override
@@ -217,17 +254,25 @@ final class ChannelDelivery {
 
     @Override
     public long statedHeight() {
-      return handler.advertisedHeight();
+      return gossip.advertisedHeight();
     }
 
     @Override
     public Optional<String> add(long number, Bytes block, boolean isOld) {
-      return handler.add(number, block, isOld);
+      Optional<String> problem = verifier.problemWith(number, block);
+      hasBlockInProgress = problem.isEmpty();
+      if (hasBlockInProgress && source.gossipsBlocks()) {
+        // Other peers can read the blocks added so far while this node waits for them.
+        throttle.whenReady(number, isOld, ledger::force, () -> publish(number, block));
+      } else if (hasBlockInProgress) {
+        commit(number, block);
+      }
+      return problem;
     }
 
     @Override
     public boolean isHeaderOfNext(long number, Bytes header) {
-      return handler.isHeaderOfNext(number, header);
+      return verifier.isHeaderOfNext(number, header);
     }
 
     @Override
@@ -239,8 +284,8 @@ final class ChannelDelivery {
     public void gaveUp() {
       LOG.warn(
           "channel '{}': no orderer is reachable, so another peer may take over as leader",
-          channel());
-      isDone = true;
+          gossip.channel());
+      scope.close();
     }
   }
 }

@@ -2,9 +2,8 @@
 package dev.hearsay.application.delivery;
 
 import dev.hearsay.application.ledger.LedgerFollower;
-import dev.hearsay.application.loop.SystemScheduler;
+import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.GossipService;
-import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.election.ElectionSettings;
 import dev.hearsay.domain.id.ChannelId;
@@ -31,8 +30,9 @@ public final class ElectedDelivery implements AutoCloseable {
   private final GossipService service;
   private final OrdererDelivery delivery;
   private final ElectionSettings settings;
-  private final SystemScheduler timers = new SystemScheduler();
-  private final Map<ChannelId, ChannelCandidate> candidates = new ConcurrentHashMap<>();
+
+  /** The action that withdraws from each channel's election. */
+  private final Map<ChannelId, Runnable> withdrawals = new ConcurrentHashMap<>();
 
   /**
    * Creates an instance that does not yet participate in any election.
@@ -69,20 +69,24 @@ public final class ElectedDelivery implements AutoCloseable {
    * @param orderers supplies the orderers in the channel's newest configuration; called frequently
    */
   public void start(LedgerFollower ledger, Supplier<OrderingService> orderers) {
-    ChannelCandidate candidate =
-        new ChannelCandidate(service, delivery, ledger, orderers, settings, timers);
-    Optional.ofNullable(candidates.put(ledger.channel(), candidate))
-        .ifPresent(ChannelCandidate::close);
-    candidate.start();
+    ChannelId channel = ledger.channel();
+    withdraw(channel);
+    ledger.call(follower -> {
+      ChannelCandidate candidate =
+          new ChannelCandidate(
+              follower,
+              new ServiceGossip(service, channel),
+              settings,
+              delivery.gossipsBlocks(),
+              gaveUp -> delivery.startUntilGivenUp(ledger, orderers, gaveUp),
+              () -> delivery.stop(channel));
+      withdrawals.put(channel, () -> ledger.call(same -> candidate.stop()));
+      candidate.start();
+    });
   }
 
-  /**
-   * Withdraws from a channel's election, if the node is participating. After this method returns,
-   * this object adds no more blocks to the channel's ledger.
-   */
-  @InternalApi
-  public void stop(ChannelId channel) {
-    Optional.ofNullable(candidates.remove(channel)).ifPresent(ChannelCandidate::close);
+  private void withdraw(ChannelId channel) {
+    Optional.ofNullable(withdrawals.remove(channel)).ifPresent(Runnable::run);
   }
 
   /**
@@ -91,8 +95,6 @@ public final class ElectedDelivery implements AutoCloseable {
    */
   @Override
   public void close() {
-    candidates.values().forEach(ChannelCandidate::close);
-    candidates.clear();
-    timers.close();
+    withdrawals.keySet().forEach(this::withdraw);
   }
 }

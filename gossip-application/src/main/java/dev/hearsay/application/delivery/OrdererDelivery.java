@@ -2,30 +2,24 @@
 package dev.hearsay.application.delivery;
 
 import dev.hearsay.application.ledger.LedgerFollower;
-import dev.hearsay.application.loop.SystemScheduler;
+import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.DeliveryView;
-import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.OrdererClient;
-import dev.hearsay.domain.port.OrdererListener;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches blocks from orderers and adds them to a node's ledgers. Fetching for a channel begins
- * with {@link #start} and ends with {@link #stop}. Each channel has its own virtual thread, so
- * channels do not delay each other.
+ * with {@link #start} and ends with {@link #stop}. Each ledger has its own event loop, so channels
+ * do not delay each other.
  *
  * <p>A block is stored if its signatures are valid and it extends the ledger's hash chain. Any
  * configuration in the block takes effect before the next block is verified.
@@ -35,13 +29,11 @@ import org.jspecify.annotations.Nullable;
 public final class OrdererDelivery implements AutoCloseable {
 
   private final GossipService service;
-  private final MessageCryptoService crypto;
-  private final OrdererClient client;
-  private final DeliverySettings settings;
-  private final boolean gossipsBlocks;
-  private final SystemScheduler scheduler = new SystemScheduler();
-  private final AtomicInteger starts = new AtomicInteger();
-  private final Map<ChannelId, ChannelDelivery> channels = new ConcurrentHashMap<>();
+  private final SharedOrdererClient client;
+  private final ChannelDelivery.Source source;
+  private final Map<ChannelId, Running> channels = new ConcurrentHashMap<>();
+
+  private record Running(LedgerFollower ledger, ChannelDelivery delivery) {}
 
   /**
    * Creates an instance that does not fetch any blocks yet.
@@ -58,11 +50,8 @@ public final class OrdererDelivery implements AutoCloseable {
       DeliverySettings settings,
       boolean gossipsBlocks) {
     this.service = service;
-    this.crypto = crypto;
-    this.client = client;
-    this.settings = settings;
-    this.gossipsBlocks = gossipsBlocks;
-    client.start(new Distributor());
+    this.client = new SharedOrdererClient(client);
+    this.source = new ChannelDelivery.Source(crypto, this.client::newView, settings, gossipsBlocks);
   }
 
   /**
@@ -73,7 +62,7 @@ public final class OrdererDelivery implements AutoCloseable {
    * @throws IllegalStateException if this channel's blocks are already being fetched
    */
   public void start(LedgerFollower ledger, Supplier<OrderingService> orderers) {
-    start(ledger, orderers, null);
+    start(ledger, orderers, /* isStatic= */ true, () -> {});
   }
 
   /**
@@ -88,20 +77,30 @@ public final class OrdererDelivery implements AutoCloseable {
    */
   public void startUntilGivenUp(
       LedgerFollower ledger, Supplier<OrderingService> orderers, Runnable gaveUp) {
-    start(ledger, orderers, gaveUp);
+    start(ledger, orderers, /* isStatic= */ false, gaveUp);
   }
 
   private void start(
-      LedgerFollower ledger, Supplier<OrderingService> orderers, @Nullable Runnable gaveUp) {
-    BlockHandler handler = new BlockHandler(service, crypto, ledger, gossipsBlocks);
-    ChannelDelivery started =
-        new ChannelDelivery(starts.incrementAndGet(), handler, orderers, gaveUp);
-    if (channels.putIfAbsent(ledger.channel(), started) != null) {
-      throw new IllegalStateException(
-          "the blocks of channel '" + ledger.channel() + "' are already being fetched");
-    }
-    Runnable remove = () -> channels.remove(ledger.channel(), started);
-    started.start(settings, client, scheduler, remove);
+      LedgerFollower ledger,
+      Supplier<OrderingService> orderers,
+      boolean isStatic,
+      Runnable gaveUp) {
+    ChannelId channel = ledger.channel();
+    ledger.call(follower -> {
+      ChannelDelivery delivery =
+          new ChannelDelivery(source, follower, new ServiceGossip(service, channel), orderers);
+      if (channels.putIfAbsent(channel, new Running(ledger, delivery)) != null) {
+        delivery.stop();
+        throw new IllegalStateException(
+            "the blocks of channel '" + channel + "' are already being fetched");
+      }
+      delivery.start(
+          isStatic,
+          () -> {
+            channels.remove(channel, new Running(ledger, delivery));
+            gaveUp.run();
+          });
+    });
   }
 
   /**
@@ -109,12 +108,15 @@ public final class OrdererDelivery implements AutoCloseable {
    * object adds no more blocks to the channel's ledger.
    */
   public void stop(ChannelId channel) {
-    Optional.ofNullable(channels.get(channel)).ifPresent(ChannelDelivery::stop);
+    Running running = channels.remove(channel);
+    if (running != null) {
+      running.ledger().call(follower -> running.delivery().stop());
+    }
   }
 
   /** Returns whether the node also publishes the blocks to its organization. */
   boolean gossipsBlocks() {
-    return gossipsBlocks;
+    return source.gossipsBlocks();
   }
 
   /**
@@ -122,7 +124,7 @@ public final class OrdererDelivery implements AutoCloseable {
    */
   public List<DeliveryView> views() {
     return channels.values().stream()
-        .map(ChannelDelivery::view)
+        .map(running -> running.delivery().view())
         .sorted(Comparator.comparing(DeliveryView::channel))
         .toList();
   }
@@ -130,25 +132,7 @@ public final class OrdererDelivery implements AutoCloseable {
   /** Stops fetching for all channels and closes the client. */
   @Override
   public void close() {
-    channels.values().forEach(ChannelDelivery::stop);
+    channels.keySet().forEach(this::stop);
     client.close();
-    scheduler.close();
-  }
-
-  /** Routes each event to the channel that requested the delivery. */
-  private final class Distributor implements OrdererListener {
-    @Override
-    public void received(long delivery, Bytes block) {
-      requesterOf(delivery).ifPresent(channel -> channel.received(delivery, block));
-    }
-
-    @Override
-    public void ended(long delivery, DeliveryEnd cause, String detail) {
-      requesterOf(delivery).ifPresent(channel -> channel.ended(delivery, cause, detail));
-    }
-
-    private Optional<ChannelDelivery> requesterOf(long delivery) {
-      return channels.values().stream().filter(channel -> channel.hasRequested(delivery)).findAny();
-    }
   }
 }

@@ -3,27 +3,21 @@ package dev.hearsay.application.delivery;
 
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
-import dev.hearsay.application.loop.SystemTime;
-import dev.hearsay.application.service.GossipService;
-import dev.hearsay.application.service.IncomingMessage;
-import dev.hearsay.application.service.MessageFilter;
-import dev.hearsay.application.service.Subscription;
+import dev.hearsay.application.ledger.ChannelGossip;
+import dev.hearsay.application.loop.EventLoop;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.connection.PeerAddress;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
 import dev.hearsay.domain.id.PkiId;
 import dev.hearsay.domain.message.Content.Payload;
 import dev.hearsay.domain.message.Content.RemoteStateRequest;
-import dev.hearsay.domain.message.Content.RemoteStateResponse;
-import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.Tag;
 import dev.hearsay.domain.time.Now;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Throttles a leader while it is catching up, so that it does not publish blocks faster than the
@@ -34,77 +28,96 @@ import java.util.function.Supplier;
  * <p>Peers advertise their heights only every few seconds, so the throttle requests a block from
  * each peer that may be lagging. The response shows whether the peer has that block. A peer that
  * was already lagging when throttling began, or that has stalled, does not delay the others.
- *
- * <p>Confined to one thread, except for {@link #close}.
  */
-final class PublishThrottle implements AutoCloseable {
+final class PublishThrottle {
 
   /** A peer accepts only blocks whose numbers are below its height plus this window. */
   private static final long WINDOW = 20;
 
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
 
-  private final GossipService service;
-  private final ChannelId channel;
-  private final Supplier<Now> clock = new SystemTime();
+  private final ChannelGossip gossip;
+  private final EventLoop loop;
 
   /** The peers that the leader waits for while it catches up. */
-  private final Map<PkiId, PeerProgress> peers = new HashMap<>();
+  private final Map<PkiId, PeerProgress> peers = new LinkedHashMap<>();
 
   private boolean begun;
 
-  private volatile boolean closed;
+  /** The block that is waiting for the peers, if any. */
+  private @Nullable Wait waiting;
 
-  PublishThrottle(GossipService service, ChannelId channel) {
-    this.service = service;
-    this.channel = channel;
+  private long lastTimer;
+
+  private record Wait(long number, Runnable action) {}
+
+  PublishThrottle(ChannelGossip gossip, EventLoop loop) {
+    this.gossip = gossip;
+    this.loop = loop;
   }
 
   /**
-   * Waits until the peers are ready to accept a block.
+   * Runs an action once the peers are ready to accept a block. Only one block may wait at a time.
    *
+   * @param isOld whether the orderer already had later blocks when it sent this one
    * @param beforeWaiting an action that runs first, and only if a wait is necessary
    */
-  void awaitPeers(long number, Runnable beforeWaiting) throws InterruptedException {
-    if (!begun) {
-      begun = true;
+  void whenReady(long number, boolean isOld, Runnable beforeWaiting, Runnable action) {
+    if (!isOld) {
+      readAdvertisedHeights();
+    }
+    if (!isOld && !isAnyBehind(number)) {
+      // The leader has caught up, so its blocks are new to every peer.
+      begun = false;
+      peers.clear();
+    } else if (!begun) {
       begin(number);
     }
-    if (!closed && isAnySlow(number)) {
+    if (isAnySlow(number)) {
       beforeWaiting.run();
-      try (Subscription<IncomingMessage> answers = answers()) {
-        while (!closed && isAnySlow(number)) {
-          answers.poll(askSlowPeers(number)).ifPresent(this::receive);
-          readAdvertisedHeights();
-        }
-      }
+      waiting = new Wait(number, action);
+      check();
+    } else {
+      action.run();
     }
   }
 
   private void begin(long number) {
-    Now now = clock.get();
-    for (ChannelPeer peer : service.peersOfChannel(channel)) {
+    begun = gossip.view().channel(gossip.channel()).isPresent();
+    for (ChannelPeer peer : gossip.peers()) {
       long height = peer.properties().ledgerHeight();
-      if (service.isInMyOrg(peer.member().pkiId()) && isBelow(number, height + WINDOW)) {
-        peers.put(peer.member().pkiId(), new PeerProgress(height, now));
+      if (gossip.isLocal(peer.member().pkiId()) && isBelow(number, height + WINDOW)) {
+        peers.put(peer.member().pkiId(), new PeerProgress(height, loop.now()));
       }
     }
   }
 
-  /**
-   * Subscribes to state transfer responses. Close the subscription promptly, because while it is
-   * open, it intercepts the responses that the node itself would otherwise handle.
-   */
-  private Subscription<IncomingMessage> answers() {
-    return service.acceptPassThrough(
-        MessageFilter.<IncomingMessage>everything().in(channel).saying(RemoteStateResponse.class));
+  private void check() {
+    Wait current = waiting;
+    if (current == null) {
+      return;
+    }
+    long timer = ++lastTimer;
+    readAdvertisedHeights();
+    if (!isAnySlow(current.number())) {
+      waiting = null;
+      current.action().run();
+      return;
+    }
+    loop.after(
+        askSlowPeers(current.number()),
+        () -> {
+          if (timer == lastTimer) {
+            check();
+          }
+        });
   }
 
   /**
    * Returns whether any tracked peer is too far behind to accept new blocks as soon as they are
    * created.
    */
-  boolean isAnyBehind(long number) {
+  private boolean isAnyBehind(long number) {
     return peers.values().stream().anyMatch(peer -> isBelow(peer.height() + WINDOW / 2, number));
   }
 
@@ -117,14 +130,14 @@ final class PublishThrottle implements AutoCloseable {
   }
 
   /** Reads the heights in the peers' StateInfos, and stops waiting for dead and stalled peers. */
-  void readAdvertisedHeights() {
+  private void readAdvertisedHeights() {
     if (peers.isEmpty()) {
       return;
     }
-    Now now = clock.get();
+    Now now = loop.now();
     Map<PkiId, Long> heights = new HashMap<>();
-    service
-        .peersOfChannel(channel)
+    gossip
+        .peers()
         .forEach(peer -> heights.put(peer.member().pkiId(), peer.properties().ledgerHeight()));
     peers.keySet().retainAll(heights.keySet());
     peers.forEach((peer, progress) -> progress.reached(heights.getOrDefault(peer, 0L), now));
@@ -136,7 +149,7 @@ final class PublishThrottle implements AutoCloseable {
    * again.
    */
   private Duration askSlowPeers(long number) {
-    Now now = clock.get();
+    Now now = loop.now();
     Duration wait = STALL_TIMEOUT;
     for (var peer : peers.entrySet()) {
       PeerProgress progress = peer.getValue();
@@ -152,33 +165,20 @@ final class PublishThrottle implements AutoCloseable {
     return wait;
   }
 
+  /** If the request fails, only the height that the peer advertises can end the wait. */
   private void ask(PkiId peer, long number) {
-    GossipMessage request =
-        new GossipMessage(number, channel, Tag.CHAN_OR_ORG, new RemoteStateRequest(number, number));
-    var ignored = service.send(request, new PeerAddress(peer, Endpoint.NONE));
+    loop.when(
+        gossip.fetch(new PeerAddress(peer, Endpoint.NONE), new RemoteStateRequest(number, number)),
+        blocks -> receive(peer, blocks),
+        failure -> {});
   }
 
-  private void receive(IncomingMessage answer) {
-    PeerProgress peer = peers.get(answer.from().peer().pkiId());
-    if (peer != null && answer.content() instanceof RemoteStateResponse(List<Payload> blocks)) {
-      Now now = clock.get();
-      blocks.forEach(block -> peer.reached(block.number() + 1, now));
-      peer.answered(!blocks.isEmpty(), now);
+  private void receive(PkiId from, List<Payload> blocks) {
+    PeerProgress peer = peers.get(from);
+    if (peer != null) {
+      blocks.forEach(block -> peer.reached(block.number() + 1, loop.now()));
+      peer.answered(!blocks.isEmpty(), loop.now());
+      check();
     }
-  }
-
-  /**
-   * Resets the throttle once the leader has caught up, because from then on, the leader's blocks
-   * are new to every peer.
-   */
-  void caughtUp() {
-    begun = false;
-    peers.clear();
-  }
-
-  /** Cancels the current wait and all future waits. */
-  @Override
-  public void close() {
-    closed = true;
   }
 }

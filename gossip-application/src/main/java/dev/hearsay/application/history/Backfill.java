@@ -1,45 +1,78 @@
 // SPDX-License-Identifier: Apache-2.0
+
 package dev.hearsay.application.history;
 
-import dev.hearsay.application.commit.Committer;
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+import static dev.hearsay.domain.id.BlockNumbers.lower;
+
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.domain.port.BlockFormat;
 import dev.hearsay.domain.port.MessageCryptoService;
 import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
 import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Extends a ledger backward to block 0. The ledger's first block is trusted and contains the hash
- * of its predecessor, so that block is proven without any signature or configuration, and so on.
+ * of its predecessor, which proves the content of that block, and so on. A {@link SignatureAudit}
+ * follows behind. If the audit rejects a block, the block is fetched again before any other.
  *
  * <p>New blocks have priority. While the ledger is behind its peers, backfilling slows down. It
  * does not stop, because the peers may be lying about their heights.
+ *
+ * <p>Confined to its loop, except for {@link #status}.
  */
-final class Backfill implements FetchTarget {
+public final class Backfill implements FetchTarget {
 
   private static final long MIN_PAUSE_MILLIS = 1_000;
   private static final long MAX_PAUSE_MILLIS = 120_000;
   private static final Duration PAUSE_AFTER_DISK_FAILURE = Duration.ofSeconds(30);
 
-  /** The number of local blocks to copy in one step, so that the node can stop promptly. */
+  /** How often to check whether the ledger has skipped to its join block. */
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+
+  /** The limits on the local work in one step, so that the loop's thread is released regularly. */
   private static final int MAX_LOCAL_BLOCKS = 1_024;
+
+  private static final int MAX_LOCAL_BYTES = 32 << 20;
+  private static final Duration PAUSE_BETWEEN_STEPS = Duration.ofMillis(1);
+
+  /** The number of runs of unverified blocks whose supplier is remembered. */
+  private static final int MAX_SUPPLIERS = 1_000;
+
+  private static final Verdict NOT_IN_CHAIN =
+      new Verdict.Rejected(
+          Rejection.WRONG_PREVIOUS_HASH, "the next block does not contain its hash");
 
   private final ChannelId channel;
   private final BackfillableLedger ledger;
-  private final Committer committer;
-  private final BooleanSupplier isBehind;
+  private final ChannelLedger state;
+  private final VerifiedBlocks verified;
+  private final SignatureAudit audit;
   private final HistoryPorts ports;
+  private final BackfillLog log;
+
+  /** The supplier of each run of blocks, keyed by the run's highest number. */
+  private final TreeMap<Long, String> suppliers = new TreeMap<>(BlockNumbers.ORDER);
+
+  private @Nullable BatchFetcher fetcher;
+  private BooleanSupplier mayAudit = () -> true;
+  private boolean isAuditing;
 
   /** The number of the ledger's first block, which is also the number of missing blocks. */
   private long first;
@@ -51,42 +84,146 @@ final class Backfill implements FetchTarget {
   private long batchNanos;
 
   private String diskProblem = "";
-  private BatchResult last = new BatchResult("", "");
+  private BatchResult last = BatchResult.NONE;
+  private volatile BackfillStatus status = BackfillStatus.NONE;
 
-  Backfill(
+  /** Creates an instance that does nothing until {@link #start} is called. */
+  public Backfill(
       BackfillableLedger ledger,
-      Committer committer,
-      BooleanSupplier isBehind,
+      ChannelLedger state,
+      VerifiedBlocks verified,
+      BlockFormat format,
       HistoryPorts ports) {
-    this.channel = committer.config().channel();
+    this.channel = ports.gossip().channel();
     this.ledger = ledger;
-    this.committer = committer;
-    this.isBehind = isBehind;
+    this.state = state;
+    this.verified = verified;
+    this.audit = new SignatureAudit(ledger, verified, format, ports);
     this.ports = ports;
+    this.log = new BackfillLog(channel);
   }
+
+  /**
+   * Starts verifying the blocks that were backfilled earlier, and fetching the missing ones.
+   *
+   * @param turns the permits that limit how many of the node's channels backfill at the same time,
+   *     or empty if no blocks are to be fetched
+   * @param mayAudit asked before each step of the audit
+   */
+  public void start(Optional<Semaphore> turns, BooleanSupplier mayAudit) {
+    Sources sources = new Sources(state, ports);
+    BooleanSupplier usesOrderers = () -> ports.delivery().leadership() != Leadership.NONE;
+    turns.ifPresent(permits ->
+        fetcher =
+            new BatchFetcher(
+                this, sources.inOrder(sources::peersAbove, usesOrderers), permits, ports));
+    this.mayAudit = mayAudit;
+    wake();
+  }
+
+  /** Returns the progress. Thread-safe. */
+  public BackfillStatus status() {
+    return status;
+  }
+
+  private void wake() {
+    if (verified.first() != 0
+        || ledger.height() == 0
+        || !isBelow(state.joinNumber(), state.height())) {
+      ports.loop().after(CHECK_INTERVAL, this::wake);
+    }
+    if (fetcher != null) {
+      fetcher.wake();
+    }
+    startAudit();
+  }
+
+  // ---- Verifying signatures
+
+  private void startAudit() {
+    if (!isAuditing) {
+      isAuditing = true;
+      ports.loop().execute(this::audit);
+    }
+  }
+
+  private void audit() {
+    boolean hadFailed = isRepairing();
+    isAuditing = false;
+    onDisk(() -> {
+      readFirst();
+      boolean isComplete = isComplete();
+      isAuditing = mayAudit.getAsBoolean();
+      for (int blocks = 0, bytes = 0;
+          isAuditing && blocks < MAX_LOCAL_BLOCKS && bytes < MAX_LOCAL_BYTES;
+          blocks++) {
+        int size = audit.step(first, isComplete);
+        isAuditing = size > 0;
+        bytes += size;
+      }
+    });
+    if (isRepairing() && !hadFailed) {
+      reportSupplier();
+    }
+    report();
+    if (isAuditing && diskProblem.isEmpty()) {
+      ports.loop().after(PAUSE_BETWEEN_STEPS, this::audit);
+    } else {
+      isAuditing = false;
+    }
+  }
+
+  private boolean isRepairing() {
+    return !audit.failure().isEmpty();
+  }
+
+  private void reportSupplier() {
+    Map.Entry<Long, String> run = suppliers.ceilingEntry(audit.next());
+    ports
+        .metrics()
+        .on(
+            new GossipEvent.Rejected(
+                Rejection.BAD_BLOCK,
+                run == null ? "the stored history of channel " + channel : run.getValue(),
+                "backfilled block %s: %s"
+                    .formatted(Long.toUnsignedString(audit.next()), audit.failure())));
+    if (fetcher != null) {
+      fetcher.wake();
+    }
+  }
+
+  // ---- Fetching
 
   @Override
   public boolean prepare() {
-    try {
-      long stored = ledger.first();
-      if (stored != first || !diskProblem.isEmpty()) {
-        first = stored;
-        firstLink = null;
-      }
+    onDisk(() -> {
+      readFirst();
       diskProblem = "";
       useLocalBlocks();
-      if (isUnlinkedToGenesis()) {
-        first = 0; // Nothing could prove a block 0 from another source.
-      }
+    });
+    startAudit();
+    report();
+    batchNanos = ports.now().elapsedNanos();
+    return next().isPresent();
+  }
+
+  private void readFirst() {
+    long stored = ledger.first();
+    if (stored != first || !diskProblem.isEmpty()) {
+      first = stored;
+      firstLink = null;
+    }
+    if (firstLink == null && first != ledger.height()) {
+      firstLink = linkAt(first);
+    }
+  }
+
+  private void onDisk(Runnable action) {
+    try {
+      action.run();
     } catch (UncheckedIOException failure) {
       diskProblem = String.valueOf(failure.getMessage());
     }
-    if (committer.hasMissedConfiguration(first)) {
-      ports.adoptMissedConfigurations();
-    }
-    report();
-    batchNanos = ports.now().elapsedNanos();
-    return first != 0;
   }
 
   /**
@@ -100,7 +237,7 @@ final class Backfill implements FetchTarget {
       isStored =
           ledger
               .read(number)
-              .or(() -> committer.joinBlock(number))
+              .or(() -> number == state.joinNumber() ? state.joinBlock() : Optional.empty())
               .map(block -> useLocalBlock(number, block))
               .orElse(false);
     }
@@ -109,51 +246,74 @@ final class Backfill implements FetchTarget {
   private boolean useLocalBlock(long number, Bytes block) {
     BlockLink link = ports.crypto().linkOf(block);
     boolean isTrusted =
-        first == ledger.height() || isUnlinkedToGenesis() || check(number, block, link).isEmpty();
-    return isTrusted && store(number, block, link);
+        first == ledger.height() || isComplete() || check(number, block, link).isEmpty();
+    boolean isStored = isTrusted && store(number, block, link);
+    if (isStored && number == state.joinNumber() && verified.add(number)) {
+      ledger.markVerified(number);
+    }
+    return isStored;
   }
 
-  /** Returns whether the ledger starts at a block 1 that does not contain the hash of block 0. */
-  private boolean isUnlinkedToGenesis() {
-    return first == 1
-        && first != ledger.height()
-        && (firstLink().hasZerosAsPrevious() || !firstLink().isKnown());
+  /**
+   * Returns whether no source could prove an earlier block. Besides block 0, this is true of a
+   * block 1 that does not contain the hash of block 0.
+   */
+  private boolean isComplete() {
+    return first == 0
+        || (first == 1
+            && firstLink != null
+            && (firstLink.hasZerosAsPrevious() || !firstLink.isKnown()));
   }
 
   @Override
   public OptionalLong next() {
-    return first == 0 ? OptionalLong.empty() : OptionalLong.of(first - 1);
+    if (isRepairing()) {
+      return OptionalLong.of(audit.next());
+    }
+    return isComplete() ? OptionalLong.empty() : OptionalLong.of(first - 1);
   }
 
   @Override
   public BlockRange range(long count) {
-    return new BlockRange(first - BlockNumbers.lower(count, first), first);
+    long end = next().orElseThrow() + 1;
+    return new BlockRange(end - lower(count, end), end);
   }
 
   @Override
-  public Verdict accept(long number, Bytes block) {
+  public Verdict accept(long number, Bytes block, String source) {
     try {
       if (first == ledger.height()) {
         return new Verdict.Dropped(); // There is no block to check against yet.
       }
       BlockLink link = ports.crypto().linkOf(block);
-      return check(number, block, link)
-          .orElseGet(
-              () -> store(number, block, link) ? new Verdict.Stored() : new Verdict.Dropped());
+      return isRepairing() ? replace(number, block, link) : prepend(number, block, link, source);
     } catch (UncheckedIOException failure) {
       diskProblem = String.valueOf(failure.getMessage());
       return new Verdict.Dropped();
     }
   }
 
+  private Verdict prepend(long number, Bytes block, BlockLink link, String source) {
+    Optional<Verdict> rejection = check(number, block, link);
+    if (rejection.isPresent() || !store(number, block, link)) {
+      return rejection.orElseGet(Verdict.Dropped::new);
+    }
+    if (suppliers.isEmpty() || !suppliers.firstEntry().getValue().equals(source)) {
+      suppliers.put(number, source);
+    }
+    if (suppliers.size() > MAX_SUPPLIERS) {
+      suppliers.pollLastEntry();
+    }
+    return new Verdict.Stored();
+  }
+
   /** Returns the rejection of a block, or empty if it is the predecessor of the first block. */
   private Optional<Verdict> check(long number, Bytes block, BlockLink link) {
     MessageCryptoService crypto = ports.crypto();
-    boolean isChained = firstLink().isKnown();
-    if (isChained && !link.hash().equals(firstLink().previousHash())) {
-      return Optional.of(
-          new Verdict.Rejected(
-              Rejection.WRONG_PREVIOUS_HASH, "the next block does not contain its hash"));
+    BlockLink successor = firstLink == null ? linkAt(first) : firstLink;
+    boolean isChained = successor.isKnown();
+    if (isChained && !(link.isKnown() && successor.follows(first, link.hash()))) {
+      return Optional.of(NOT_IN_CHAIN);
     }
     BlockVerdict verdict =
         isChained
@@ -164,17 +324,29 @@ final class Backfill implements FetchTarget {
         : Optional.empty();
   }
 
-  private BlockLink firstLink() {
-    if (firstLink == null) {
-      Bytes block =
-          ledger
-              .read(first)
-              .orElseThrow(() ->
-                  new UncheckedIOException(
-                      "the ledger's first block cannot be read", new IOException()));
-      firstLink = ports.crypto().linkOf(block);
+  /** Replaces the block that the audit has rejected, and checks whether the next one is bad too. */
+  private Verdict replace(long number, Bytes block, BlockLink link) {
+    if (!link.equals(linkAt(number))) {
+      return NOT_IN_CHAIN;
     }
-    return firstLink;
+    Optional<String> problem = audit.problemWith(block);
+    if (problem.isPresent()) {
+      return new Verdict.Rejected(Rejection.BAD_BLOCK, problem.get());
+    }
+    if (!ledger.replace(number, block)) {
+      diskProblem = "the ledger cannot replace a block that has invalid signatures";
+      return new Verdict.Dropped();
+    }
+    audit.passed(first);
+    audit.step(first, isComplete());
+    if (isRepairing()) {
+      reportSupplier();
+    }
+    return new Verdict.Stored();
+  }
+
+  private BlockLink linkAt(long number) {
+    return ports.crypto().linkOf(audit.read(number));
   }
 
   private boolean store(long number, Bytes block, BlockLink link) {
@@ -194,7 +366,8 @@ final class Backfill implements FetchTarget {
     if (!diskProblem.isEmpty() || first == ledger.height()) {
       return PAUSE_AFTER_DISK_FAILURE;
     }
-    return isBehind.getAsBoolean() && !result.hasFailed() ? pauseForNewBlocks() : Duration.ZERO;
+    boolean isBehind = isBelow(state.height(), ports.gossip().advertisedHeight());
+    return isBehind && !result.hasFailed() ? pauseForNewBlocks() : Duration.ZERO;
   }
 
   /** Returns a pause that leaves three quarters of a slow link to the new blocks. */
@@ -203,14 +376,20 @@ final class Backfill implements FetchTarget {
     return Duration.ofMillis(Math.clamp(millis, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
   }
 
+  /** Reports the number of missing blocks, or if there are none, of unverified blocks. */
   private void report() {
-    if (first == 0) {
-      last = new BatchResult("", "");
-      ports.report(BackfillStatus.NONE);
-    } else if (!diskProblem.isEmpty()) {
-      ports.report(new BackfillStatus(first, "", diskProblem));
-    } else {
-      ports.report(new BackfillStatus(first, last.source(), last.problem()));
+    long missing = fetcher != null && next().isPresent() ? first : 0;
+    long unverified =
+        fetcher != null && isBelow(first, verified.first()) ? verified.first() - first : 0;
+    long remaining = missing != 0 ? missing : unverified;
+    if (remaining == 0) {
+      last = BatchResult.NONE;
     }
+    status =
+        diskProblem.isEmpty() || remaining == 0
+            ? new BackfillStatus(remaining, last.source(), last.problem())
+            : new BackfillStatus(remaining, "", diskProblem);
+    ports.metrics().backfilling(channel, remaining);
+    log.report(status, ports.now());
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.history;
 
+import dev.hearsay.application.history.BatchResult.Outcome;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.domain.id.BlockNumbers;
@@ -60,7 +61,7 @@ final class Batch {
     for (OptionalLong next = target.next(); isWaiting(next); next = target.next()) {
       long number = next.getAsLong();
       Bytes block = remove(number);
-      switch (target.accept(number, block)) {
+      switch (target.accept(number, block, source)) {
         case FetchTarget.Verdict.Stored() -> {
           stored++;
           storedBytes += block.length();
@@ -124,14 +125,17 @@ final class Batch {
   /**
    * Discards the waiting blocks and returns the result.
    *
-   * @param reason the explanation to give if the source has not sent the block that is needed next
+   * @param failure the outcome if the source has not sent the block that is needed next
+   * @param reason the explanation to give in that case
    */
-  BatchResult finish(String reason) {
+  BatchResult finish(Outcome failure, String reason) {
     waiting.clear();
     waitingBytes = 0;
-    if (isUseful()) {
-      return new BatchResult(source, "");
+    if (isRejected()) {
+      return new BatchResult(source, Outcome.LACKING, "it sent an invalid " + rejection);
     }
-    return new BatchResult(source, isRejected() ? "it sent an invalid " + rejection : reason);
+    return isUseful()
+        ? new BatchResult(source, Outcome.USEFUL, "")
+        : new BatchResult(source, failure, reason);
   }
 }

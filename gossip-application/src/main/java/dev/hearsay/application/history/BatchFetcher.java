@@ -10,12 +10,12 @@ import java.util.concurrent.Semaphore;
 /**
  * Supplies a {@link FetchTarget} with one batch after another until the target needs no more
  * blocks. The fetcher stays with a source for as long as that source is useful, and then moves on
- * to the next source. It never gives up.
+ * to the next source. It never gives up, and stops only when its scope is closed.
  */
 final class BatchFetcher {
 
   /** How often to look for a source, or for a turn, while there is none. */
-  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration RETRY = Duration.ofMillis(200);
 
   /** How often to return to the preferred order, in case a better source has appeared. */
   private static final Duration ORDER_RESET = Duration.ofMinutes(1);
@@ -28,7 +28,6 @@ final class BatchFetcher {
   private long resetNanos;
   private boolean isActive;
   private boolean hasTurn;
-  private boolean closed;
 
   /**
    * Creates an idle fetcher.
@@ -43,6 +42,7 @@ final class BatchFetcher {
     this.turns = turns;
     this.ports = ports;
     this.resetNanos = ports.now().elapsedNanos();
+    ports.loop().onClose(this::endTurn);
   }
 
   /** Starts fetching if the target needs blocks and the fetcher is idle. */
@@ -53,13 +53,13 @@ final class BatchFetcher {
   }
 
   private void proceed() {
-    isActive = !closed && target.prepare();
+    isActive = target.prepare();
     if (!isActive) {
       return;
     }
     hasTurn = turns.tryAcquire();
     if (!hasTurn) {
-      ports.after(RETRY, this::proceed);
+      ports.loop().after(RETRY, this::proceed);
       return;
     }
     if (ports.now().hasPassed(ORDER_RESET, resetNanos)) {
@@ -73,14 +73,14 @@ final class BatchFetcher {
     }
     endTurn();
     Duration pause = target.finished(BatchResult.NO_SOURCE);
-    ports.after(pause.compareTo(RETRY) < 0 ? RETRY : pause, this::proceed);
+    ports.loop().after(pause.compareTo(RETRY) < 0 ? RETRY : pause, this::proceed);
   }
 
   private void finished(BlockSource source, BatchResult result) {
     endTurn();
     sources.remove(source);
     sources.add(result.hasFailed() ? sources.size() : 0, source);
-    ports.after(target.finished(result), this::proceed);
+    ports.loop().after(target.finished(result), this::proceed);
   }
 
   private void endTurn() {
@@ -88,12 +88,5 @@ final class BatchFetcher {
       hasTurn = false;
       turns.release();
     }
-  }
-
-  /** Stops fetching permanently. */
-  void close() {
-    closed = true;
-    endTurn();
-    sources.forEach(BlockSource::close);
   }
 }

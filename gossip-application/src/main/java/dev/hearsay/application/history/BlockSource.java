@@ -9,11 +9,8 @@ interface BlockSource {
   /**
    * Starts to fetch one batch from one member of the group.
    *
-   * @param done receives the result, unless the source is closed first
+   * @param done receives the result
    * @return false if no member can be asked right now
    */
   boolean fetch(FetchTarget target, Consumer<BatchResult> done);
-
-  /** Releases any connections. */
-  default void close() {}
 }

@@ -19,8 +19,12 @@ interface FetchTarget {
   /** Returns up to {@code count} blocks that are needed. One end of the range is {@link #next}. */
   BlockRange range(long count);
 
-  /** Verifies and stores the block that is needed next. */
-  Verdict accept(long number, Bytes block);
+  /**
+   * Verifies and stores the block that is needed next.
+   *
+   * @param source the peer or orderer that sent the block
+   */
+  Verdict accept(long number, Bytes block, String source);
 
   /**
    * Receives the result of a batch.

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.history;
 
+import dev.hearsay.application.history.BatchResult.Outcome;
 import dev.hearsay.domain.config.OrderingService;
 import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.DeliverySettings;
 import dev.hearsay.domain.delivery.DeliveryWindow;
 import dev.hearsay.domain.delivery.OrdererSelector;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.port.DeliveryEnd;
 import dev.hearsay.domain.port.OrdererClient;
 import dev.hearsay.domain.port.OrdererClient.DeliverRequest;
@@ -29,9 +28,7 @@ final class OrdererSource implements BlockSource {
 
   private static final int MAX_DOUBLINGS = 5;
 
-  private final ChannelId channel;
   private final HistoryPorts ports;
-  private final DeliverySettings settings;
   private final Supplier<OrderingService> orderers;
   private final OrdererSelector selector;
   private final BatchSize size = new BatchSize(MAX_BYTES);
@@ -42,16 +39,10 @@ final class OrdererSource implements BlockSource {
   /** The number of consecutive timeouts. A block may be too large for the usual timeout. */
   private int timeouts;
 
-  OrdererSource(
-      ChannelId channel,
-      HistoryPorts ports,
-      DeliverySettings settings,
-      Supplier<OrderingService> orderers) {
-    this.channel = channel;
+  OrdererSource(HistoryPorts ports, Supplier<OrderingService> orderers) {
     this.ports = ports;
-    this.settings = settings;
     this.orderers = orderers;
-    this.selector = new OrdererSelector(settings, ports.randomness());
+    this.selector = new OrdererSelector(ports.delivery().patience(), ports.loop().randomness());
   }
 
   @Override
@@ -64,32 +55,27 @@ final class OrdererSource implements BlockSource {
 
   private OrdererClient client() {
     if (client == null) {
-      client = ports.newOrdererClient();
+      client = ports.orderers().get();
+      ports.loop().onClose(client::close);
       client.start(new Events());
     }
     return client;
   }
 
-  @Override
-  public void close() {
-    current = null;
-    if (client != null) {
-      client.close();
-    }
-  }
-
   /** Runs an action after a delay, unless the delivery has finished by then. */
   private void during(long delivery, Duration delay, Consumer<Fetch> action) {
-    ports.after(
-        delay,
-        () -> {
-          if (current != null && current.delivery == delivery) {
-            action.accept(current);
-          }
-        });
+    ports
+        .loop()
+        .after(
+            delay,
+            () -> {
+              if (current != null && current.delivery == delivery) {
+                action.accept(current);
+              }
+            });
   }
 
-  /** Moves the client's events to the history's thread. */
+  /** Moves the client's events to the loop. */
   private final class Events implements OrdererListener {
     @Override
     public void received(long delivery, Bytes block) {
@@ -127,7 +113,8 @@ final class OrdererSource implements BlockSource {
 
     void start() {
       current = this;
-      DeliverRequest request = new DeliverRequest(channel, next, OrdererClient.Content.BLOCKS);
+      DeliverRequest request =
+          new DeliverRequest(ports.gossip().channel(), next, OrdererClient.Content.BLOCKS);
       client().deliverThrough(delivery, orderer, request, batch.range().to() - 1);
       client().request(delivery, window.take());
       expectProgress();
@@ -135,7 +122,13 @@ final class OrdererSource implements BlockSource {
 
     private void expectProgress() {
       long awaited = next;
-      Duration timeout = settings.lagTimeout().multipliedBy(1L << timeouts).plus(size.timeFor(1));
+      Duration timeout =
+          ports
+              .delivery()
+              .patience()
+              .lagTimeout()
+              .multipliedBy(1L << timeouts)
+              .plus(size.timeFor(1));
       during(delivery, timeout, fetch -> fetch.checkProgress(awaited));
     }
 
@@ -172,7 +165,13 @@ final class OrdererSource implements BlockSource {
         selector.failed(
             orderer, batch.isRejected() ? DeliveryEnd.INVALID_BLOCK : cause, ports.now());
       }
-      done.accept(batch.finish(detail));
+      Outcome failure =
+          switch (cause) {
+            case NOT_FOUND, SUCCESS -> Outcome.LACKING;
+            case LAGGING -> Outcome.SILENT;
+            default -> Outcome.UNAVAILABLE;
+          };
+      done.accept(batch.finish(failure, detail));
     }
   }
 }

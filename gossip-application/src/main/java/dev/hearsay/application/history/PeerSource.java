@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.history;
 
+import dev.hearsay.application.history.BatchResult.Outcome;
 import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.block.TransferPeer;
 import dev.hearsay.domain.discovery.NetworkMember;
@@ -38,7 +39,6 @@ final class PeerSource implements BlockSource {
   private final BatchSize size = new BatchSize(MAX_BYTES);
   private final Map<PkiId, TransferPeer> known = new HashMap<>();
   private PkiId preferred = PkiId.NONE;
-  private boolean closed;
 
   /**
    * Creates a source that has not asked any peer yet.
@@ -64,16 +64,11 @@ final class PeerSource implements BlockSource {
     return ready.stream()
         .filter(peer -> peer.pkiId().equals(preferred))
         .findFirst()
-        .or(() -> ports.randomness().choose(ready, 1, peer -> true).stream().findFirst());
+        .or(() -> ports.loop().randomness().choose(ready, 1, peer -> true).stream().findFirst());
   }
 
   private TransferPeer stateOf(NetworkMember peer) {
-    return known.computeIfAbsent(peer.pkiId(), id -> new TransferPeer(ports.randomness()));
-  }
-
-  @Override
-  public void close() {
-    closed = true;
+    return known.computeIfAbsent(peer.pkiId(), id -> new TransferPeer(ports.loop().randomness()));
   }
 
   /** The requests for one batch. */
@@ -102,10 +97,15 @@ final class PeerSource implements BlockSource {
 
     void start() {
       unanswered.addAll(requests);
-      requests.forEach(
-          range -> ports.request(peer.address(), range, blocks -> receive(range, blocks)));
+      requests.forEach(range ->
+          ports
+              .loop()
+              .when(
+                  ports.gossip().fetch(peer.address(), range),
+                  blocks -> receive(range, blocks),
+                  failure -> {}));
       Duration transfer = size.timeFor(batch.range().to() - batch.range().from());
-      ports.after(TIMEOUT.plus(transfer), this::finish);
+      ports.loop().after(TIMEOUT.plus(transfer), this::finish);
     }
 
     /**
@@ -113,21 +113,18 @@ final class PeerSource implements BlockSource {
      * expected could never be fetched over a slow link.
      */
     private void receive(RemoteStateRequest range, List<Payload> blocks) {
-      if (closed) {
-        return;
-      }
       unanswered.remove(range);
       blocks.forEach(payload -> batch.add(payload.number(), payload.block()));
       if (isFinished) {
         size.learn(batch);
-        batch.finish("");
+        batch.finish(Outcome.SILENT, "");
       } else if (unanswered.isEmpty()) {
         finish();
       }
     }
 
     private void finish() {
-      if (isFinished || closed) {
+      if (isFinished) {
         return;
       }
       isFinished = true;
@@ -141,8 +138,9 @@ final class PeerSource implements BlockSource {
         state.pause(ports.now());
       }
       done.accept(
-          batch.finish(
-              unanswered.isEmpty() ? "it does not have the blocks" : "it does not respond"));
+          unanswered.isEmpty()
+              ? batch.finish(Outcome.LACKING, "it does not have the blocks")
+              : batch.finish(Outcome.SILENT, "it does not respond"));
     }
   }
 }

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.application.ledger;
 
+import static dev.hearsay.domain.id.BlockNumbers.higher;
 import static dev.hearsay.domain.id.BlockNumbers.isBelow;
 
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.BlockNumbers;
 import dev.hearsay.domain.id.Bytes;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Sorts blocks by their unsigned numbers and skips blocks that will never arrive. Its size is
@@ -22,7 +25,12 @@ public final class ReorderBuffer {
    *
    * @param done the action to run once the block has been stored or is no longer needed
    */
-  public record Item(long number, Bytes block, Runnable done) {}
+  public record Item(long number, Bytes block, Runnable done) {
+    /** Creates an item for a block that the node did not deliver. */
+    public Item(long number, Bytes block) {
+      this(number, block, () -> {});
+    }
+  }
 
   private final TreeMap<Long, Item> ahead = new TreeMap<>(BlockNumbers.ORDER);
 
@@ -68,34 +76,53 @@ public final class ReorderBuffer {
   }
 
   /**
-   * Removes and returns the next block in order, if it has arrived. Skips blocks that will never
-   * arrive.
+   * Removes and returns the next block in order, if it has arrived. If all blocks below the lowest
+   * buffered block will never arrive, returns that block instead.
+   *
+   * @param maySkipTo decides whether a block may be returned although earlier blocks are missing
    */
-  public Optional<Item> poll() {
-    Item item = ahead.remove(next);
-    while (item == null && skipGap()) {
-      item = ahead.remove(next);
+  public Optional<Item> poll(Predicate<Item> maySkipTo) {
+    if (ahead.isEmpty()) {
+      return Optional.empty();
     }
-    if (item != null) {
-      next++;
+    Item lowest = ahead.firstEntry().getValue();
+    boolean isDue =
+        lowest.number() == next
+            || (!isBelow(firstExpected(), lowest.number()) && maySkipTo.test(lowest));
+    if (!isDue) {
+      return Optional.empty();
     }
-    return Optional.ofNullable(item);
+    ahead.pollFirstEntry();
+    next = lowest.number() + 1;
+    return Optional.of(lowest);
   }
 
   /**
-   * Advances to the next block that is buffered or may still arrive.
+   * Takes back the block that {@link #poll} returned last, because it was not stored. The node
+   * considers the block delivered, so it will not deliver another one with that number.
    *
-   * @return whether any blocks were skipped
+   * @param height the number of the block that is still needed next
    */
-  private boolean skipGap() {
-    while (!skipped.isEmpty() && !isBelow(next, skipped.firstEntry().getValue())) {
-      skipped.pollFirstEntry();
+  public void discard(Item item, long height) {
+    next = height;
+    giveUp(item.number(), item.number() + 1);
+    item.done().run();
+  }
+
+  /** Returns whether the next block will never arrive. */
+  public boolean isNextGivenUp() {
+    return firstExpected() != next;
+  }
+
+  /** Returns the lowest missing number that has not been given up. */
+  private long firstExpected() {
+    skipped.values().removeIf(end -> !isBelow(next, end));
+    long expected = next;
+    for (Map.Entry<Long, Long> range : skipped.entrySet()) {
+      if (!isBelow(expected, range.getKey())) {
+        expected = higher(expected, range.getValue());
+      }
     }
-    if (skipped.isEmpty() || isBelow(next, skipped.firstKey())) {
-      return false;
-    }
-    long end = skipped.firstEntry().getValue();
-    next = ahead.isEmpty() || isBelow(end, ahead.firstKey()) ? end : ahead.firstKey();
-    return true;
+    return expected;
   }
 }

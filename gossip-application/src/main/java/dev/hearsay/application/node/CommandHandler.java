@@ -70,6 +70,10 @@ final class CommandHandler {
         components.channels.limitStoredBlocks(maxBytes);
         done(ticket);
       }
+      case Command.RequireEveryBlock(ChannelId channel, boolean required) -> {
+        components.channels.requireEveryBlock(channel, required);
+        done(ticket);
+      }
       case Command.ListInServiceDiscovery(boolean listed) -> {
         components.channels.listInServiceDiscovery(listed, now);
         done(ticket);

@@ -225,6 +225,9 @@ public sealed interface Input {
     /** Sets whether Fabric's service discovery lists this node. */
     record ListInServiceDiscovery(boolean listed) implements Command {}
 
+    /** Sets whether a channel waits for missing blocks indefinitely instead of skipping them. */
+    record RequireEveryBlock(ChannelId channel, boolean required) implements Command {}
+
     /**
      * Gossips a message from this node. The message is already encoded, and signed if its content
      * requires a signature.

@@ -15,6 +15,14 @@ public interface ChannelHost {
   Optional<ChannelInfo> find(ChannelId channel);
 
   /**
+   * Checks that a block does not contradict the stored blocks of a channel that the node is in. The
+   * default implementation is for a node that stores no blocks.
+   *
+   * @throws SetupException if it does
+   */
+  default void requireSameChain(JoinBlock block) {}
+
+  /**
    * Joins a channel that {@link #find} does not return.
    *
    * @throws SetupException if the channel cannot be joined; other channels are not affected

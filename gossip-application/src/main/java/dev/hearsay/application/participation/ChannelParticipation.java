@@ -82,15 +82,16 @@ public final class ChannelParticipation {
 
   /**
    * Joins a channel, now and after every restart. If the channel had stopped, for example because
-   * the organization was removed from it, the node starts over with the new block.
+   * the organization was removed from it, or if the block's configuration is newer than the
+   * ledger's, the node starts over with the new block.
    *
    * @throws SetupException if the channel cannot be joined or the command cannot be stored
    */
   public JoinOutcome join(ChannelHost node, JoinBlock block) {
     return locked(() -> {
       Optional<ChannelInfo> active = activeChannel(node, block.channel());
-      if (active.isPresent()) {
-        confirm(active.get().start(), block);
+      if (active.isPresent() && !isNeeded(node, block)) {
+        confirm(node, active.get().start(), block);
         return JoinOutcome.ALREADY_JOINED;
       }
       // Join before recording, so that a crash cannot leave an unusable block in the store.
@@ -107,12 +108,13 @@ public final class ChannelParticipation {
   }
 
   /** Records a join command for a channel that the node is already in. */
-  private void confirm(JoinBlock used, JoinBlock offered) {
+  private void confirm(ChannelHost node, JoinBlock used, JoinBlock offered) {
     if (areOfDifferentChannels(used, offered)) {
       throw new SetupException(
           "the node is already in a different channel named '%s'; to switch to this block, run 'hearsay channel leave %s' first"
               .formatted(used.channel(), used.channel()));
     }
+    node.requireSameChain(offered);
     if (store.lastCommand(used.channel()) != LastCommand.JOIN) {
       store.recordJoin(used);
     }
@@ -247,14 +249,13 @@ public final class ChannelParticipation {
   }
 
   /**
-   * Returns whether a block's channel is new to the node, or has stopped at a configuration that is
-   * older than the block.
+   * Returns whether a block's channel is new to the node, or has not reached the block's
+   * configuration. The block then lets the ledger move past a gap.
    */
   private static boolean isNeeded(ChannelHost node, JoinBlock block) {
     return node.find(block.channel())
-        .map(known ->
-            !known.isActive()
-                && Long.compareUnsigned(known.config().sequence(), block.config().sequence()) < 0)
+        .map(
+            known -> Long.compareUnsigned(known.config().sequence(), block.config().sequence()) < 0)
         .orElse(true);
   }
 

@@ -134,6 +134,13 @@ public interface GossipService extends FabricGossipApi, AutoCloseable {
   }
 
   /**
+   * Sets whether a channel waits for missing blocks indefinitely instead of skipping them. The node
+   * does not need to have joined the channel yet. The default implementation does nothing.
+   */
+  @InternalApi
+  default void requireEveryBlock(ChannelId channel, boolean required) {}
+
+  /**
    * Returns the number of messages that this node has queued for each peer because the peer or the
    * network cannot keep up. Peers with no queued messages are omitted.
    *

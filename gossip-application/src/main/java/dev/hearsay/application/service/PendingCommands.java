@@ -2,6 +2,7 @@
 package dev.hearsay.application.service;
 
 import dev.hearsay.application.node.Reply;
+import dev.hearsay.domain.InternalApi;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,7 +13,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The commands that are waiting for a reply from the node. Thread-safe. */
-final class PendingCommands {
+@InternalApi
+public final class PendingCommands {
 
   /**
    * Runs dependent stages, which may block, on virtual threads. Using the common fork-join pool
@@ -23,6 +25,8 @@ final class PendingCommands {
 
   private final AtomicLong last = new AtomicLong();
   private final Map<Long, CompletableFuture<Reply>> waiting = new ConcurrentHashMap<>();
+
+  PendingCommands() {}
 
   /** Returns a new, unique number. */
   long next() {
@@ -47,7 +51,8 @@ final class PendingCommands {
     }
   }
 
-  private static Reply orThrow(Reply reply) {
+  /** Returns a reply, or throws the exception with which the API reports a refusal. */
+  public static Reply orThrow(Reply reply) {
     return switch (reply) {
       case Reply.Done done -> done;
       case Reply.Acked acked -> acked;

@@ -496,6 +496,12 @@ public final class RunningNode implements GossipService {
     ledgers.put(channel, ledger);
   }
 
+  @InternalApi
+  @Override
+  public void requireEveryBlock(ChannelId channel, boolean required) {
+    commands.send(new Command.RequireEveryBlock(channel, required));
+  }
+
   @Override
   public Subscription<IncomingMessage> acceptPassThrough(MessageFilter<IncomingMessage> filter) {
     return subscriptions.acceptPassThrough(filter);

@@ -3,12 +3,10 @@ package dev.hearsay.application.startup;
 
 import dev.hearsay.application.base.Closer;
 import dev.hearsay.application.commit.LedgerPublisher;
-import dev.hearsay.application.history.BackfillStatus;
 import dev.hearsay.application.participation.ChannelHost;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.delivery.DeliveryView;
-import dev.hearsay.domain.id.ChannelId;
 import java.util.List;
 
 /**
@@ -58,12 +56,6 @@ public final class FullNode implements AutoCloseable {
    */
   public List<DeliveryView> deliveries() {
     return channels.deliveries();
-  }
-
-  /** Returns the progress of backfilling a channel's ledger. Thread-safe. */
-  @InternalApi
-  public BackfillStatus backfill(ChannelId channel) {
-    return channels.backfill(channel);
   }
 
   /**

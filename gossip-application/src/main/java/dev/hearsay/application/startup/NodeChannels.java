@@ -3,20 +3,26 @@
 package dev.hearsay.application.startup;
 
 import dev.hearsay.application.base.Closer;
+import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
-import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.commit.LoadedJoinBlock;
-import dev.hearsay.application.history.BackfillStatus;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.delivery.SharedOrdererClient;
+import dev.hearsay.application.ledger.ServiceGossip;
 import dev.hearsay.application.participation.ChannelHost;
 import dev.hearsay.application.service.GossipService;
 import dev.hearsay.domain.delivery.DeliveryView;
 import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.OrdererClient;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,61 +32,67 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeChannels implements ChannelHost, AutoCloseable {
 
+  /** The number of channels that may backfill at the same time, which limits the memory used. */
+  private static final int MAX_BACKFILLS = 2;
+
   private final GossipService service;
   private final NodeStartup startup;
   private final ChannelManager channels;
 
-  /** Guards the closer and {@link #closed}. */
+  /** Makes the changes to the channels run one at a time. */
   private final Lock lock = new ReentrantLock();
 
   private final Closer closer = new Closer();
   private boolean closed;
 
-  /** Fetches new and old blocks. Null until the first channel is joined. */
-  private volatile @Nullable BlockFetching fetching;
+  /** The node as its channels see it. Null until the first channel is joined. */
+  private ChannelLifecycle.@Nullable Node node;
 
   NodeChannels(GossipService service, NodeStartup startup) {
     this.service = service;
     this.startup = startup;
     this.channels = startup.plan().channels();
-    channels.setCanFetchFromOutside(startup.plan().canFetchFromOutside());
   }
 
   /** Joins the channels in the startup plan. */
   void joinPlanned() {
     if (!channels.isEmpty()) {
-      attach();
+      locked(this::attach);
     }
   }
 
-  /**
-   * Starts the services and attaches the node to the channel manager, unless that has been done.
-   */
-  private void attach() {
-    lock.lock();
+  /** Starts the services and attaches the node to the channels, unless that has been done. */
+  private ChannelLifecycle.Node attach() {
+    if (closed) {
+      throw new IllegalStateException("the node has stopped");
+    }
     try {
-      if (closed) {
-        throw new IllegalStateException("the node has stopped");
-      }
-      if (fetching == null) {
-        List<CommitListener> listeners = startup.listeners().apply(service, closer);
-        closer.register(channels::detach);
-        BlockFetching started =
-            new BlockFetching(
+      if (node == null) {
+        ChannelLifecycle.Node started =
+            new ChannelLifecycle.Node(
+                channel -> new ServiceGossip(service, channel),
+                startup.commit(),
+                startup.listeners().apply(service, closer),
                 startup.plan().delivery(),
-                service,
-                startup.commit().crypto(),
-                () -> startup.orderers().apply(service),
-                closer);
-        channels.join(service, startup.commit(), listeners, started::fetch);
-        fetching = started;
+                ordererClients(),
+                new Semaphore(MAX_BACKFILLS));
+        closer.register(channels::detach);
+        channels.join(started, startup.plan().canFetchFromOutside());
+        node = started;
       }
+      return node;
     } catch (RuntimeException | Error failure) {
       closer.close();
       throw failure;
-    } finally {
-      lock.unlock();
     }
+  }
+
+  private Supplier<OrdererClient> ordererClients() {
+    Supplier<OrdererClient> client = () -> startup.orderers().apply(service);
+    // A node that cannot be a leader never asks for a client.
+    return startup.plan().delivery().leadership() == Leadership.NONE
+        ? client
+        : closer.register(new SharedOrdererClient(client.get()))::newView;
   }
 
   @Override
@@ -89,39 +101,42 @@ final class NodeChannels implements ChannelHost, AutoCloseable {
   }
 
   @Override
+  public void requireSameChain(JoinBlock block) {
+    channels.find(block.channel()).ifPresent(known -> known.committer().requireSameChain(block));
+  }
+
+  @Override
   public void join(JoinBlock start) {
     JoinBlock loaded = LoadedJoinBlock.of(start);
-    attach();
-    channels.add(loaded, startup.commit());
+    locked(() -> channels.add(loaded, attach(), startup.plan().canFetchFromOutside()));
   }
 
   @Override
   public void leave(ChannelId channel) {
-    BlockFetching started = fetching;
-    if (started != null) {
-      channels.remove(channel, () -> started.stop(channel));
-    }
+    locked(() -> channels.remove(channel));
   }
 
   /** Returns the delivery status of each channel whose blocks this node fetches as a leader. */
   List<DeliveryView> deliveries() {
-    BlockFetching started = fetching;
-    return started == null ? List.of() : started.views();
+    return channels.all().stream()
+        .flatMap(channel -> channel.delivery().stream())
+        .sorted(Comparator.comparing(DeliveryView::channel))
+        .toList();
   }
 
-  /** Returns the progress of backfilling a channel's ledger. */
-  BackfillStatus backfill(ChannelId channel) {
-    BlockFetching started = fetching;
-    return started == null ? BackfillStatus.NONE : started.backfill(channel);
-  }
-
-  /** Stops fetching blocks, and then lets the ledgers store their last blocks. */
+  /** Stops fetching blocks, and lets the ledgers store their last blocks. */
   @Override
   public void close() {
-    lock.lock();
-    try {
+    locked(() -> {
       closed = true;
       closer.close();
+    });
+  }
+
+  private void locked(Runnable change) {
+    lock.lock();
+    try {
+      change.run();
     } finally {
       lock.unlock();
     }

@@ -95,14 +95,36 @@ class ReorderBufferTest {
   }
 
   @Test
-  void blockOfASkippedRangeIsAcknowledgedAtOnce() {
+  void rangeIsSkippedOnlyWhenALaterBlockIsThere() {
     buffer.giveUp(1, 4);
     assertThat(drain()).isEmpty();
 
-    put(2, 4);
+    put(1, 4);
 
-    assertThat(doneAtOnce).containsExactly(2L);
-    assertThat(drain()).containsExactly(4L);
+    assertThat(drain()).containsExactly(1L, 4L);
+  }
+
+  @Test
+  void rangeIsNotSkippedIfTheLedgerRefuses() {
+    put(3);
+    buffer.giveUp(1, 3);
+    assertThat(buffer.poll(_ -> false)).isEmpty();
+
+    put(1);
+
+    assertThat(buffer.poll(_ -> false).map(Item::number)).contains(1L);
+  }
+
+  @Test
+  void discardedBlockIsGivenUpButCanBeReplaced() {
+    put(1);
+    buffer.discard(buffer.poll(_ -> true).orElseThrow(), 1);
+    assertThat(doneAtOnce).containsExactly(1L);
+    assertThat(buffer.isNextGivenUp()).isTrue();
+
+    put(1);
+
+    assertThat(drain()).containsExactly(1L);
   }
 
   @Test
@@ -120,12 +142,12 @@ class ReorderBufferTest {
   void numbersAreUnsigned() {
     ReorderBuffer high = new ReorderBuffer(Long.MAX_VALUE);
     high.put(new Item(Long.MIN_VALUE, Bytes.EMPTY, () -> {}));
-    assertThat(high.poll()).isEmpty();
+    assertThat(high.poll(_ -> true)).isEmpty();
 
     high.put(new Item(Long.MAX_VALUE, Bytes.EMPTY, () -> {}));
 
-    assertThat(high.poll()).isPresent();
-    assertThat(high.poll()).isPresent();
+    assertThat(high.poll(_ -> true)).isPresent();
+    assertThat(high.poll(_ -> true)).isPresent();
   }
 
   @ParameterizedTest
@@ -151,7 +173,7 @@ class ReorderBufferTest {
 
   private List<Long> drain() {
     List<Long> out = new ArrayList<>();
-    for (var next = buffer.poll(); next.isPresent(); next = buffer.poll()) {
+    for (var next = buffer.poll(_ -> true); next.isPresent(); next = buffer.poll(item -> true)) {
       out.add(next.get().number());
     }
     return out;

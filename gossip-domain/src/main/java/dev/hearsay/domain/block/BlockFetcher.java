@@ -336,7 +336,7 @@ final class BlockFetcher {
 
   private void giveUpWhatIsLost(Now now) {
     long bound = lost.lostBelow(now);
-    if (bound != delivered.height()) {
+    if (bound != delivered.height() && delivered.maySkip()) {
       receiver.giveUpBelow(bound, now);
       missing.check();
       stateTransfer.request(now);

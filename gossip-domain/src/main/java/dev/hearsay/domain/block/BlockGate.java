@@ -78,7 +78,10 @@ final class BlockGate {
   private Optional<Rejection> rejectionOf(long number) {
     boolean admitted =
         switch (admission) {
-          case ALL -> true;
+          case ALL ->
+              !delivered.isFull()
+                  || delivered.isPast(number)
+                  || delivered.isMissing(number, lookAhead.blocks());
           case MISSING -> delivered.isMissing(number, lookAhead.blocks());
           case NONE -> false;
         };

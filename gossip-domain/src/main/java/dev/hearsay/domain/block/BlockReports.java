@@ -42,11 +42,12 @@ record BlockReports(ChannelId channel, GossipMetrics metrics, Rejections rejecti
   }
 
   /** Reports delivered blocks that turned out to belong to a fork. */
-  void withdrawn(BlockRange fork) {
+  void withdrawn(BlockRange fork, String reason) {
     forked(
         "earlier deliveries",
-        "%s to %s: these blocks do not extend the preceding block, which arrived later"
-            .formatted(Long.toUnsignedString(fork.from()), Long.toUnsignedString(fork.to() - 1)));
+        "%s to %s: these blocks %s"
+            .formatted(
+                Long.toUnsignedString(fork.from()), Long.toUnsignedString(fork.to() - 1), reason));
   }
 
   /** Reports that {@code count} blocks below the given number were skipped. */

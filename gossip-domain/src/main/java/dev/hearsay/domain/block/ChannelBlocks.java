@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.block;
 
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
 import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.block.PendingBlocks.Copy;
 import dev.hearsay.domain.connection.Messenger;
@@ -55,15 +57,19 @@ import java.util.stream.Stream;
  *
  * <p>Not every block is delivered. Blocks that no peer has anymore are skipped, as are the lowest
  * missing blocks if there are more gaps than {@link BlockSettings#rememberedNumbers}. Both cases
- * are reported to the listener and as {@link GossipEvent.BlocksSkipped}.
+ * are reported to the listener and as {@link GossipEvent.BlocksSkipped}. A channel that {@linkplain
+ * #requireEveryBlock requires every block} waits instead.
  *
  * <p>Owned by the node loop. Block numbers and heights are unsigned.
  */
 @InternalApi
 public final class ChannelBlocks {
 
+  private static final String FORKED = "do not extend the preceding block, which arrived later";
+
   private final ChannelId channel;
   private final Duration sweepInterval;
+  private final Duration lifetime;
   private final Messenger messenger;
   private final Scheduler<BlockTimer> timers;
   private final BlockVerificationQueue verifications;
@@ -83,6 +89,9 @@ public final class ChannelBlocks {
   private boolean stopped;
   private long pushedBlocks;
   private long deliveredBlocks;
+
+  /** The time when the highest delivered block arrived. */
+  private long highestNanos;
 
   /**
    * Creates an instance with no known blocks.
@@ -106,6 +115,7 @@ public final class ChannelBlocks {
       BiConsumer<BlockEvent, Now> listener) {
     this.channel = channel;
     this.sweepInterval = settings.store().sweepInterval();
+    this.lifetime = settings.store().ttl();
     this.messenger = services.messenger();
     this.timers = services.timers();
     this.verifications = verifications;
@@ -157,6 +167,7 @@ public final class ChannelBlocks {
       case BlockTimer.Parts ignored -> parts.tick(now);
       case BlockTimer.Sweep ignored -> {
         store.expire(now);
+        withdrawIsolated(now);
         fetcher.timer(timer, now);
         timers.schedule(sweepInterval, timer);
       }
@@ -177,7 +188,7 @@ public final class ChannelBlocks {
    */
   public void ledgerHeight(long height, Bytes lastHash, Now now) {
     if (chain.contradictsLedger(height, lastHash)) {
-      withdrawFrom(height, now);
+      withdrawFrom(height, FORKED, now);
     }
     delivered.ledgerHolds(height);
     chain.ledgerEndsWith(height, lastHash);
@@ -215,6 +226,11 @@ public final class ChannelBlocks {
       fetcher.announce(now);
     }
     return problem;
+  }
+
+  /** Sets whether the channel waits for missing blocks indefinitely instead of skipping them. */
+  public void requireEveryBlock(boolean required) {
+    delivered.allowSkipping(!required);
   }
 
   /** Sets which blocks are accepted, depending on how fast subscribers read. */
@@ -443,10 +459,11 @@ public final class ChannelBlocks {
   /** Marks a new, trusted block as delivered, and offers it to other peers. */
   private void take(long number, Envelope envelope, BlockLink link, Now now) {
     if (chain.displacesNext(number, link)) {
-      withdrawFrom(number + 1, now);
+      withdrawFrom(number + 1, FORKED, now);
     }
     deliveredBlocks++;
     duplicatePushes.nextBlock();
+    highestNanos = isBelow(number, delivered.proven()) ? highestNanos : now.elapsedNanos();
     long from = delivered.height();
     reportSkipped(from, delivered.add(number), now);
     chain.add(number, link);
@@ -464,13 +481,26 @@ public final class ChannelBlocks {
    * consecutive blocks after it, so that the correct blocks can be accepted. The block must be
    * above the lowest gap.
    */
-  private void withdrawFrom(long number, Now now) {
+  private void withdrawFrom(long number, String reason, Now now) {
     BlockRange fork = new BlockRange(number, delivered.firstMissingFrom(number));
     delivered.remove(fork);
     store.remove(fork);
     chain.remove(fork);
-    reports.withdrawn(fork);
+    reports.withdrawn(fork, reason);
     listener.accept(new BlockEvent.Withdrawn(fork), now);
+  }
+
+  /**
+   * Withdraws the highest blocks if they have expired and no ledger has reached them. An orderer
+   * can sign a block with any number, and such a block would otherwise leave a gap forever.
+   */
+  private void withdrawIsolated(Now now) {
+    if (!delivered.maySkip() && delivered.hasGap() && now.hasPassed(lifetime, highestNanos)) {
+      long first = delivered.firstAboveLastGap();
+      if (peers.ofOwnOrgAbove(first).isEmpty() && peers.ofOtherOrgsAbove(first).isEmpty()) {
+        withdrawFrom(first, "follow a gap, and no peer has committed them", now);
+      }
+    }
   }
 
   private void reportSkipped(long from, long count, Now now) {

@@ -24,9 +24,9 @@ import java.util.TreeMap;
  * </pre>
  *
  * <p>The number of runs depends only on the number of gaps, not on their size, and is normally
- * small. If there are too many runs, the missing blocks below the lowest run are skipped. Block
- * numbers are unsigned. The highest possible number always stays in a run, because no height can be
- * greater than it.
+ * small. If there are too many runs, the missing blocks below the lowest run are skipped, if
+ * skipping is allowed. Block numbers are unsigned. The highest possible number always stays in a
+ * run, because no height can be greater than it.
  */
 final class DeliveredBlocks {
 
@@ -41,9 +41,24 @@ final class DeliveredBlocks {
   private long floor;
   private long height;
   private long proven;
+  private boolean maySkip = true;
 
   DeliveredBlocks(int maxRuns) {
     this.maxRuns = maxRuns;
+  }
+
+  /** Sets whether missing blocks may be skipped. Initially, they may. */
+  void allowSkipping(boolean allowed) {
+    maySkip = allowed;
+  }
+
+  boolean maySkip() {
+    return maySkip;
+  }
+
+  /** Returns whether there is no room for another gap, and no room can be made by skipping. */
+  boolean isFull() {
+    return !maySkip && runs.size() >= maxRuns;
   }
 
   /** Returns the floor. Every block below it is in the ledger, or was delivered or skipped. */
@@ -105,7 +120,7 @@ final class DeliveredBlocks {
     runs.put(first, above == null ? number : above);
     proven = higher(proven, after(number));
     compact();
-    return runs.size() > maxRuns ? giveUpBelow(runs.firstKey()) : 0;
+    return maySkip && runs.size() > maxRuns ? giveUpBelow(runs.firstKey()) : 0;
   }
 
   private static long after(long number) {
@@ -177,6 +192,11 @@ final class DeliveredBlocks {
   /** Returns the first number above the lowest gap. Call this only if there is a gap. */
   long firstAboveGap() {
     return runs.firstKey();
+  }
+
+  /** Returns the first number above the highest gap. Call this only if there is a gap. */
+  long firstAboveLastGap() {
+    return runs.lastKey();
   }
 
   /** Returns the lowest delivered number above the given missing number. */

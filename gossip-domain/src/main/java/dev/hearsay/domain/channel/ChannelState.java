@@ -25,8 +25,10 @@ import dev.hearsay.domain.routing.ChannelAudience;
 import dev.hearsay.domain.time.Now;
 import dev.hearsay.domain.trust.VerifiedMessage;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Holds all of a node's channels, and dispatches each message or command to the right channel.
@@ -52,6 +54,10 @@ public final class ChannelState implements ChannelAudience.Lookup {
   private long sessionCount;
   private boolean stopped;
   private boolean hidden;
+
+  /** The channels that never skip blocks, whether or not this node has joined them. */
+  private final Set<ChannelId> gapless = new LinkedHashSet<>();
+
   private List<ChannelView> views = List.of();
   private long viewsOf;
 
@@ -156,6 +162,7 @@ public final class ChannelState implements ChannelAudience.Lookup {
             blockMemory,
             now);
     directory.put(channel);
+    channel.requireEveryBlock(gapless.contains(name));
     channel.join(hidden, now);
   }
 
@@ -227,6 +234,16 @@ public final class ChannelState implements ChannelAudience.Lookup {
     if (!stopped) {
       directory.all().forEach(channel -> channel.hide(hidden, now));
     }
+  }
+
+  /** Sets whether a channel waits for missing blocks, now and whenever it is joined. */
+  public void requireEveryBlock(ChannelId channel, boolean required) {
+    if (required) {
+      gapless.add(channel);
+    } else {
+      gapless.remove(channel);
+    }
+    joined(channel).ifPresent(found -> found.requireEveryBlock(required));
   }
 
   /** Sets which blocks a channel accepts, depending on how fast its subscribers read. */

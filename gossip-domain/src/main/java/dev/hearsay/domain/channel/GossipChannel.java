@@ -192,6 +192,10 @@ final class GossipChannel implements ChannelAudience {
     publisher.publish(now);
   }
 
+  void requireEveryBlock(boolean required) {
+    blocks.requireEveryBlock(required);
+  }
+
   void hide(boolean hidden, Now now) {
     if (!hasLeft() && own.hide(hidden, now)) {
       publisher.publish(now);

@@ -78,38 +78,6 @@ public final class ConfigUpdateValidator {
     }
   }
 
-  /**
-   * Validates a later configuration when some of the blocks between it and the current
-   * configuration are missing. If the missing blocks include other configurations, the update
-   * cannot be replayed, so the later configuration is only required to be usable and newer than the
-   * current one.
-   *
-   * @param current the block that contains the current configuration
-   * @param later a later block
-   * @return the decision, or empty if {@code later} contains no configuration
-   * @throws IllegalArgumentException under the same conditions as {@link #validate}
-   */
-  public Optional<ConfigDecision> validateAfterGap(Bytes current, Bytes later) {
-    return format
-        .configTransaction(later)
-        .map(transaction -> {
-          ChannelConfig before = read(current);
-          return isNext(transaction, before)
-              ? validate(current, later, transaction)
-              : validateWithoutSignatures(before, later, "earlier configurations are missing");
-        });
-  }
-
-  private static boolean isNext(ConfigTransaction transaction, ChannelConfig before) {
-    try {
-      return transaction.sequence() == before.sequence() + 1;
-    } catch (InvalidConfigException malformed) {
-      // A malformed transaction is rejected or ignored regardless of the value returned here.
-      // Returning true gives the same result as if there were no gap.
-      return true;
-    }
-  }
-
   private ConfigDecision validateWithoutSignatures(
       ChannelConfig before, Bytes next, String reason) {
     try {

@@ -406,8 +406,9 @@ public final class BlockStream {
 
   /**
    * Switches orderers if the last block contained a configuration that removed the current orderer.
+   * An owner that commits a block after {@link DeliveryOwner#add} has returned calls this again.
    */
-  private void leaveIfRemoved(Now now) {
+  public void leaveIfRemoved(Now now) {
     readOrderers();
     if (source == null) {
       proceed(now);

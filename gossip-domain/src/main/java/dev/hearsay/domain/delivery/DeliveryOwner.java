@@ -31,7 +31,7 @@ public interface DeliveryOwner {
 
   /**
    * Verifies the next block and appends it to the ledger. If the block contains a configuration,
-   * that configuration is in effect when this method returns.
+   * that configuration must be in effect before the stream receives its next event.
    *
    * @param number the block number, which equals the ledger height unless the ledger has just
    *     received this block from another peer

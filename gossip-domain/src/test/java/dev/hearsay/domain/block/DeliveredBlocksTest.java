@@ -17,6 +17,20 @@ class DeliveredBlocksTest {
   private static final int CAPACITY = 7;
 
   @Test
+  void tooManyGapsMakeItFullIfSkippingIsNotAllowed() {
+    DeliveredBlocks gapless = new DeliveredBlocks(2);
+    gapless.allowSkipping(false);
+
+    gapless.add(2);
+    assertThat(gapless.isFull()).isFalse();
+    gapless.add(4);
+    assertThat(gapless.isFull()).isTrue();
+
+    assertThat(gapless.add(6)).isZero();
+    assertThat(gapless.height()).isZero();
+  }
+
+  @Test
   void heightIsTheFirstMissingNumber() {
     DeliveredBlocks numbers = new DeliveredBlocks(CAPACITY);
     numbers.add(0);

@@ -46,6 +46,22 @@ final class LostBlockDetectorTest {
   }
 
   @Test
+  void channelThatRequiresEveryBlockWaitsAndEventuallyForgetsAFarBlock() {
+    a.blocks.requireEveryBlock(true);
+    a.knows(b, c).started();
+    a.push(1_000_000);
+
+    fixture.advance(LIFETIME.minus(A_FEW_ROUNDS));
+    assertThat(a.blocks.provenHeight()).isEqualTo(1_000_001);
+    a.push(0);
+    fixture.advance(A_FEW_ROUNDS.multipliedBy(2));
+
+    assertThat(a.givenUp).isEmpty();
+    assertThat(a.delivered).containsExactly(1_000_000L, 0L);
+    assertThat(a.blocks.provenHeight()).isEqualTo(1);
+  }
+
+  @Test
   void noBlockIsSkippedEarlyIfAPeerDoesNotAnswer() {
     b.has(8);
     fixture.lost = message -> message.from().equals("c");

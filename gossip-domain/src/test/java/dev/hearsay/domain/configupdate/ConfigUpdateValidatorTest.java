@@ -77,7 +77,6 @@ class ConfigUpdateValidatorTest {
     Bytes ordinary = Bytes.utf8("transactions");
 
     assertThat(validator().validate(currentBlock(), ordinary)).isEmpty();
-    assertThat(validator().validateAfterGap(currentBlock(), ordinary)).isEmpty();
   }
 
   @Test
@@ -248,38 +247,20 @@ class ConfigUpdateValidatorTest {
     assertThat(validate(next).adopted()).contains(next.config());
   }
 
-  @Test
-  void afterAGapTheNextConfigurationIsValidatedInFull() {
-    assertRefused(afterGap(update("nobody", larger)), "may only be changed with signatures");
-    assertThat(afterGap(update("app", larger))).isInstanceOf(Accepted.class);
-  }
-
   @ParameterizedTest
-  @ValueSource(longs = {SEQUENCE + 2, Long.MIN_VALUE})
-  void afterMissingConfigurationsANewerOneIsUnproven(long sequence) {
-    Transaction later = new Transaction(sequence, current);
-
-    assertThat(afterGap(later))
-        .isEqualTo(new Unproven(later.config(), "earlier configurations are missing"));
+  @ValueSource(longs = {SEQUENCE, SEQUENCE + 2, Long.MIN_VALUE})
+  void configurationThatIsNotTheNextOneIsRefused(long sequence) {
+    assertRefused(validate(new Transaction(sequence, current)), "the current sequence number is 5");
   }
 
   @Test
-  void afterAGapAConfigurationMustBeNewerAndUsable() {
-    Transaction unsupported = new Transaction(SEQUENCE + 2, current);
-    unsupported.isUnsupported = true;
-
-    assertRefused(afterGap(new Transaction(SEQUENCE, current)), "its sequence number is 5");
-    assertRefused(afterGap(unsupported), "unsupported");
-  }
-
-  @Test
-  void afterAGapAMalformedTransactionIsTreatedAsWithoutOne() {
+  void malformedTransactionIsRefusedUnlessItHasNoCreator() {
     Transaction malformed = update("app", larger);
     malformed.isMalformed = true;
-    assertRefused(afterGap(malformed), "malformed");
+    assertRefused(validate(malformed), "malformed");
 
     malformed.creator = null;
-    assertThat(afterGap(malformed)).isInstanceOf(Ignored.class);
+    assertThat(validate(malformed)).isInstanceOf(Ignored.class);
   }
 
   private static void assertRefused(ConfigDecision decision, String reason) {
@@ -291,10 +272,6 @@ class ConfigUpdateValidatorTest {
 
   private ConfigDecision validate(Transaction next) {
     return validator().validate(currentBlock(), format.add(next)).orElseThrow();
-  }
-
-  private ConfigDecision afterGap(Transaction later) {
-    return validator().validateAfterGap(currentBlock(), format.add(later)).orElseThrow();
   }
 
   private Bytes currentBlock() {

@@ -37,12 +37,12 @@ public final class ConfigValidator {
   }
 
   /**
-   * Works like {@link #validate}, but for use when blocks are missing between {@code current} and
-   * {@code later}. If the missing blocks contain configurations, the configuration in {@code later}
-   * is only required to be usable and newer than the current one.
+   * Works exactly like {@link #validate}. If the missing blocks between {@code current} and {@code
+   * later} contain configurations, nothing proves the configuration in {@code later}, so it is
+   * refused.
    */
   public Optional<ConfigVerdict> validateAfterGap(Bytes current, Bytes later) {
-    return rules.validateAfterGap(current, later).map(ConfigValidator::verdict);
+    return validate(current, later);
   }
 
   private static ConfigVerdict verdict(ConfigDecision decision) {

@@ -28,8 +28,6 @@ public enum CommitEvent {
   BACKFILLED,
   /** A backfilled block was lost in a crash. */
   BACKFILL_LOST,
-  /** A node applied a configuration that it had skipped and then backfilled. */
-  ADOPTED,
   /** A node joined the channel because a block added its organization. */
   ADMITTED
 }

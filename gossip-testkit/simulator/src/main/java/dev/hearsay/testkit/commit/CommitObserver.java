@@ -10,11 +10,9 @@ public interface CommitObserver {
   /** Called when a new process has opened the ledger using the join block with the given number. */
   default void opened(SimulatedCommitter at, long joinBlock) {}
 
-  /**
-   * Called when the node reports that a range of blocks has been skipped. The upper bound is
-   * exclusive.
-   */
-  default void skipReported(SimulatedCommitter at, long from, long to) {}
+  /** Called after a process was started with a join block that contradicts the ledger. */
+  default void triedWrongJoinBlock(
+      SimulatedCommitter at, boolean isRefused, boolean isDiskUnchanged) {}
 
   /**
    * Called just before a block is appended. If the block contains a configuration, the node has

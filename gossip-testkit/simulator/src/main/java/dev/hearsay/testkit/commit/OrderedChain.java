@@ -14,11 +14,13 @@ import dev.hearsay.testkit.crypto.KeylessTransaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -66,6 +68,7 @@ public final class OrderedChain {
   /** The configurations that take effect, keyed by block number. */
   private final NavigableMap<Long, ChannelConfig> configurations = new TreeMap<>();
 
+  private final Set<Bytes> forgeries = new HashSet<>();
   private KeylessConfig config;
   private long lastConfigurationBlock;
   private long firstUnauthorized = Long.MAX_VALUE;
@@ -174,6 +177,42 @@ public final class OrderedChain {
 
   private List<ValidatedIdentity> administrators(List<OrgId> orgs) {
     return orgs.stream().map(authority::newAdministrator).toList();
+  }
+
+  // ---- blocks outside the chain
+
+  /**
+   * Creates a block that the current orderer signed but that extends no ledger.
+   *
+   * @param number the block number; at least 2, because block 1 needs no previous hash
+   * @param configures whether the block contains an update that no administrator signed
+   */
+  public Bytes forge(long number, boolean configures) {
+    Bytes block =
+        configures
+            ? foreignJoinBlock(number).block()
+            : unlinked(number, lastConfigurationBlock, Bytes.EMPTY);
+    forgeries.add(block);
+    return block;
+  }
+
+  /** Returns whether {@link #forge} created a block. */
+  public boolean isForged(Bytes block) {
+    return forgeries.contains(block);
+  }
+
+  /** Returns a configuration block of another chain with the same channel name and keys. */
+  Join foreignJoinBlock(long number) {
+    // Two changes skip a sequence number, as if the receiver had missed an update.
+    KeylessConfig next = config.withMember(INTRUDER).withAnchors(INTRUDER, anchors);
+    Bytes update =
+        KeylessTransaction.update(authority, orderer(), config, next, List.of(orderer()));
+    return new Join(number, next.toChannelConfig(), unlinked(number, number, update));
+  }
+
+  private Bytes unlinked(long number, long lastConfiguration, Bytes data) {
+    return authority.newOrderedBlock(
+        channel, number, Bytes.EMPTY, config.orderer(), lastConfiguration, data);
   }
 
   // ---- queries

@@ -1,69 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.commit;
 
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.commit.CommitListener;
 import dev.hearsay.application.commit.CommitPorts;
 import dev.hearsay.application.commit.Committer;
-import dev.hearsay.application.commit.Committer.ChannelChange;
-import dev.hearsay.application.commit.Committer.ValidatedBlock;
-import dev.hearsay.application.commit.LedgerWriteException;
-import dev.hearsay.application.ledger.CommitGroup;
+import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.commit.LedgerStore;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.delivery.SharedOrdererClient;
+import dev.hearsay.application.ledger.Follower;
 import dev.hearsay.application.ledger.RefusedBlockException;
-import dev.hearsay.application.ledger.ReorderBuffer;
-import dev.hearsay.application.ledger.ReorderBuffer.Item;
-import dev.hearsay.application.node.ChannelMessage;
-import dev.hearsay.application.node.Input.Command;
-import dev.hearsay.application.node.Interest;
-import dev.hearsay.application.node.Load;
 import dev.hearsay.application.node.Output;
-import dev.hearsay.application.node.Reply;
-import dev.hearsay.domain.block.BlockEvent;
-import dev.hearsay.domain.block.BlockRange;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
-import dev.hearsay.domain.message.Content;
-import dev.hearsay.domain.message.Envelope;
-import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.message.Tag;
-import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
-import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.domain.port.BlockFormat.BlockSummary;
+import dev.hearsay.domain.port.Ledger;
 import dev.hearsay.testkit.crypto.KeylessBlockFormat;
+import dev.hearsay.testkit.crypto.KeylessCrypto;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.Simulation;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the production {@link Committer} for one channel of one node in virtual time. Wherever
- * {@code LedgerFollower}, {@code CommitterSink} and {@code ChannelManager} would block a thread,
- * this class schedules the next step instead. The node can therefore run, or crash, between any two
- * steps.
+ * Runs the production {@link ChannelLifecycle} for one channel of one node in virtual time, reports
+ * what it does to an observer, and lets faults crash the node at any {@link Step}.
  *
  * <p>An instance represents the machine rather than the process, so the instance's disk and join
  * block survive restarts. This class is not thread-safe.
  */
 public final class SimulatedCommitter {
 
-  private static final Duration RETRY = Duration.ofSeconds(2);
   private static final int MAX_STEP_MICROS = 2_000;
-  private static final int MAX_FORCE_MICROS = 30_000;
-
-  /**
-   * The first subscription ID, chosen to avoid collisions with the subscription IDs of other
-   * channels.
-   */
-  private static final long FIRST_SUBSCRIPTION = 1_000;
+  private static final int MAX_HISTORY_STEP_MICROS = 100;
 
   /** A point during the commit of a block. */
   public enum Step {
@@ -88,123 +71,77 @@ public final class SimulatedCommitter {
   private final Simulation simulation;
   private final SimulatedNode node;
   private final OrderedChain chain;
-  private final ChannelId channel;
-  private final boolean isPublisher;
+  private final Leadership leadership;
   private final CommitObserver observer;
   private final SimulatedDisk disk;
   private final SimulatedOrderers orderers;
-  private final Randomness randomness;
   private final List<Breakpoint> breakpoints = new ArrayList<>();
   private final Map<CommitEvent, Long> counts = new EnumMap<>(CommitEvent.class);
   private OrderedChain.Join joinBlock;
-  private long subscriptions = FIRST_SUBSCRIPTION;
-  private @Nullable Committer committer;
-  private @Nullable Follower follower;
+  private @Nullable NodeProcess process;
 
   /**
    * Creates a committer for a node that has not started yet.
    *
-   * @param isPublisher whether the node fetches blocks from the orderers and gossips them
+   * @param leadership when the node fetches blocks from the orderers and gossips them
    */
   public SimulatedCommitter(
       Simulation simulation,
       SimulatedNode node,
       OrderedChain chain,
-      boolean isPublisher,
+      Leadership leadership,
       CommitObserver observer) {
     this.simulation = simulation;
     this.node = node;
     this.chain = chain;
-    this.channel = chain.channel();
-    this.isPublisher = isPublisher;
+    this.leadership = leadership;
     this.observer = observer;
     this.joinBlock = chain.joinBlock(0);
     this.disk = new SimulatedDisk(joinBlock.block());
     this.orderers = new SimulatedOrderers(simulation, chain, node.org());
-    this.randomness = simulation.randomness("commits of " + node.name());
-    disk.onPrepend(this::backfilled);
+    disk.watch(this::backfilled, () -> at(Step.BEFORE_FORCE));
   }
 
   private void backfilled(long number) {
     count(CommitEvent.BACKFILLED, 1);
     observer.backfilled(this, number);
-    Follower current = follower;
-    if (current != null) {
-      current.after(Duration.ZERO, () -> current.at(Step.AFTER_BACKFILL, () -> {}));
-    }
+    simulation.plan(Duration.ZERO, () -> at(Step.AFTER_BACKFILL));
   }
 
-  // ---- the process, as in ChannelManager
+  // ---- the process
 
   /** Opens the ledger for a node that has just started, and joins the channel. */
   public void start() {
-    if (joinBlock.number() >= disk.height()) {
-      count(CommitEvent.JOINED_AHEAD, 1);
-    }
-    CommitPorts ports = new CommitPorts(node.crypto(), new KeylessBlockFormat(), start -> disk);
-    Committer opened = Committer.open(joinBlock, ports, warning -> count(CommitEvent.WARNED, 1));
-    committer = opened;
+    count(CommitEvent.JOINED_AHEAD, joinBlock.number() >= disk.height() ? 1 : 0);
+    disk.setPower(true);
+    NodeProcess started =
+        new NodeProcess(new SimulatedLoop(simulation, node, "commits", MAX_STEP_MICROS));
+    process = started;
     observer.opened(this, joinBlock.number());
-    join(opened);
-  }
-
-  private void join(Committer open) {
-    open.attach(node.crypto(), List.of());
-    Follower next = new Follower(open);
-    follower = next;
-    next.join();
-  }
-
-  /** Makes the node leave the channel until the disk has free space again. */
-  private void stall(Committer stalled) {
-    node.command(new Command.LeaveChannel(channel));
-    resumeLater(stalled);
-  }
-
-  private void resumeLater(Committer stalled) {
-    simulation.plan(RETRY, () -> resume(stalled));
-  }
-
-  private void resume(Committer stalled) {
-    if (!stalled.equals(committer) || !node.isRunning()) {
-      return;
-    }
-    try {
-      stalled.recover();
-    } catch (LedgerWriteException notYet) {
-      resumeLater(stalled);
-      return;
-    }
-    count(CommitEvent.RECOVERED, 1);
-    observer.changed(this);
-    join(stalled);
+    started.attach();
   }
 
   /** Handles the exit of the node's process. */
   public void stopped() {
-    if (follower != null) {
-      follower.history.stop();
+    if (process != null) {
+      process.clients.close();
     }
-    committer = null;
-    follower = null;
+    process = null;
     count(CommitEvent.LOST_IN_CRASH, disk.loseUnforced());
     count(CommitEvent.BACKFILL_LOST, disk.loseUnforcedBackfill());
+    disk.setPower(false);
   }
 
   /** Handles an output from the node. */
   public void told(Output output) {
-    if (follower != null) {
-      follower.accept(output);
+    if (process != null) {
+      process.told(output);
     }
   }
 
   /** Signals that the orderers have new blocks. */
   public void ordered() {
     orderers.update();
-    Follower current = follower;
-    if (current != null) {
-      current.after(Duration.ZERO, current::fetch);
-    }
   }
 
   // ---- faults
@@ -246,7 +183,35 @@ public final class SimulatedCommitter {
     return joinBlock.number() > 0;
   }
 
+  /**
+   * Opens the ledger of a stopped node with a join block from a re-created channel. The node's next
+   * start uses the correct join block again.
+   *
+   * @param number the number of a stored block
+   */
+  public void tryWrongJoinBlock(long number) {
+    KeylessCrypto crypto = new KeylessCrypto(simulation.authority(), node.identity(), List.of());
+    CommitPorts ports = new CommitPorts(crypto, new KeylessBlockFormat(), start -> disk);
+    List<Optional<Bytes>> before = storedBlocks();
+    boolean isRefused = false;
+    try {
+      Committer.open(chain.foreignJoinBlock(number), ports, warning -> {}).close();
+    } catch (SetupException expected) {
+      isRefused = true;
+    }
+    observer.triedWrongJoinBlock(this, isRefused, before.equals(storedBlocks()));
+  }
+
+  private List<Optional<Bytes>> storedBlocks() {
+    return LongStream.rangeClosed(0, chain.newest()).mapToObj(disk::read).toList();
+  }
+
   // ---- observation
+
+  /** Returns the chain that the node follows. */
+  public OrderedChain chain() {
+    return chain;
+  }
 
   /** Returns the node whose blocks are being committed. */
   public SimulatedNode node() {
@@ -260,7 +225,12 @@ public final class SimulatedCommitter {
 
   /** Returns the committer of the running process, or empty if no process is running. */
   public Optional<Committer> committer() {
-    return Optional.ofNullable(committer);
+    return channel().map(ChannelLifecycle::committer);
+  }
+
+  /** Returns the channel in the running process, or empty if no process is running. */
+  public Optional<ChannelLifecycle> channel() {
+    return Optional.ofNullable(process).map(current -> current.lifecycle);
   }
 
   /** Returns how many times each event has occurred, across all restarts. */
@@ -274,353 +244,133 @@ public final class SimulatedCommitter {
     }
   }
 
-  /** One subscription to the node's blocks, as in {@code LedgerFollower}. */
-  private final class Follower implements SimulatedHistory.CommitPath {
-    private final Committer target;
-    private final long subscription = subscriptions++;
-    private final ReorderBuffer buffer;
-    private final CommitGroup group = new CommitGroup();
-
-    /**
-     * Pending changes to the buffer. Their number is bounded by the node's limit on unread blocks.
-     */
-    private final Queue<Runnable> inbox = new ArrayDeque<>();
-
-    private final Map<Long, Consumer<Reply>> awaited = new HashMap<>();
-    private final SimulatedHistory history;
-    private boolean isBusy = true;
-    private boolean mustAdopt;
-    private boolean hasJoined;
-    private boolean isFetching;
-    private int deliveriesInGroup;
-
-    Follower(Committer target) {
-      this.target = target;
-      this.buffer = new ReorderBuffer(height());
-      this.history =
-          new SimulatedHistory(node, target, isPublisher, this, orderers::newClient, randomness);
-    }
-
-    void join() {
-      Interest blocks = new Interest(List.of(Content.DataMessage.class), channel);
-      node.command(new Command.Subscribe(subscription, blocks));
-      node.serveBlocks(channel, target::read);
-      if (target.isMember()) {
-        execute(
-            new Command.JoinChannel(target.config()), () -> execute(heightReport(), this::joined));
-      } else {
-        after(Duration.ZERO, this::joined);
+  /** Runs any breakpoints at this step, until one of them kills the node. */
+  private void at(Step step) {
+    NodeProcess current = process;
+    for (Breakpoint breakpoint : List.copyOf(breakpoints)) {
+      if (breakpoint.step() == step && current != null && current.loop.isAlive()) {
+        breakpoints.remove(breakpoint);
+        breakpoint.action().run();
       }
     }
+  }
 
-    private void joined() {
-      hasJoined = true;
-      isBusy = false;
-      wake();
-      fetch();
-      history.start();
+  /** One process of the node. It watches the calls that the channel makes to its ports. */
+  private final class NodeProcess extends SimulatedGossip implements CommitListener, LedgerStore {
+    private final SimulatedLoop loop;
+    private final SharedOrdererClient clients = new SharedOrdererClient(orderers.newClient());
+    private final CommitPorts ports =
+        new CommitPorts(node.crypto(), new KeylessBlockFormat(), this);
+    private final ChannelLifecycle lifecycle;
+    private boolean hasStarted;
+
+    NodeProcess(SimulatedLoop loop) {
+      super(simulation.codec(), node, chain.channel(), loop);
+      this.loop = loop;
+      this.lifecycle =
+          new ChannelLifecycle(
+              joinBlock,
+              Committer.open(joinBlock, ports, warning -> count(CommitEvent.WARNED, 1)),
+              loop,
+              new SimulatedLoop(simulation, node, "history", MAX_HISTORY_STEP_MICROS),
+              this::fail);
     }
 
-    // ---- receiving
-
-    /**
-     * Handles an output from the node. This method is called while the node is handling an input,
-     * so it defers all work.
-     */
-    void accept(Output output) {
-      switch (output) {
-        case Output.Replied(long ticket, Reply reply) ->
-            after(Duration.ZERO, () -> replied(ticket, reply));
-        case Output.Delivered(long id, ChannelMessage message) when id == subscription ->
-            receive(message);
-        case Output.OfBlocks(long id, var ignored, var event) when id == subscription ->
-            receive(event);
-        default -> {}
-      }
+    void attach() {
+      ChannelLifecycle.Node self =
+          new ChannelLifecycle.Node(
+              name -> this,
+              ports,
+              List.of(this),
+              DeliveryClientSettings.defaults(leadership),
+              clients::newView,
+              new Semaphore(1));
+      loop.when(lifecycle.attach(self), joined -> {});
     }
 
-    private void receive(ChannelMessage message) {
-      Content.Payload payload = ((Content.DataMessage) message.content()).payload();
-      Command read =
-          new Command.SubscriberRead(
-              subscription, new Load(1, message.signed().weight()), Load.NONE);
-      Item item = new Item(payload.number(), payload.block(), () -> node.command(read));
-      receive(item.number(), () -> buffer.put(item));
-    }
-
-    private void receive(BlockEvent.OfRange event) {
-      switch (event) {
-        case BlockEvent.GivenUp(BlockRange(long from, long to)) -> {
-          observer.skipReported(SimulatedCommitter.this, from, to);
-          receive(from, () -> buffer.giveUp(from, to));
-        }
-        case BlockEvent.Withdrawn(BlockRange(long from, long to)) ->
-            receive(from, () -> buffer.withdraw(from, to));
-      }
-    }
-
-    private void receive(long number, Runnable change) {
-      inbox.add(() -> {
-        group.delivered(number, height());
-        change.run();
+    /** Ends the simulation, because such a failure would stop a real node. */
+    private void fail(Throwable fatal) {
+      loop.execute(() -> {
+        throw new IllegalStateException(node.name() + " stops", fatal);
       });
-      wake();
-    }
-
-    private void wake() {
-      if (!isBusy && !inbox.isEmpty()) {
-        isBusy = true;
-        deliveriesInGroup = 0;
-        after(upTo(MAX_STEP_MICROS), this::next);
-      }
-    }
-
-    // ---- committing
-
-    private void next() {
-      if (mustAdopt) {
-        adopt();
-        return;
-      }
-      Optional<Item> item = buffer.poll();
-      while (item.isEmpty() && !inbox.isEmpty() && deliveriesInGroup < CommitGroup.MAX_DELIVERIES) {
-        deliveriesInGroup++;
-        inbox.remove().run();
-        item = buffer.poll();
-      }
-      item.ifPresentOrElse(this::validate, () -> after(upTo(MAX_FORCE_MICROS), this::finish));
-    }
-
-    /** Validates a block and applies its channel change, as {@code CommitterSink} does. */
-    private void validate(Item item) {
-      ValidatedBlock block = target.validate(item.number(), item.block());
-      Runnable commit = () -> at(Step.BEFORE_COMMIT, () -> commit(item, block));
-      switch (block.change()) {
-        case ChannelChange.None() -> commit.run();
-        case ChannelChange.Reconfigure(ChannelConfig config) ->
-            at(Step.BEFORE_RECONFIGURATION, () -> reconfigure(config, block, commit));
-        case ChannelChange.Leave() ->
-            request(
-                new Command.LeaveChannel(channel),
-                reply -> {
-                  requireDone(reply);
-                  count(CommitEvent.LEFT, 1);
-                  at(Step.AFTER_RECONFIGURATION, commit);
-                });
-      }
-    }
-
-    private void reconfigure(ChannelConfig config, ValidatedBlock block, Runnable commit) {
-      request(
-          new Command.JoinChannel(config),
-          reply -> {
-            if (reply instanceof Reply.UnusableConfig unusable) {
-              throw target.refusal(block, unusable.detail());
-            }
-            count(target.isMember() ? CommitEvent.RECONFIGURED : CommitEvent.ADMITTED, 1);
-            at(Step.AFTER_RECONFIGURATION, commit);
-          });
-    }
-
-    private void commit(Item item, ValidatedBlock block) {
-      count(CommitEvent.SKIPPED, item.number() == height() ? 0 : 1);
-      observer.committing(SimulatedCommitter.this, item.number());
-      target.commit(block);
-      group.appended(item.done());
-      count(CommitEvent.COMMITTED, 1);
-      observer.changed(SimulatedCommitter.this);
-      fetch();
-      after(upTo(MAX_STEP_MICROS), this::next);
-    }
-
-    private void finish() {
-      if (disk.durableHeight() == disk.height()) {
-        force(this::idle);
-      } else {
-        at(Step.BEFORE_FORCE, () -> force(this::idle));
-      }
-    }
-
-    private void force(Runnable then) {
-      if (group.finish(target::force)) {
-        at(
-            Step.BEFORE_REPORT,
-            () -> {
-              node.command(heightReport());
-              then.run();
-            });
-      } else {
-        then.run();
-      }
-    }
-
-    private void idle() {
-      isBusy = false;
-      wake();
-    }
-
-    private Command heightReport() {
-      observer.reported(SimulatedCommitter.this, height());
-      return new Command.UpdateLedgerHeight(channel, height(), target.position().lastHash());
-    }
-
-    private long height() {
-      return target.position().height();
-    }
-
-    private void end() {
-      history.stop();
-      follower = null;
-      node.command(new Command.Unsubscribe(subscription));
-    }
-
-    // ---- blocks from outside gossip, as in HistoryThread
-
-    @Override
-    public void add(long number, Bytes block) {
-      inbox.add(() -> buffer.put(new Item(number, block, () -> {})));
-      wake();
     }
 
     @Override
-    public void adoptMissedConfigurations() {
-      mustAdopt = true;
-      inbox.add(() -> {});
-      wake();
-    }
-
-    private void adopt() {
-      mustAdopt = false;
-      switch (target.adoptMissedConfigurations()) {
-        case ChannelChange.None() -> next();
-        case ChannelChange.Reconfigure(ChannelConfig config) -> {
-          count(CommitEvent.ADOPTED, 1);
-          execute(new Command.JoinChannel(config), this::next);
-        }
-        case ChannelChange.Leave() -> execute(new Command.LeaveChannel(channel), this::next);
-      }
-    }
-
-    // ---- fetching from the orderers, as in BlockHandler
-
-    void fetch() {
-      long number = height();
-      if (isPublisher && hasJoined && !isFetching && target.isMember()) {
-        chain.block(number).ifPresent(block -> publish(number, block));
-      }
-    }
-
-    private void publish(long number, Bytes block) {
-      isFetching = true;
-      if (node.crypto().verifyBlock(channel, number, block) instanceof BlockVerdict.Refused) {
-        fetchLater();
-        return;
-      }
-      Content data = new Content.DataMessage(new Content.Payload(number, block, List.of()));
-      GossipMessage message = new GossipMessage(0, channel, Tag.CHAN_AND_ORG, data);
-      Envelope envelope = Envelope.unsigned(simulation.codec().encode(message));
-      request(
-          new Command.Gossip(new SignedMessage(envelope, message), node.crypto().linkOf(block)),
-          reply -> {
-            if (reply instanceof Reply.Done) {
-              inbox.add(() -> enterPublished(number, block));
-              wake();
-            } else {
-              fetchLater();
-            }
-          });
-    }
-
-    /**
-     * Buffers a block that this node published. The buffer drops the block if it was skipped or has
-     * already arrived from a peer.
-     */
-    private void enterPublished(long number, Bytes block) {
-      isFetching = false;
-      buffer.put(new Item(number, block, () -> after(RETRY, this::fetch)));
-    }
-
-    private void fetchLater() {
-      after(
-          RETRY,
-          () -> {
-            isFetching = false;
-            fetch();
-          });
-    }
-
-    // ---- waiting
-
-    private void execute(Command command, Runnable then) {
-      request(
-          command,
-          reply -> {
-            requireDone(reply);
-            then.run();
-          });
-    }
-
-    /** Throws on any reply other than success, because such a reply would stop a real node. */
-    private void requireDone(Reply reply) {
-      if (!(reply instanceof Reply.Done)) {
-        throw new IllegalStateException(node.name() + " stops because of " + reply);
-      }
+    public Ledger open(JoinBlock start) {
+      return disk;
     }
 
     @Override
-    public void request(Command command, Consumer<Reply> then) {
-      awaited.put(node.command(command), then);
-    }
-
-    private void replied(long ticket, Reply reply) {
-      Consumer<Reply> then = awaited.remove(ticket);
-      if (then != null) {
-        then.accept(reply);
-      }
-    }
-
-    /**
-     * Runs any breakpoints at this step, and then continues the commit unless one of them killed
-     * the node.
-     */
-    private void at(Step step, Runnable then) {
-      for (Breakpoint breakpoint : List.copyOf(breakpoints)) {
-        if (breakpoint.step() == step && isCurrent()) {
-          breakpoints.remove(breakpoint);
-          breakpoint.action().run();
-        }
-      }
-      if (isCurrent()) {
-        then.run();
-      }
+    public boolean isOptional() {
+      return true;
     }
 
     @Override
-    public void after(Duration delay, Runnable action) {
-      simulation.plan(delay, () -> run(action));
-    }
-
-    private void run(Runnable action) {
-      if (!isCurrent()) {
-        return;
+    public void subscribe(Follower follower) {
+      super.subscribe(follower);
+      if (hasStarted) {
+        count(CommitEvent.RECOVERED, 1);
+        observer.changed(SimulatedCommitter.this);
       }
-      try {
-        action.run();
-      } catch (RefusedBlockException refused) {
-        count(CommitEvent.REFUSED, 1);
-        run(() -> force(this::end));
-      } catch (LedgerWriteException full) {
-        end();
-        stall(target);
-      }
+      hasStarted = true;
+      follower
+          .scope()
+          .onClose(() -> loop.execute(() -> count(CommitEvent.REFUSED, isRefused() ? 1 : 0)));
     }
 
-    private boolean isCurrent() {
-      return equals(follower) && node.isRunning();
+    private boolean isRefused() {
+      return lifecycle.failure().orElse(null) instanceof RefusedBlockException;
     }
 
-    private Duration upTo(int micros) {
-      return Duration.ofNanos(1_000L * randomness.nextInt(micros));
+    @Override
+    public CompletionStage<Void> join(ChannelConfig config) {
+      Committer committer = lifecycle.committer();
+      CommitEvent event = committer.isMember() ? CommitEvent.RECONFIGURED : CommitEvent.ADMITTED;
+      return config.equals(committer.config())
+          ? super.join(config)
+          : change(event, () -> super.join(config));
+    }
+
+    @Override
+    public CompletionStage<Void> leave() {
+      return lifecycle.failure().isPresent()
+          ? super.leave()
+          : change(CommitEvent.LEFT, super::leave);
+    }
+
+    private CompletionStage<Void> change(
+        CommitEvent event, Supplier<CompletionStage<Void>> command) {
+      at(Step.BEFORE_RECONFIGURATION);
+      return command
+          .get()
+          .thenRun(() -> {
+            count(event, 1);
+            at(Step.AFTER_RECONFIGURATION);
+          });
+    }
+
+    @Override
+    public void committing(ChannelId name, long number, Bytes block) {
+      loop.call(() -> at(Step.BEFORE_COMMIT));
+      loop.call(() -> {
+        count(CommitEvent.SKIPPED, number == disk.height() ? 0 : 1);
+        observer.committing(SimulatedCommitter.this, number);
+      });
+    }
+
+    @Override
+    public void committed(BlockSummary block, Bytes hash, int bytes) {
+      loop.call(() -> {
+        count(CommitEvent.COMMITTED, 1);
+        observer.changed(SimulatedCommitter.this);
+      });
+    }
+
+    @Override
+    public CompletionStage<Void> updateHeight(long height, Bytes lastHash) {
+      loop.call(() -> at(Step.BEFORE_REPORT));
+      loop.call(() -> observer.reported(SimulatedCommitter.this, height));
+      return super.updateHeight(height, lastHash);
     }
   }
 }

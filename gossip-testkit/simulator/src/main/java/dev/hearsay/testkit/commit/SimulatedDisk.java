@@ -37,7 +37,10 @@ public final class SimulatedDisk implements BackfillableLedger {
   private final Deque<Long> unforcedBackfill = new ArrayDeque<>();
   private LongConsumer onPrepend = number -> {};
   private final List<Shortage> shortages = new ArrayList<>();
+  private Runnable beforeForce = () -> {};
+  private boolean hasPower = true;
   private long durableHeight;
+  private long firstVerified;
 
   /** A lack of disk space that makes writes fail from block number {@code limit} onward. */
   private record Shortage(Failure failure, long limit, Runnable onFailure) {}
@@ -56,11 +59,20 @@ public final class SimulatedDisk implements BackfillableLedger {
     unforcedBackfill.clear();
     ledger.append(number, joinBlock, true);
     durableHeight = height();
+    firstVerified = number;
   }
 
-  /** Sets the action to run after a block has been backfilled. */
-  void onPrepend(LongConsumer action) {
-    onPrepend = action;
+  /** Sets the actions to run after a block has been backfilled, and before blocks are forced. */
+  void watch(LongConsumer afterPrepend, Runnable forcing) {
+    onPrepend = afterPrepend;
+    beforeForce = forcing;
+  }
+
+  /**
+   * Without power, the disk ignores writes from a process that was killed in the middle of a step.
+   */
+  void setPower(boolean on) {
+    hasPower = on;
   }
 
   /**
@@ -116,8 +128,15 @@ public final class SimulatedDisk implements BackfillableLedger {
 
   @Override
   public void append(long number, Bytes block, boolean configures) {
-    requireRoom(number, false);
-    ledger.append(number, block, configures);
+    if (hasPower) {
+      requireRoom(number, false);
+      boolean restarts = number != height();
+      ledger.append(number, block, configures);
+      if (restarts) {
+        durableHeight = height();
+        firstVerified = number;
+      }
+    }
   }
 
   @Override
@@ -125,9 +144,7 @@ public final class SimulatedDisk implements BackfillableLedger {
     if (first() == 0 || number != first() - 1) {
       return false;
     }
-    if (!shortages.isEmpty()) {
-      throw new UncheckedIOException(new IOException("No space left on device"));
-    }
+    requireRoomForOldBlock();
     ledger.add(number, block);
     unforcedBackfill.add(number);
     if (number == 0 || unforcedBackfill.size() == BACKFILL_GROUP) {
@@ -138,7 +155,35 @@ public final class SimulatedDisk implements BackfillableLedger {
   }
 
   @Override
+  public long firstVerified() {
+    return Math.max(firstVerified, first());
+  }
+
+  @Override
+  public void markVerified(long first) {
+    if (first >= first() && !unforcedBackfill.contains(first)) {
+      firstVerified = Math.min(firstVerified, first);
+    }
+  }
+
+  @Override
+  public boolean replace(long number, Bytes block) {
+    requireRoomForOldBlock();
+    ledger.add(number, block);
+    return true;
+  }
+
+  private void requireRoomForOldBlock() {
+    if (!shortages.isEmpty()) {
+      throw new UncheckedIOException(new IOException("No space left on device"));
+    }
+  }
+
+  @Override
   public void force() {
+    if (hasPower && durableHeight != height()) {
+      beforeForce.run();
+    }
     if (durableHeight != height()) {
       requireRoom(height() - 1, true);
       durableHeight = height();

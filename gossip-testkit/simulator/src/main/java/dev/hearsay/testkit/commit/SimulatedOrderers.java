@@ -23,7 +23,9 @@ import java.util.Map;
 final class SimulatedOrderers {
 
   private static final Duration LATENCY = Duration.ofMillis(5);
+  private static final Duration REMOVAL_DELAY = Duration.ofMillis(100);
 
+  private final Simulation simulation;
   private final OrderedChain chain;
   private final OrgId org;
   private final MemoryOrderers service;
@@ -31,6 +33,7 @@ final class SimulatedOrderers {
   private long height;
 
   SimulatedOrderers(Simulation simulation, OrderedChain chain, OrgId org) {
+    this.simulation = simulation;
     this.chain = chain;
     this.org = org;
     this.service = new MemoryOrderers((transit, action) -> simulation.plan(LATENCY, action));
@@ -45,9 +48,10 @@ final class SimulatedOrderers {
           new KeylessBlockFormat().orderingService(block).orElse(OrderingService.NONE).orderers()) {
         orderers.computeIfAbsent(orderer.endpoint(), endpoint -> service.add(endpoint.host()));
       }
-      restrictAccess();
       service.append(chain.channel(), block);
     }
+    // A removed organization may still receive the block that removes it.
+    simulation.plan(chain.hasMember(org) ? Duration.ZERO : REMOVAL_DELAY, this::restrictAccess);
   }
 
   private void restrictAccess() {

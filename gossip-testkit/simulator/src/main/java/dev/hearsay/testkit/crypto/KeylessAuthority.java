@@ -171,8 +171,14 @@ public final class KeylessAuthority {
       long lastConfiguration,
       Bytes data) {
     Bytes link = concat(PREVIOUS, hashOf(previous));
-    Bytes origin = KeylessBlock.originLine(orderer, lastConfiguration);
-    return signBlock(orderersOf(orderer), channel, number, concat(concat(link, origin), data));
+    Bytes origin = KeylessBlock.metadataAndOrigin(orderer, lastConfiguration);
+    PeerIdentity signer = orderersOf(orderer);
+    return withSignature(
+        signer, signBlock(signer, channel, number, concat(concat(link, origin), data)));
+  }
+
+  private Bytes withSignature(PeerIdentity signer, Bytes orderedBlock) {
+    return KeylessBlock.withMetadata(orderedBlock, signature(signer, hashOf(orderedBlock)).toHex());
   }
 
   /** Returns the identity that signs an organization's blocks. */
@@ -210,27 +216,30 @@ public final class KeylessAuthority {
     return block.slice(0, endOfNumber(block) + hashes);
   }
 
-  /**
-   * Returns the block's signature. The signature depends on the whole block, so it can serve as the
-   * block's hash.
-   */
+  /** Returns the block's hash, which is a signature of everything except the metadata. */
   private static Bytes hashOf(Bytes block) {
     return block.length() < HASH_LENGTH ? NO_HASH : block.slice(0, HASH_LENGTH);
   }
 
   /** Returns whether {@code signer} signed {@code block} for the given channel and block number. */
   boolean isBlock(PeerIdentity signer, ChannelId channel, long number, Bytes block) {
+    return matchesHash(signer, channel, number, block)
+        && (signer.equals(ORDERERS) || block.equals(withSignature(signer, block)));
+  }
+
+  private boolean matchesHash(PeerIdentity signer, ChannelId channel, long number, Bytes block) {
     if (!startsAs(channel, number, block)) {
       return false;
     }
-    Bytes body = block.slice(SIGNATURE_LENGTH, block.length() - SIGNATURE_LENGTH);
-    return block.slice(0, SIGNATURE_LENGTH).equals(signature(signer, body));
+    Bytes hashed = signer.equals(ORDERERS) ? block : KeylessBlock.withMetadata(block, "");
+    Bytes body = hashed.slice(SIGNATURE_LENGTH, hashed.length() - SIGNATURE_LENGTH);
+    return hashOf(block).equals(signature(signer, body));
   }
 
-  /** Returns whether a block is exactly as this instance created it, regardless of its signer. */
+  /** Returns whether a block is as this instance created it, apart from its metadata. */
   boolean isIntact(ChannelId channel, long number, Bytes block) {
     PeerIdentity signer = headers.get(headerOf(block));
-    return signer != null && isBlock(signer, channel, number, block);
+    return signer != null && matchesHash(signer, channel, number, block);
   }
 
   /**
@@ -251,7 +260,7 @@ public final class KeylessAuthority {
     return concat(channel.name(), Bytes.utf8("\nblock " + Long.toUnsignedString(number) + "\n"));
   }
 
-  private static Bytes concat(Bytes first, Bytes second) {
+  static Bytes concat(Bytes first, Bytes second) {
     byte[] both = new byte[first.length() + second.length()];
     first.asByteBuffer().get(both, 0, first.length());
     second.asByteBuffer().get(both, first.length(), second.length());

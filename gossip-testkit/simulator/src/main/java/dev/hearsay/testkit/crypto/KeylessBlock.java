@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.crypto;
 
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.OrgId;
@@ -8,23 +9,42 @@ import java.util.Optional;
 
 /**
  * The parts of a block signed by an orderer organization. Unlike other keyless blocks, such a block
- * is valid only under a configuration that lists that organization as an orderer.
+ * is valid only under a configuration that lists that organization as an orderer. As in Fabric, the
+ * orderer's signature is in the block's metadata, which the block's hash does not cover.
  *
  * @param number the block number, unsigned
  * @param orderer the organization that claims to have signed the block
  * @param lastConfiguration the number of the last configuration block, unsigned
  * @param data the block's transaction
  */
-record KeylessBlock(
+@InternalApi
+public record KeylessBlock(
     ChannelId channel, long number, OrgId orderer, long lastConfiguration, Bytes data) {
 
   private static final String ORDERED_BY = "ordered by ";
   private static final int MAX_LINE_BYTES = 512;
 
-  /** Returns the line that follows the hash of the previous block. */
-  static Bytes originLine(OrgId orderer, long lastConfiguration) {
+  /** Returns the lines that follow the header: empty metadata, and the block's origin. */
+  static Bytes metadataAndOrigin(OrgId orderer, long lastConfiguration) {
     return Bytes.utf8(
-        ORDERED_BY + orderer.mspId() + " " + Long.toUnsignedString(lastConfiguration) + "\n");
+        "\n"
+            + ORDERED_BY
+            + orderer.mspId()
+            + " "
+            + Long.toUnsignedString(lastConfiguration)
+            + "\n");
+  }
+
+  /**
+   * Returns a block with its line of metadata replaced. Metadata of more than {@value
+   * #MAX_LINE_BYTES} bytes makes a block invalid.
+   */
+  public static Bytes withMetadata(Bytes block, String metadata) {
+    Bytes header = KeylessAuthority.headerOf(block);
+    int end = endOfLine(block, header.length());
+    return KeylessAuthority.concat(
+        KeylessAuthority.concat(header, Bytes.utf8(metadata)),
+        block.slice(end, block.length() - end));
   }
 
   /** Parses a block without verifying it. Returns empty if the block is not in this format. */
@@ -32,7 +52,8 @@ record KeylessBlock(
     if (!KeylessAuthority.linkOf(block).isKnown()) {
       return Optional.empty();
     }
-    int start = KeylessAuthority.headerOf(block).length();
+    int endOfMetadata = endOfLine(block, KeylessAuthority.headerOf(block).length());
+    int start = Math.min(block.length(), endOfMetadata + 1);
     int end = endOfLine(block, start);
     String origin = block.slice(start, end - start).toUtf8();
     int space = origin.lastIndexOf(' ');

@@ -14,8 +14,11 @@ import dev.hearsay.domain.id.ValidatedIdentity;
 import dev.hearsay.domain.message.Rejection;
 import dev.hearsay.domain.policy.Peers;
 import dev.hearsay.domain.policy.Signers;
+import dev.hearsay.domain.port.BlockVerifier;
 import dev.hearsay.domain.port.ChannelConfigurations;
 import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
 import dev.hearsay.domain.port.SecurityAdvisor;
 import java.util.Collection;
 import java.util.Collections;
@@ -225,7 +228,6 @@ public final class KeylessCrypto
         channel, claimedNumber, signer -> authority.isBlock(signer, channel, claimedNumber, block));
   }
 
-  /** A keyless block's hash is its signature, so this method accepts any signer. */
   @Override
   public BlockVerdict verifyContent(ChannelId channel, long claimedNumber, Bytes block) {
     return authority.isIntact(channel, claimedNumber, block)
@@ -260,6 +262,13 @@ public final class KeylessCrypto
   @Override
   public void verifyPresent(ChannelId channel) {
     past.remove(channel);
+  }
+
+  @Override
+  public Optional<BlockVerifier> verifierOf(ChannelConfig config) {
+    KeylessCrypto other = new KeylessCrypto(authority, self, trusted);
+    other.accept(config);
+    return Optional.of(other);
   }
 
   private BlockVerdict verifyOrderer(

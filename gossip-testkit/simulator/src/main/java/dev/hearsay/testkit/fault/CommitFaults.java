@@ -1,10 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.fault;
 
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Content.Payload;
+import dev.hearsay.domain.message.Decoded;
+import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.port.MessageCodec;
 import dev.hearsay.domain.port.Randomness;
+import dev.hearsay.testkit.commit.OrderedChain;
 import dev.hearsay.testkit.commit.SimulatedCommitter;
 import dev.hearsay.testkit.commit.SimulatedCommitter.Step;
 import dev.hearsay.testkit.commit.SimulatedDisk.Failure;
+import dev.hearsay.testkit.crypto.KeylessBlock;
+import dev.hearsay.testkit.memory.LinkCondition;
+import dev.hearsay.testkit.memory.Passage;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -20,9 +34,15 @@ final class CommitFaults {
           FaultKind.CRASH_IN_COMMIT,
           FaultKind.NEWER_JOIN_BLOCK,
           FaultKind.FULL_DISK,
-          FaultKind.LOST_DISK);
+          FaultKind.LOST_DISK,
+          FaultKind.LYING_ORDERER,
+          FaultKind.LYING_HISTORY,
+          FaultKind.WRONG_JOIN_BLOCK);
 
   private static final int MAX_ROOM = 4;
+  private static final int MAX_GAP = 10;
+  private static final int FAR_GAP = 1_000_000;
+  private static final int PADDING_BYTES = 1_024;
 
   private final Function<SimulatedNode, SimulatedCommitter> committers;
 
@@ -37,6 +57,9 @@ final class CommitFaults {
     all.put(FaultKind.NEWER_JOIN_BLOCK, faults::newerJoinBlock);
     all.put(FaultKind.FULL_DISK, faults::fullDisk);
     all.put(FaultKind.LOST_DISK, faults::lostDisk);
+    all.put(FaultKind.LYING_ORDERER, faults::lyingOrderer);
+    all.put(FaultKind.LYING_HISTORY, CommitFaults::lyingHistory);
+    all.put(FaultKind.WRONG_JOIN_BLOCK, faults::wrongJoinBlock);
     return all;
   }
 
@@ -102,6 +125,71 @@ final class CommitFaults {
                 randomness.nextInt(MAX_ROOM),
                 () -> context.count(fault.kind()));
     return free::run;
+  }
+
+  private FaultAction.Undo lyingOrderer(FaultContext context, Fault fault) {
+    SimulatedNode target = context.target(fault);
+    if (target.isRunning()) {
+      OrderedChain chain = committers.apply(target).chain();
+      Randomness randomness = context.randomness(fault);
+      boolean configures = randomness.nextInt(2) == 0;
+      long gap = configures ? 1 + randomness.nextInt(MAX_GAP) : FAR_GAP;
+      long number = chain.newest() + gap + 1;
+      Bytes block = chain.forge(number, configures);
+      Content data = new Content.DataMessage(new Payload(number, block, List.of()));
+      GossipMessage message = new GossipMessage(0, chain.channel(), Tag.CHAN_AND_ORG, data);
+      Envelope envelope = Envelope.unsigned(context.simulation().codec().encode(message));
+      target.command(
+          new Command.Gossip(new SignedMessage(envelope, message), target.crypto().linkOf(block)));
+      context.count(fault.kind());
+    }
+    return () -> {};
+  }
+
+  /** Alters responses on the node's links, so that the lie also covers the blocks in its memory. */
+  private static FaultAction.Undo lyingHistory(FaultContext context, Fault fault) {
+    ImposedConditions conditions = new ImposedConditions(context, fault);
+    String metadata =
+        conditions.randomness().nextInt(2) == 0 ? "damaged" : "x".repeat(PADDING_BYTES);
+    return conditions.outbound(
+        ignored -> new ReplacedMetadata(context.simulation().codec(), metadata));
+  }
+
+  /** Replaces the metadata of each block in a state transfer response. */
+  private record ReplacedMetadata(MessageCodec codec, String metadata) implements LinkCondition {
+    @Override
+    public List<Passage> pass(Passage passage) {
+      if (codec.decode(passage.envelope())
+              instanceof Decoded.Value<SignedMessage>(SignedMessage signed)
+          && signed.content() instanceof Content.RemoteStateResponse(List<Payload> blocks)
+          && !blocks.isEmpty()) {
+        GossipMessage honest = signed.message();
+        Content altered =
+            new Content.RemoteStateResponse(blocks.stream().map(this::alter).toList());
+        GossipMessage lie =
+            new GossipMessage(honest.nonce(), honest.channel(), honest.tag(), altered);
+        return List.of(passage.replacedBy(Envelope.unsigned(codec.encode(lie))));
+      }
+      return List.of(passage);
+    }
+
+    private Payload alter(Payload payload) {
+      Bytes block = KeylessBlock.withMetadata(payload.block(), metadata);
+      return new Payload(payload.number(), block, payload.privateData());
+    }
+  }
+
+  private FaultAction.Undo wrongJoinBlock(FaultContext context, Fault fault) {
+    SimulatedNode target = context.target(fault);
+    SimulatedCommitter committer = committers.apply(target);
+    FaultAction.Undo restart = context.downtime().crash(target);
+    return () -> {
+      long first = committer.disk().first();
+      int stored = Math.toIntExact(committer.disk().height() - first);
+      committer.tryWrongJoinBlock(first + context.randomness(fault).nextInt(stored));
+      context.count(fault.kind());
+      restart.end();
+    };
   }
 
   private static <T> T oneOf(T[] values, Randomness randomness) {

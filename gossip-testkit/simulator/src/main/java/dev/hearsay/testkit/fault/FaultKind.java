@@ -161,7 +161,22 @@ public enum FaultKind {
    * The process is killed and later restarted with an empty disk and the latest configuration
    * block, so it has to backfill its ledger.
    */
-  LOST_DISK(Reach.ONE);
+  LOST_DISK(Reach.ONE),
+
+  /**
+   * The node publishes a block that an orderer signed but that does not link to the chain: a block
+   * with a very high number, or an unauthorized configuration above a gap.
+   */
+  LYING_ORDERER(Reach.ONE),
+
+  /** The node answers requests for old blocks with damaged signatures or padded metadata. */
+  LYING_HISTORY(Reach.ONE),
+
+  /**
+   * The process is killed and later restarted, first with a join block from a re-created channel
+   * and then with the correct join block.
+   */
+  WRONG_JOIN_BLOCK(Reach.ONE);
 
   /** The number of nodes that a fault affects. */
   public enum Reach {

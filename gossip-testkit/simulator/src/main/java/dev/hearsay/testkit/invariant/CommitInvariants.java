@@ -11,13 +11,16 @@ import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.testkit.commit.CommitObserver;
 import dev.hearsay.testkit.commit.OrderedChain;
 import dev.hearsay.testkit.commit.SimulatedCommitter;
+import dev.hearsay.testkit.crypto.KeylessBlock;
 import dev.hearsay.testkit.simulation.SimulatedNode;
 import dev.hearsay.testkit.simulation.SimulationListener;
-import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,19 +31,26 @@ import org.jspecify.annotations.Nullable;
 @InternalApi
 public final class CommitInvariants implements CommitObserver, SimulationListener {
 
-  /**
-   * Stored blocks match the orderers' blocks byte for byte, and every gap was reported as skipped.
-   */
+  /** Stored blocks match the orderers' blocks, and the committer continues after the last one. */
   public static final Invariant GAPLESS_PREFIX =
       () -> "every ledger is a gapless prefix of the chain";
 
   /** The committer, the node and the ledger have the configuration of the last valid update. */
   public static final Invariant RIGHT_CONFIGURATION = () -> "the configuration matches the height";
 
-  /**
-   * No node applies an invalid or unauthorized update, and no ledger stores an unauthorized update.
-   */
-  public static final Invariant NO_REFUSED_UPDATE = () -> "a refused update never takes effect";
+  /** A node applies only the chain's valid configurations, and stores no unauthorized update. */
+  public static final Invariant PROVEN_CONFIGURATION =
+      () -> "only proven configurations take effect";
+
+  /** The only block that a ledger may append after a gap is the operator's join block. */
+  public static final Invariant NO_SKIP = () -> "only a join block moves a ledger past a gap";
+
+  /** A node may store an old block with a damaged signature for a while, but never serves it. */
+  public static final Invariant VALID_HISTORY = () -> "every served block has a valid signature";
+
+  /** A join block from another chain is refused, and the ledger stays as it was. */
+  public static final Invariant MATCHING_JOIN_BLOCK =
+      () -> "a join block that contradicts the ledger is refused";
 
   /** A node never advertises a block that would be lost in a crash. */
   public static final Invariant DURABLE_HEIGHT = () -> "reported heights are durable";
@@ -48,7 +58,7 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   /** The goal that every member must reach after the last fault. See {@link #gapOf}. */
   public static final String COMPLETE_LEDGER = "every ledger reaches the end of the chain";
 
-  /** The goal that a member's ledger starts at block 0 after the last fault. */
+  /** The goal that a member's ledger has every old block, undamaged, after the last fault. */
   public static final String COMPLETE_HISTORY = "every ledger is backfilled to block 0";
 
   private final OrderedChain chain;
@@ -57,8 +67,14 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
 
   /** The recorded history of one node. */
   private static final class History {
-    /** The blocks that the running process was told to skip. */
-    private final BitSet skipped = new BitSet();
+    /** The numbers of the blocks that were backfilled with a damaged signature. */
+    private final Set<Long> damaged = new TreeSet<>();
+
+    /** The number of the running process's join block. */
+    private long joinBlock;
+
+    /** The block at which the ledger was created, or to which it last skipped. */
+    private long start;
 
     /** The height up to which the ledger has been checked. */
     private long checked = 1;
@@ -73,11 +89,6 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
      * The configuration that the running node applied last, or null if it is not in the channel.
      */
     private @Nullable ChannelConfig applied;
-
-    /**
-     * Whether the ledger is missing a configuration block that it needs to validate later blocks.
-     */
-    private boolean lacksConfiguration;
   }
 
   /** Creates the invariants for the ledgers of one chain. */
@@ -95,36 +106,59 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
     History history = of(at.node());
     history.applied = null;
     history.configuration = joinBlock;
+    history.joinBlock = joinBlock;
     changed(at);
-    history.skipped.clear();
+  }
+
+  @Override
+  public void triedWrongJoinBlock(
+      SimulatedCommitter at, boolean isRefused, boolean isDiskUnchanged) {
+    if (!isRefused || !isDiskUnchanged) {
+      String action = isRefused ? "changed its ledger for" : "accepted";
+      report(MATCHING_JOIN_BLOCK, at.node(), action + " the join block of a re-created channel");
+    }
   }
 
   @Override
   public void replaced(SimulatedCommitter at) {
     History fresh = new History();
+    fresh.start = at.disk().first();
     fresh.checked = at.disk().height();
     histories.put(at.node().name(), fresh);
   }
 
   @Override
   public void backfilled(SimulatedCommitter at, long number) {
-    if (!at.disk().read(number).equals(chain.block(number))) {
+    Optional<Bytes> stored = at.disk().read(number);
+    if (!withoutMetadata(stored).equals(withoutMetadata(chain.block(number)))) {
       report(GAPLESS_PREFIX, at.node(), "backfilled the wrong block " + number);
+    } else if (number != 0 && isWrong(number, stored)) { // Nobody signs a genesis block.
+      of(at.node()).damaged.add(number);
     }
   }
 
-  @Override
-  public void skipReported(SimulatedCommitter at, long from, long to) {
-    of(at.node()).skipped.set((int) from, (int) Math.min(to, chain.newest() + 1));
+  private static Optional<Bytes> withoutMetadata(Optional<Bytes> block) {
+    return block.map(bytes -> KeylessBlock.withMetadata(bytes, ""));
+  }
+
+  private boolean isWrong(long number, Optional<Bytes> block) {
+    return block.isPresent() && !block.equals(chain.block(number));
   }
 
   @Override
   public void stepped(SimulatedNode node, Input input) {
+    History history = of(node);
+    for (long number : List.copyOf(history.damaged)) {
+      if (isWrong(number, node.ledgerOf(chain.channel()).read(number))) {
+        history.damaged.remove(number); // Report each block only once.
+        report(VALID_HISTORY, node, "serves block " + number + " with a damaged signature");
+      }
+    }
     if (input instanceof Input.ConfigAccepted(long ignored, ChannelConfig config)
         && config.channel().equals(chain.channel())) {
-      of(node).applied = config;
-      if (!of(node).lacksConfiguration && !chain.configurations().containsValue(config)) {
-        report(NO_REFUSED_UPDATE, node, "applied an invalid configuration " + config.sequence());
+      history.applied = config;
+      if (!chain.configurations().containsValue(config)) {
+        report(PROVEN_CONFIGURATION, node, "applied an invalid configuration " + config.sequence());
       }
     }
   }
@@ -139,15 +173,8 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
   @Override
   public void committing(SimulatedCommitter at, long number) {
     History history = of(at.node());
-    if (number >= at.disk().height()) {
-      history.lacksConfiguration |=
-          !chain.configurations().subMap(at.disk().height(), number).isEmpty();
-    }
-    if (history.lacksConfiguration) {
-      return;
-    }
     if (number == chain.completeHeight()) {
-      report(NO_REFUSED_UPDATE, at.node(), "commits the unauthorized update in block " + number);
+      report(PROVEN_CONFIGURATION, at.node(), "commits the unauthorized update in block " + number);
     }
     history.configuration = Math.max(history.configuration, configurationAt(number));
     ChannelConfig expected = config(history.configuration);
@@ -174,9 +201,6 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
           "continues with block %s at height %s".formatted(committer.position().height(), height));
     }
     History history = of(at.node());
-    if (history.lacksConfiguration) {
-      return;
-    }
     long stored = configurationAt(height - 1);
     history.configuration = Math.max(history.configuration, stored);
     if (!at.disk().configuration().equals(chain.block(stored))) {
@@ -200,18 +224,19 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
    */
   private void checkBlocks(SimulatedCommitter at) {
     History history = of(at.node());
-    for (long number = history.checked; number < at.disk().height(); number++) {
-      Optional<Bytes> stored = at.disk().read(number);
-      if (stored.isEmpty() && !history.skipped.get((int) number)) {
-        report(
-            GAPLESS_PREFIX,
-            at.node(),
-            "is missing block " + number + " and did not report skipping it");
-      } else if (stored.isPresent() && !stored.equals(chain.block(number))) {
+    long height = at.disk().height();
+    long first = at.disk().first();
+    long unchecked = Math.min(history.checked, height - 1);
+    if (first > history.start && first != history.joinBlock) {
+      report(NO_SKIP, at.node(), "skipped to block " + first);
+    }
+    history.start = Math.max(history.start, first);
+    for (long number = Math.max(first, unchecked); number < height; number++) {
+      if (isWrong(number, at.disk().read(number))) {
         report(GAPLESS_PREFIX, at.node(), "stored the wrong block " + number);
       }
     }
-    history.checked = at.disk().durableHeight();
+    history.checked = height;
   }
 
   @Override
@@ -226,9 +251,7 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
 
   /**
    * Returns a description of what a ledger is missing, or empty if the ledger is complete. A ledger
-   * does not have to be complete if the node's organization was removed. If the node skipped a
-   * configuration block, the ledger does not have to reach the end of the chain, but the node must
-   * apply that configuration once it has backfilled it.
+   * does not have to be complete if the node's organization was removed.
    */
   public Optional<Liveness.Gap> gapOf(SimulatedCommitter at) {
     if (!chain.hasMember(at.node().org())) {
@@ -236,20 +259,20 @@ public final class CommitInvariants implements CommitObserver, SimulationListene
     }
     long height = at.disk().durableHeight();
     long end = chain.completeHeight();
-    if (height < end && !of(at.node()).lacksConfiguration) {
+    if (height < end) {
       return gap(COMPLETE_LEDGER, at, "has height %s, not %s".formatted(height, end));
     }
     if (end <= chain.newest()) {
       return Optional.empty(); // A channel that has stopped at a rejected block is not backfilled.
     }
-    if (at.disk().first() != 0) {
-      return gap(COMPLETE_HISTORY, at, "starts at block " + at.disk().first());
+    long first = at.committer().map(open -> open.verified().first()).orElse(at.disk().first());
+    if (first != 0) {
+      return gap(COMPLETE_HISTORY, at, "starts at block " + first);
     }
-    ChannelConfig expected = config(height - 1);
-    return at.committer()
-        .filter(committer -> committer.config().sequence() < expected.sequence())
-        .flatMap(committer ->
-            gap(COMPLETE_HISTORY, at, "has not applied configuration " + expected.sequence()));
+    return of(at.node()).damaged.stream()
+        .filter(number -> isWrong(number, at.disk().read(number)))
+        .findFirst()
+        .flatMap(number -> gap(COMPLETE_HISTORY, at, "has not replaced damaged block " + number));
   }
 
   private static Optional<Liveness.Gap> gap(String goal, SimulatedCommitter at, String detail) {

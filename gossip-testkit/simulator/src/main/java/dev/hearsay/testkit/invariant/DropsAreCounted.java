@@ -57,6 +57,9 @@ final class DropsAreCounted implements Invariant {
               Rejection.NOT_ELIGIBLE,
               Rejection.NOT_OWN_ORGANIZATION));
 
+  /** The source of a rejection that withdraws blocks which were already counted as delivered. */
+  private static final String WITHDRAWAL = "earlier deliveries";
+
   private static final int MAX_MANIFESTS = 1_024;
 
   private final ViolationReporter reporter;
@@ -121,7 +124,9 @@ final class DropsAreCounted implements Invariant {
 
   @Override
   public void emitted(SimulatedNode node, GossipEvent event) {
-    if (event instanceof GossipEvent.Rejected rejected && !isFromTransport(event)) {
+    if (event instanceof GossipEvent.Rejected rejected
+        && !isFromTransport(event)
+        && !rejected.source().equals(WITHDRAWAL)) {
       account(node).rejected.add(rejected.reason());
     } else if (event instanceof GossipEvent.Dropped dropped) {
       account(node).dropped.add(dropped.reason());

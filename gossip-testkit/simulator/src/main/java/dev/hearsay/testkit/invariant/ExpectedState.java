@@ -31,6 +31,11 @@ public interface ExpectedState {
    */
   Optional<Bytes> published(ChannelId channel, long number);
 
+  /** Returns whether a lying orderer signed a block. Gossip cannot always reject such a block. */
+  default boolean isForged(Bytes block) {
+    return false;
+  }
+
   /** Returns the number of the orderers' latest block, or 0 if they have not created any yet. */
   long newest(ChannelId channel);
 

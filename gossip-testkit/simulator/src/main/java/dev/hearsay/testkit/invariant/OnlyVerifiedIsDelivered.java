@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Checks that each delivered block is byte-for-byte identical to the orderers' block with the same
- * number.
+ * number, unless a lying orderer signed the block.
  */
 final class OnlyVerifiedIsDelivered implements Invariant {
 
@@ -30,7 +30,7 @@ final class OnlyVerifiedIsDelivered implements Invariant {
   public void delivered(SimulatedNode node, long subscription, ChannelMessage message) {
     if (message.content() instanceof Content.DataMessage(Content.Payload payload)) {
       Optional<Bytes> block = expected.published(message.channel(), payload.number());
-      if (block.filter(payload.block()::equals).isEmpty()) {
+      if (block.filter(payload.block()::equals).isEmpty() && !expected.isForged(payload.block())) {
         reporter.report(
             this, node.name() + " delivered a wrong block " + payload.number(), node.name());
       }

@@ -34,7 +34,9 @@ final class ActiveFaults {
               FaultKind.REQUEST_FLOOD,
               FaultKind.NONSENSE,
               FaultKind.ENDPOINT_PROBING,
-              FaultKind.CARELESS_EMBEDDER));
+              FaultKind.CARELESS_EMBEDDER,
+              FaultKind.LYING_ORDERER,
+              FaultKind.LYING_HISTORY));
 
   private final Simulation simulation;
   private final FaultSchedule schedule;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.scenario;
 
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -87,7 +88,12 @@ final class CommittingChannel implements ChannelUnderTest {
     for (SimulatedNode node : simulation.nodes()) {
       committers.put(
           node.name(),
-          new SimulatedCommitter(simulation, node, chain, isPublisher(node), invariants));
+          new SimulatedCommitter(
+              simulation,
+              node,
+              chain,
+              isPublisher(node) ? Leadership.STATIC : Leadership.NONE,
+              invariants));
     }
   }
 
@@ -158,6 +164,10 @@ final class CommittingChannel implements ChannelUnderTest {
   @Override
   public void stopped(SimulatedNode node) {
     committerOf(node).stopped();
+  }
+
+  OrderedChain chain() {
+    return chain;
   }
 
   SimulatedCommitter committerOf(SimulatedNode node) {

@@ -51,7 +51,10 @@ public final class RandomScenarios {
           FaultKind.CRASH_IN_COMMIT,
           FaultKind.NEWER_JOIN_BLOCK,
           FaultKind.FULL_DISK,
-          FaultKind.LOST_DISK);
+          FaultKind.LOST_DISK,
+          FaultKind.LYING_ORDERER,
+          FaultKind.LYING_HISTORY,
+          FaultKind.WRONG_JOIN_BLOCK);
 
   private RandomScenarios() {}
 
@@ -111,8 +114,8 @@ public final class RandomScenarios {
 
   /**
    * Returns a five-minute scenario in which nodes commit blocks, using the network of {@link
-   * #withSmallBlocks}. Half of these scenarios have only process and disk faults, so that those two
-   * kinds of faults often coincide. Some scenarios have a node that starts late.
+   * #withSmallBlocks}. Half of these scenarios have only process faults and commit faults, so that
+   * those faults often coincide. Some scenarios have a node that starts late.
    */
   public static ScenarioSettings withCommits(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("commits");

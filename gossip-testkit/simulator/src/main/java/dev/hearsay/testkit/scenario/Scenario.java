@@ -456,6 +456,11 @@ public final class Scenario {
     }
 
     @Override
+    public boolean isForged(Bytes block) {
+      return committing != null && committing.chain().isForged(block);
+    }
+
+    @Override
     public long newest(ChannelId channel) {
       return channel(channel).newest();
     }

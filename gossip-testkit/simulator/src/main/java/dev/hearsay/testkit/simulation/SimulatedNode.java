@@ -9,6 +9,7 @@ import dev.hearsay.application.node.NodePorts;
 import dev.hearsay.application.node.NodeSettings;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.node.Output;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.discovery.SelfDescription;
 import dev.hearsay.domain.event.GossipEvent;
@@ -218,7 +219,7 @@ public final class SimulatedNode {
             this::emitted);
     GossipNode created =
         new GossipNode(settings, strategies, self, ports, environment, clock.now());
-    created.readBlocksFrom(channel -> ledgers.getOrDefault(channel, number -> Optional.empty()));
+    created.readBlocksFrom(this::ledgerOf);
     return created;
   }
 
@@ -301,6 +302,12 @@ public final class SimulatedNode {
    */
   public void serveBlocks(ChannelId channel, BlockReader ledger) {
     ledgers.put(channel, ledger);
+  }
+
+  /** Returns the ledger from which the node serves a channel's old blocks. */
+  @InternalApi
+  public BlockReader ledgerOf(ChannelId channel) {
+    return ledgers.getOrDefault(channel, number -> Optional.empty());
   }
 
   /** Returns the last configuration that the node was given for each channel, across restarts. */

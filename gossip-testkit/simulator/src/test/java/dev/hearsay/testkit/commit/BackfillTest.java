@@ -6,8 +6,10 @@ import static dev.hearsay.testkit.commit.CommittingNetwork.ORG2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.BlockReader;
 import dev.hearsay.testkit.commit.OrderedChain.Kind;
 import dev.hearsay.testkit.commit.SimulatedDisk.Failure;
+import dev.hearsay.testkit.crypto.KeylessBlock;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -171,31 +173,28 @@ final class BackfillTest {
   }
 
   @Test
-  void skippedConfigurationTakesEffectOnceItIsBackfilled() {
-    network.order(Kind.TRANSACTIONS, Kind.GUEST_ORGANIZATION, Kind.TRANSACTIONS, Kind.ANCHOR_PEERS);
-    network.order(20, 10);
-    SimulatedCommitter leader = network.startAtGenesis("leader1", ORG1);
-    network.awaitHeight(leader);
-    restart(leader);
-    network.serve(leader, number -> network.chain.block(number).filter(_ -> number >= 10));
-    SimulatedCommitter late = network.startAtGenesis("late", ORG1);
-    network.awaitHeight(late);
-    assertThat(late.counts()).containsKey(CommitEvent.SKIPPED);
-    assertThat(sequenceOf(late)).isZero();
+  void blockWithADamagedSignatureIsNeverServedAndIsFetchedAgain() {
+    SimulatedCommitter liar = leaderWithHistory(OLD_BLOCKS, 10);
+    restart(liar);
+    network.serve(
+        liar,
+        number ->
+            network
+                .chain
+                .block(number)
+                .map(block ->
+                    number % 100 == 50 ? KeylessBlock.withMetadata(block, "damaged") : block));
+    SimulatedCommitter late = network.startAtLatest("late", ORG1);
 
-    network.serve(leader, network.chain::block);
+    network.simulation.run(Duration.ofMinutes(2));
+    BlockReader served = late.node().ledgerOf(network.chain.channel());
+    assertThat(late.disk().first()).isZero();
+    assertThat(served.read(251)).isEqualTo(network.chain.block(251));
+    assertThat(served.read(250)).isEmpty();
+    assertThat(late.channel().orElseThrow().backfill().remaining()).isEqualTo(251);
 
+    restart(late);
+    network.startAtLatest("leader2", ORG2);
     network.awaitWholeChain(late);
-    network.await(() -> sequenceOf(late) == 2);
-  }
-
-  private long sequenceOf(SimulatedCommitter committer) {
-    return committer
-        .node()
-        .view()
-        .channel(network.chain.channel())
-        .orElseThrow()
-        .config()
-        .sequence();
   }
 }

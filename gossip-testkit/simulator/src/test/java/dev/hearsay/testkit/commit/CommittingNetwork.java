@@ -3,6 +3,7 @@ package dev.hearsay.testkit.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
 import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.domain.id.Endpoint;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /** Nodes that commit the blocks of one chain. Each test decides when and how each node starts. */
@@ -63,13 +65,13 @@ final class CommittingNetwork {
 
   /** Adds a stopped node. It may contact the orderers if its name starts with "leader". */
   SimulatedCommitter add(String name, OrgId org) {
+    return add(name, org, name.startsWith("leader") ? Leadership.STATIC : Leadership.NONE);
+  }
+
+  SimulatedCommitter add(String name, OrgId org, Leadership leadership) {
     SimulatedCommitter committer =
         new SimulatedCommitter(
-            simulation,
-            simulation.add(name, org),
-            chain,
-            name.startsWith("leader"),
-            new CommitObserver() {});
+            simulation, simulation.add(name, org), chain, leadership, new CommitObserver() {});
     committers.put(name, committer);
     return committer;
   }
@@ -115,6 +117,7 @@ final class CommittingNetwork {
 
   /** Changes what a running node reads from its ledger when a peer asks for an old block. */
   void serve(SimulatedCommitter committer, BlockReader reader) {
+    simulation.run(Duration.ofMillis(10)); // Lets a node that has just started set its own reader.
     committer.node().serveBlocks(chain.channel(), reader);
   }
 
@@ -134,7 +137,8 @@ final class CommittingNetwork {
     Duration took =
         awaitHeight(committer)
             .plus(
-                await(() -> committer.disk().read(0).isPresent() && committer.disk().first() == 0));
+                await(() ->
+                    committer.committer().orElseThrow().firstStored().equals(OptionalLong.of(0))));
     for (long number = 0; number <= chain.newest(); number++) {
       assertThat(committer.disk().read(number)).isEqualTo(chain.block(number));
     }

@@ -67,6 +67,7 @@ final class ReadmissionTest {
 
     network.order(Kind.REMOVED_ORGANIZATION);
     network.awaitHeight(follower);
+    network.simulation.run(Duration.ofSeconds(1));
     network.order(5, 10);
     network.simulation.run(Duration.ofMinutes(10));
     for (SimulatedCommitter removed : List.of(leader, follower)) {

@@ -83,6 +83,29 @@ final class KeylessCryptoTest extends MessageCryptoServiceContract {
   }
 
   @Test
+  void metadataIsOutsideTheHashAndBounded() {
+    KeylessCrypto crypto = shared.node(ORG1, "peer0");
+    Bytes block =
+        shared.authority.newOrderedBlock(
+            CHANNEL, 1, Bytes.EMPTY, KeylessFixture.ORDERERS, 0, Bytes.EMPTY);
+    Bytes damaged = KeylessBlock.withMetadata(block, "damaged");
+    Bytes padded = KeylessBlock.withMetadata(block, "x".repeat(1_000));
+
+    assertThat(List.of(crypto.linkOf(damaged), crypto.linkOf(padded)))
+        .containsOnly(crypto.linkOf(block));
+    assertThat(
+            List.of(
+                crypto.verifyBlock(CHANNEL, 1, block), crypto.verifyContent(CHANNEL, 1, damaged)))
+        .containsOnly(new BlockVerdict.Valid());
+    assertThat(
+            List.of(
+                crypto.verifyBlock(CHANNEL, 1, damaged),
+                crypto.verifyBlock(CHANNEL, 1, padded),
+                crypto.verifyContent(CHANNEL, 1, padded)))
+        .hasOnlyElementsOfType(BlockVerdict.Refused.class);
+  }
+
+  @Test
   void orderedBlockIsVerifiableAfterItsLastConfiguration() {
     assertThat(world().own().verifiableFrom(CHANNEL, BLOCK_NUMBER, world().block())).isEqualTo(4);
   }

@@ -21,6 +21,8 @@ import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -179,8 +181,8 @@ enum Bug {
       "application.commit.Committer",
       "recover",
       withCall("height", Bug::heightOfFailedAppend),
-      CommitInvariants.GAPLESS_PREFIX.name(),
-      46),
+      CommitInvariants.NO_SKIP.name(),
+      20),
 
   /** A restarted node continues after its join block instead of its ledger. */
   LEDGER_IGNORED_AT_RESTART(
@@ -191,8 +193,8 @@ enum Bug {
 
   /** The node is not told about a new configuration. */
   CONFIGURATION_NOT_APPLIED(
-      "application.commit.Committer",
-      "changeFor",
+      "application.commit.ConfigurationTracker",
+      "apply",
       toAnswer(TypeKind.REFERENCE, Bug::noChange),
       CommitInvariants.RIGHT_CONFIGURATION.name()),
 
@@ -211,7 +213,7 @@ enum Bug {
       "domain.configupdate.ConfigReplay",
       "isFulfilled",
       toAnswer(true),
-      CommitInvariants.NO_REFUSED_UPDATE.name(),
+      CommitInvariants.PROVEN_CONFIGURATION.name(),
       11),
 
   /** Anybody may create a configuration transaction. */
@@ -219,11 +221,14 @@ enum Bug {
       "domain.configupdate.ConfigUpdateValidator",
       "validate",
       withCall("count", code -> code.loadConstant(1)),
-      CommitInvariants.NO_REFUSED_UPDATE.name()),
+      CommitInvariants.PROVEN_CONFIGURATION.name()),
 
   /** Blocks are never forced. */
   BLOCKS_NOT_FORCED(
-      "application.commit.Committer", "force", toNothing(), CommitInvariants.DURABLE_HEIGHT.name()),
+      "application.commit.Committer$Attachment",
+      "force",
+      toNothing(),
+      CommitInvariants.DURABLE_HEIGHT.name()),
 
   /** A block that arrives before a lower one is dropped. */
   EARLY_BLOCKS_DROPPED(
@@ -294,10 +299,14 @@ enum Bug {
         .getfield(nameOf("application.commit.Committer"), "unstoredAt", ConstantDescs.CD_long);
   }
 
-  /** Puts the change on the stack that asks nothing of the node. */
+  /** Puts a completed stage on the stack, as if the node had applied a change. */
   private static void noChange(CodeBuilder code) {
-    ClassDesc none = nameOf("application.commit.Committer$ChannelChange$None");
-    code.new_(none).dup().invokespecial(none, "<init>", MethodTypeDesc.of(ConstantDescs.CD_void));
+    code.aconst_null()
+        .invokestatic(
+            ClassDesc.of(CompletableFuture.class.getName()),
+            "completedStage",
+            MethodTypeDesc.of(
+                ClassDesc.of(CompletionStage.class.getName()), ConstantDescs.CD_Object));
   }
 
   /** Puts on the stack whether the item in the first argument is not the buffer's next block. */

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.testkit.planted;
 
-import dev.hearsay.testkit.invariant.Violation;
 import dev.hearsay.testkit.scenario.RandomScenarios;
 import dev.hearsay.testkit.scenario.Scenario;
 import dev.hearsay.wire.ProtobufCodec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 
@@ -23,30 +23,24 @@ public final class SeedRun implements LongFunction<List<String>> {
 
   @Override
   public List<String> apply(long seed) {
+    List<String> first = new ArrayList<>();
     try {
       new Scenario(
               commits ? RandomScenarios.withCommits(seed) : RandomScenarios.withSmallBlocks(seed),
               new ProtobufCodec(),
-              this::violated)
+              violation -> {
+                if (first.isEmpty()) {
+                  first.addAll(List.of(violation.rule(), violation.detail()));
+                }
+                // The commit path may wrap this exception, or catch it and continue.
+                throw new IllegalStateException("the run ends at its first violation");
+              })
           .run();
-      return List.of();
-    } catch (Violated end) {
-      return List.of(end.violation.rule(), end.violation.detail());
+    } catch (RuntimeException end) {
+      if (first.isEmpty()) {
+        throw end;
+      }
     }
-  }
-
-  private void violated(Violation violation) {
-    throw new Violated(violation);
-  }
-
-  /** Ends the run. */
-  @SuppressWarnings("serial") // is never serialized
-  private static final class Violated extends RuntimeException {
-    private final transient Violation violation;
-
-    Violated(Violation violation) {
-      super(violation.detail(), null, false, false);
-      this.violation = violation;
-    }
+    return first;
   }
 }

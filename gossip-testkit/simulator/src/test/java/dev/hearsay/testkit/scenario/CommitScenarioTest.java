@@ -4,18 +4,14 @@ package dev.hearsay.testkit.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.hearsay.domain.event.GossipEvent;
 import dev.hearsay.testkit.commit.CommitEvent;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
-import dev.hearsay.testkit.simulation.SimulatedNode;
-import dev.hearsay.testkit.simulation.SimulationListener;
 import dev.hearsay.wire.ProtobufCodec;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -27,10 +23,10 @@ class CommitScenarioTest {
 
   /** If these seeds lose their coverage, {@code hearsay simulate} shows the events of others. */
   @Test
-  void twoSeedsCoverTheCommitPathAndViolateNoInvariant() {
+  void threeSeedsCoverTheCommitPathAndViolateNoInvariant() {
     Set<CommitEvent> events = EnumSet.noneOf(CommitEvent.class);
     Set<FaultKind> faults = EnumSet.noneOf(FaultKind.class);
-    for (long seed : new long[] {4, 12}) {
+    for (long seed : new long[] {2, 4, 12}) {
       Scenario scenario = new Scenario(RandomScenarios.withCommits(seed), new ProtobufCodec());
       ScenarioReport report = scenario.run();
       assertThat(report.violations()).isEmpty();
@@ -38,14 +34,16 @@ class CommitScenarioTest {
       faults.addAll(report.counts().faultsInjected().keySet());
     }
 
-    assertThat(events)
-        .isEqualTo(EnumSet.complementOf(EnumSet.of(CommitEvent.SKIPPED, CommitEvent.ADOPTED)));
+    assertThat(events).isEqualTo(EnumSet.complementOf(EnumSet.of(CommitEvent.SKIPPED)));
     assertThat(faults)
         .contains(
             FaultKind.CRASH_IN_COMMIT,
             FaultKind.NEWER_JOIN_BLOCK,
             FaultKind.FULL_DISK,
-            FaultKind.LOST_DISK);
+            FaultKind.LOST_DISK,
+            FaultKind.LYING_ORDERER,
+            FaultKind.LYING_HISTORY,
+            FaultKind.WRONG_JOIN_BLOCK);
   }
 
   @Test
@@ -57,22 +55,6 @@ class CommitScenarioTest {
         .isEqualTo(new Scenario(settings, new ProtobufCodec()).run().run());
   }
 
-  /** In the chain of this seed, the late node can verify blocks that peers still have in memory. */
-  @Test
-  void gapIsAllowedIfTheNodeReportsThatNoPeerHasTheBlocks() {
-    ScenarioSettings late =
-        SMALL
-            .withSeed(13)
-            .withSize(new Size(4, 1, 0, 0, 1))
-            .withDuration(Duration.ofMinutes(20))
-            .withCommits(Faults.NONE);
-    Scenario scenario = new Scenario(late, new ProtobufCodec());
-    scenario.simulation().listen(new WithoutOldBlocks());
-
-    assertThat(scenario.run().violations()).isEmpty();
-    assertThat(scenario.commitCounts()).containsKey(CommitEvent.SKIPPED);
-  }
-
   @Test
   void faultsMustFitTheMode() {
     assertThatIllegalArgumentException()
@@ -81,15 +63,5 @@ class CommitScenarioTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> SMALL.withCommits(Faults.any(1)))
         .withMessage("CA_CHANGE with commits cannot be simulated");
-  }
-
-  /** Nodes serve only the blocks in their memory, like peers that joined from a snapshot. */
-  private static final class WithoutOldBlocks implements SimulationListener {
-    @Override
-    public void emitted(SimulatedNode node, GossipEvent event) {
-      if (event instanceof GossipEvent.ChannelConfigured configured) {
-        node.serveBlocks(configured.channel(), _ -> Optional.empty());
-      }
-    }
   }
 }

@@ -1,57 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
+
 package dev.hearsay.testkit.simulation;
 
 import static dev.hearsay.testkit.simulation.SimulatedChannel.CHANNEL;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hearsay.application.node.ChannelMessage;
-import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.delivery.ChannelDelivery;
+import dev.hearsay.application.ledger.CommitTarget;
+import dev.hearsay.application.ledger.Follower;
+import dev.hearsay.application.node.Output;
 import dev.hearsay.domain.config.OrderingService;
-import dev.hearsay.domain.config.OrderingService.Orderer;
-import dev.hearsay.domain.delivery.BlockStream;
-import dev.hearsay.domain.delivery.DeliveryOwner;
-import dev.hearsay.domain.delivery.DeliveryPorts;
 import dev.hearsay.domain.delivery.DeliverySettings;
-import dev.hearsay.domain.delivery.DeliveryTimer;
 import dev.hearsay.domain.id.Bytes;
-import dev.hearsay.domain.message.Content.DataMessage;
-import dev.hearsay.domain.message.Content.Payload;
-import dev.hearsay.domain.message.Envelope;
-import dev.hearsay.domain.message.GossipMessage;
-import dev.hearsay.domain.message.SignedMessage;
-import dev.hearsay.domain.message.Tag;
-import dev.hearsay.domain.port.DeliveryEnd;
-import dev.hearsay.domain.port.MessageCryptoService.BlockLink;
-import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
-import dev.hearsay.domain.port.OrdererClient;
-import dev.hearsay.domain.port.OrdererListener;
-import dev.hearsay.testkit.crypto.KeylessCrypto;
+import dev.hearsay.testkit.commit.SimulatedGossip;
+import dev.hearsay.testkit.commit.SimulatedLoop;
+import dev.hearsay.testkit.crypto.KeylessAuthority;
 import dev.hearsay.testkit.memory.MemoryOrderers;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node with a ledger that outlives it, which fetches blocks from orderers while it leads, and
- * publishes them.
+ * A node with a ledger that outlives it. The production {@link Follower} fills the ledger, and the
+ * production {@link ChannelDelivery} fetches and publishes blocks while the node leads.
  */
-final class OrderedMember implements DeliveryOwner, SimulationListener {
+final class OrderedMember implements CommitTarget, SimulationListener {
 
   private final Simulation simulation;
   private final SimulatedNode node;
   private final SimulatedChannel channel;
   private final MemoryOrderers orderers;
   private final Supplier<OrderingService> configuration;
-  private final KeylessCrypto crypto;
-  private final List<Bytes> ledger = new ArrayList<>();
-  private final Map<Long, Bytes> early = new HashMap<>();
-  private @Nullable BlockStream stream;
-  private @Nullable OrdererClient client;
-  private long deliveries;
+  private final List<Bytes> ledger = new ArrayList<>(List.of(Bytes.utf8("genesis")));
+  private @Nullable NodeProcess process;
+  private boolean isLeading;
+
+  private record NodeProcess(SimulatedGossip gossip, Follower follower) {}
 
   OrderedMember(
       Simulation simulation,
@@ -64,12 +51,27 @@ final class OrderedMember implements DeliveryOwner, SimulationListener {
     this.channel = channel;
     this.orderers = orderers;
     this.configuration = configuration;
-    this.crypto = new KeylessCrypto(simulation.authority(), node.identity(), List.of(node.org()));
-    crypto.accept(channel.config(1));
-    ledger.add(Bytes.utf8("genesis"));
-    node.serveBlocks(CHANNEL, this::read);
     simulation.listen(this);
-    reportHeight();
+    follow();
+  }
+
+  private void follow() {
+    SimulatedLoop loop = new SimulatedLoop(simulation, node, "commits", 100);
+    SimulatedGossip gossip = new SimulatedGossip(simulation.codec(), node, CHANNEL, loop);
+    Follower follower = new Follower(this, gossip, loop, failure -> assertThat(failure).isEmpty());
+    process = new NodeProcess(gossip, follower);
+    follower.start();
+    gossip.serve(
+        number -> Optional.of(number).filter(n -> n < height()).map(n -> ledger.get(n.intValue())),
+        true);
+    follower.join(channel.config(1));
+  }
+
+  @Override
+  public void told(SimulatedNode by, Output output) {
+    if (by.equals(node) && process != null) {
+      process.gossip().told(output);
+    }
   }
 
   SimulatedNode node() {
@@ -89,99 +91,34 @@ final class OrderedMember implements DeliveryOwner, SimulationListener {
         .sum();
   }
 
-  private Optional<Bytes> read(long number) {
-    return number < ledger.size() ? Optional.of(ledger.get((int) number)) : Optional.empty();
-  }
-
-  private void reportHeight() {
-    node.command(new Command.UpdateLedgerHeight(CHANNEL, ledger.size()));
-  }
-
-  // ---- leading
-
   boolean isLeading() {
-    return stream != null;
+    return isLeading;
   }
 
   void lead() {
-    OrdererClient opened = orderers.newClient();
-    opened.start(
-        new OrdererListener() {
-          @Override
-          public void received(long delivery, Bytes block) {
-            withStream(current ->
-                current.received(delivery, block, node.clock().now(), node.clock().now()));
-            withStream(current -> current.stored(node.clock().now()));
-          }
-
-          @Override
-          public void ended(long delivery, DeliveryEnd cause, String detail) {
-            withStream(current -> current.ended(delivery, cause, detail, node.clock().now()));
-          }
-        });
-    client = opened;
-    DeliveryPorts ports =
-        new DeliveryPorts(
-            opened,
-            () -> ++deliveries,
-            node.clock().<DeliveryTimer>into(this::wake),
-            simulation.randomness(node.name() + deliveries));
-    stream =
-        new BlockStream(
-            CHANNEL, DeliverySettings.defaults(), true, this, ports, node.clock().now());
+    NodeProcess current = Objects.requireNonNull(process);
+    ChannelDelivery.Source source =
+        new ChannelDelivery.Source(
+            node.crypto(), orderers::newClient, DeliverySettings.defaults(), true);
+    isLeading = true;
+    current
+        .follower()
+        .then(() ->
+            new ChannelDelivery(source, current.follower(), current.gossip(), configuration)
+                .start(true, () -> isLeading = false));
   }
-
-  private void wake(DeliveryTimer timer) {
-    withStream(current -> current.wake(timer, node.clock().now()));
-  }
-
-  private void withStream(Consumer<BlockStream> action) {
-    if (stream != null) {
-      action.accept(stream);
-    }
-  }
-
-  void resign() {
-    withStream(BlockStream::stop);
-    stream = null;
-    if (client != null) {
-      client.close();
-      client = null;
-    }
-  }
-
-  // ---- crashes
 
   void kill() {
-    resign();
-    early.clear();
+    Objects.requireNonNull(process).follower().close();
+    process = null;
+    isLeading = false;
     node.kill();
   }
 
   void restart(SimulatedNode contact) {
     node.start();
     simulation.bootstrap(node, contact);
-    channel.join(node, channel.config(1));
-    reportHeight();
-  }
-
-  // ---- blocks
-
-  @Override
-  public void delivered(SimulatedNode to, long subscription, ChannelMessage message) {
-    if (to.equals(node) && message.content() instanceof DataMessage(Payload payload)) {
-      early.put(payload.number(), payload.block());
-      commitEarlyBlocks();
-    }
-  }
-
-  private void commitEarlyBlocks() {
-    for (Bytes next = early.remove((long) ledger.size());
-        next != null;
-        next = early.remove((long) ledger.size())) {
-      ledger.add(next);
-      reportHeight();
-    }
+    follow();
   }
 
   @Override
@@ -190,55 +127,20 @@ final class OrderedMember implements DeliveryOwner, SimulationListener {
   }
 
   @Override
-  public OrderingService orderers() {
-    return configuration.get();
+  public Bytes lastHash() {
+    return KeylessAuthority.linkOf(ledger.getLast()).hash();
   }
 
   @Override
-  public long statedHeight() {
-    return node.view().channels().stream()
-        .flatMap(view -> view.peers().stream())
-        .mapToLong(peer -> peer.properties().ledgerHeight())
-        .max()
-        .orElse(0);
+  public boolean maySkipTo(long number, Bytes block) {
+    return false;
   }
 
   @Override
-  public Optional<String> add(long number, Bytes block, boolean isOld) {
-    if (number != ledger.size()) {
-      throw new AssertionError("block " + number + " was added at height " + ledger.size());
-    }
-    BlockLink link = crypto.linkOf(block);
-    Bytes last = crypto.linkOf(ledger.getLast()).hash();
-    if (!last.isEmpty() && !link.previousHash().equals(last)) {
-      return Optional.of("a fork");
-    }
-    if (crypto.verifyBlock(CHANNEL, number, block) instanceof BlockVerdict.Refused(var detail)) {
-      return Optional.of(detail);
-    }
-    GossipMessage message =
-        new GossipMessage(
-            0, CHANNEL, Tag.CHAN_AND_ORG, new DataMessage(new Payload(number, block, List.of())));
-    Envelope envelope = Envelope.unsigned(simulation.codec().encode(message));
-    node.command(new Command.Gossip(new SignedMessage(envelope, message), link));
-    ledger.add(block);
-    reportHeight();
-    commitEarlyBlocks();
-    return Optional.empty();
-  }
-
-  /** Simulated headers are too short to be verified, so orderers must not forge any. */
-  @Override
-  public boolean isHeaderOfNext(long number, Bytes header) {
-    Bytes last = crypto.linkOf(ledger.getLast()).hash();
-    return number == ledger.size() && crypto.linkOf(header).previousHash().equals(last);
+  public Preparation prepare(long number, Bytes block) {
+    return new Ready(() -> ledger.add(block));
   }
 
   @Override
-  public void ended(Orderer orderer, DeliveryEnd cause, String detail, boolean isNew) {}
-
-  @Override
-  public void gaveUp() {
-    throw new AssertionError("a static leader gave up");
-  }
+  public void force() {}
 }

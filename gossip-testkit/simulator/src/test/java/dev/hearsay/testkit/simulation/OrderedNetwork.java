@@ -68,7 +68,10 @@ final class OrderedNetwork {
   /** Another block with the number of this one, signed by the orderers. */
   Bytes forked(Bytes block) {
     int number = chain.indexOf(block);
-    return simulation.authority().newBlock(CHANNEL, number, Bytes.utf8("x"), Bytes.utf8("fork"));
+    // The genesis block has no hash, so nothing could reveal a fork at block 1.
+    return number < 2
+        ? block
+        : simulation.authority().newBlock(CHANNEL, number, Bytes.utf8("x"), Bytes.utf8("fork"));
   }
 
   /**

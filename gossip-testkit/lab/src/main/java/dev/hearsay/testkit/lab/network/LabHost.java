@@ -63,6 +63,14 @@ public interface LabHost {
   /** Returns the command line that runs Hearsay with the given arguments in another process. */
   List<String> command(List<String> arguments);
 
+  /**
+   * Turns the log off, unless the user has chosen a log level. The lines of simulated nodes would
+   * bury the report.
+   *
+   * @return an action that turns the log on again
+   */
+  Runnable muteLog();
+
   /** Waits briefly for pending log lines to be written before the process halts. */
   void flushLog();
 

@@ -2,8 +2,8 @@
 
 package dev.hearsay.testkit.lab.network;
 
+import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.CommitListener;
-import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.domain.channel.ChannelPeer;
 import dev.hearsay.domain.channel.ChannelView;
@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -76,19 +77,20 @@ final class LocalChannel {
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  private CompletionStage<Void> publishMissing(String node, LedgerFollower ledger) {
+  private CompletionStage<Void> publishMissing(String node, ChannelLifecycle ledger) {
     CompletionStage<Void> all = CompletableFuture.completedStage(null);
-    for (Content.Payload block : blocks.from(ledger.height())) {
-      all = all.thenCompose(ignored -> publish(block, node, ledger));
+    for (Content.Payload block : blocks.from(ledger.committer().height())) {
+      all = all.thenCompose(ignored -> publish(block, node, ledger::publish));
     }
     return all;
   }
 
   /** Publishes a block through a node. */
-  CompletionStage<Void> publish(Content.Payload block, String node, LedgerFollower ledger) {
+  CompletionStage<Void> publish(
+      Content.Payload block, String node, BiFunction<Long, Bytes, CompletionStage<Void>> ledger) {
     deliveries.publishedBy(node, block.number());
     return ledger
-        .publish(block.number(), block.block())
+        .apply(block.number(), block.block())
         .exceptionallyCompose(LocalChannel::ignoreStopped);
   }
 

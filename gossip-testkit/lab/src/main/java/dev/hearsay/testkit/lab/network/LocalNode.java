@@ -2,10 +2,9 @@
 
 package dev.hearsay.testkit.lab.network;
 
+import dev.hearsay.application.commit.ChannelLifecycle;
 import dev.hearsay.application.commit.ChannelManager;
-import dev.hearsay.application.commit.ChannelManager.JoinedChannel;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.ledger.LedgerFollower;
 import dev.hearsay.application.node.NodeMaker;
 import dev.hearsay.application.node.NodeView;
 import dev.hearsay.application.service.GossipService;
@@ -179,10 +178,8 @@ public final class LocalNode {
    * Returns the component that passes blocks to the ledger, or empty if the node is not running or
    * has not joined the channel yet.
    */
-  Optional<LedgerFollower> ledger() {
-    return isRunning()
-        ? channels.find(genesis.channel()).map(JoinedChannel::follower)
-        : Optional.empty();
+  Optional<ChannelLifecycle> ledger() {
+    return isRunning() ? channels.find(genesis.channel()) : Optional.empty();
   }
 
   /** Pauses the node. Has no effect if it is not running. */

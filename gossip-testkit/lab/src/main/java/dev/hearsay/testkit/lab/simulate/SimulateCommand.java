@@ -24,11 +24,13 @@ import picocli.CommandLine.Spec;
             + " if no invariant was violated.",
     mixinStandardHelpOptions = true)
 public final class SimulateCommand implements Callable<Integer> {
+  private final LabHost host;
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private SimulateOptions options;
 
   /** Creates the command. */
   public SimulateCommand(LabHost host) {
+    this.host = host;
     this.options = new SimulateOptions(host);
   }
 
@@ -37,10 +39,13 @@ public final class SimulateCommand implements Callable<Integer> {
     UsageCheck.run(spec.commandLine(), options::check);
     options.json().check();
     options.plot().check();
+    Runnable unmute = host.muteLog();
     try {
       return run() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
     } catch (ScenarioTooShortException e) {
       throw new SetupException("--duration is too short: " + e.getMessage());
+    } finally {
+      unmute.run();
     }
   }
 

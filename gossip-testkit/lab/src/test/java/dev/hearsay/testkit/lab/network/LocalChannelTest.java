@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -48,10 +49,15 @@ class LocalChannelTest {
           .toCompletableFuture()
           .join();
 
+  @AfterEach
+  void stopFollowing() {
+    ledger.close();
+  }
+
   @Test
   void publishedBlockIsAppendedWhenTheNodeHasAcceptedIt() {
 
-    CompletionStage<Void> published = channel.publish(BLOCK, NODE, ledger);
+    CompletionStage<Void> published = channel.publish(BLOCK, NODE, ledger::publish);
     assertThat(publishedHeights).containsExactly(1L);
     gossip.complete(null);
 
@@ -62,7 +68,7 @@ class LocalChannelTest {
   @Test
   void rejectedBlockIsNotAppended() {
 
-    CompletionStage<Void> published = channel.publish(BLOCK, NODE, ledger);
+    CompletionStage<Void> published = channel.publish(BLOCK, NODE, ledger::publish);
     gossip.completeExceptionally(new RejectedExecutionException("too many wait"));
 
     await().until(() -> published.toCompletableFuture().isCompletedExceptionally());
@@ -72,7 +78,7 @@ class LocalChannelTest {
   @Test
   void stopWhilePublishingIsNoFailure() {
 
-    CompletionStage<Void> published = channel.publish(BLOCK, NODE, ledger);
+    CompletionStage<Void> published = channel.publish(BLOCK, NODE, ledger::publish);
     gossip.completeExceptionally(new IllegalStateException("the node has stopped"));
 
     published.toCompletableFuture().join();
@@ -110,6 +116,8 @@ class LocalChannelTest {
 
   /** A subscription that receives nothing. */
   private static final class EmptySubscription<T> implements Subscription<T> {
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
     @Override
     public Optional<T> poll(Duration patience) {
       return Optional.empty();
@@ -117,11 +125,12 @@ class LocalChannelTest {
 
     @Override
     public boolean hasEnded() {
-      return true;
+      return closed.isDone();
     }
 
     @Override
     public Iterator<T> iterator() {
+      closed.join();
       return Collections.emptyIterator();
     }
 
@@ -129,6 +138,8 @@ class LocalChannelTest {
     public void consume(Consumer<? super T> consumer) {}
 
     @Override
-    public void close() {}
+    public void close() {
+      closed.complete(null);
+    }
   }
 }

@@ -1,0 +1,417 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.commit;
+
+import dev.hearsay.application.base.SetupException;
+import dev.hearsay.application.delivery.ChannelCandidate;
+import dev.hearsay.application.delivery.ChannelDelivery;
+import dev.hearsay.application.delivery.DeliveryClientSettings;
+import dev.hearsay.application.history.Backfill;
+import dev.hearsay.application.history.BackfillStatus;
+import dev.hearsay.application.history.CatchUp;
+import dev.hearsay.application.history.HistoryPorts;
+import dev.hearsay.application.ledger.ChannelGossip;
+import dev.hearsay.application.ledger.CommitTarget;
+import dev.hearsay.application.ledger.Follower;
+import dev.hearsay.application.ledger.RefusedBlockException;
+import dev.hearsay.application.loop.EventLoop;
+import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.service.UnknownChannelException;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.delivery.DeliveryView;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.domain.port.OrdererClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Owns one channel from the moment its ledger is opened until the ledger is closed. For each node
+ * that attaches, it starts a {@link Follower} and the state machines that fetch blocks for that
+ * follower. They share the follower's scope, so they all stop together.
+ *
+ * <pre>
+ *   detached ── attach ──→ running ── a full disk ──→ suspended: outside the channel, retrying
+ *       ↑                   │   │  ←──── resume ─────┘
+ *       └── detach, leave ──┘   └─ a rejected block ──→ stopped: still serves its blocks
+ * </pre>
+ *
+ * <p>Thread-safe and never blocks: all changes run on the channel's loop. Backfilling has a second
+ * loop, so that old blocks never delay new ones.
+ */
+@InternalApi
+public final class ChannelLifecycle {
+
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final Duration RETRY = Duration.ofSeconds(2);
+
+  /**
+   * A gossip node, and what all of its channels share.
+   *
+   * @param gossip returns the node's side of a channel
+   * @param listeners the listeners to notify of every block that this node commits
+   * @param orderers supplies clients that have not been started; called only if the node can lead
+   * @param backfillTurns the permits that limit how many channels backfill at the same time
+   */
+  public record Node(
+      Function<ChannelId, ChannelGossip> gossip,
+      CommitPorts ports,
+      List<CommitListener> listeners,
+      DeliveryClientSettings delivery,
+      Supplier<OrdererClient> orderers,
+      Semaphore backfillTurns) {}
+
+  private final JoinBlock start;
+  private final Committer committer;
+  private final EventLoop loop;
+  private final EventLoop historyLoop;
+  private final Consumer<Throwable> onFatal;
+
+  /** Runs this object's own actions, which outlive any follower. */
+  private final LoopScope scope;
+
+  private @Nullable Node node;
+  private boolean isSuspended;
+  private volatile @Nullable Run run;
+  private volatile @Nullable Throwable failure;
+
+  /**
+   * Creates a detached channel.
+   *
+   * @param onFatal receives the failures that must stop the whole node
+   */
+  public ChannelLifecycle(
+      JoinBlock start,
+      Committer committer,
+      EventLoop loop,
+      EventLoop historyLoop,
+      Consumer<Throwable> onFatal) {
+    this.start = start;
+    this.committer = committer;
+    this.loop = loop;
+    this.historyLoop = historyLoop;
+    this.onFatal = onFatal;
+    this.scope = new LoopScope(loop, onFatal);
+  }
+
+  // ---- Transitions
+
+  /**
+   * Has a node join the channel. If the channel is suspended, the node joins when it resumes.
+   *
+   * @return a stage that fails with the reason if the node cannot join
+   */
+  public CompletionStage<Void> attach(Node next) {
+    return onLoop(() -> {
+      node = next;
+      return isSuspended ? CompletableFuture.completedStage(null) : startRun(next);
+    });
+  }
+
+  /**
+   * Disconnects the current node, so that another node can take over.
+   *
+   * @return a stage that completes when no more blocks are being stored
+   */
+  public CompletionStage<Void> detach() {
+    return onLoop(() -> {
+      node = null;
+      return stopRun();
+    });
+  }
+
+  /** Detaches like {@link #detach}, and has the node leave the channel for good. */
+  public CompletionStage<Void> leave() {
+    return onLoop(() -> {
+      // Stop committing before leaving, because a configuration block would rejoin the channel.
+      CompletionStage<Void> stopped = stopRun();
+      Node leaving = node;
+      node = null;
+      if (leaving == null) {
+        return stopped;
+      }
+      ChannelGossip gossip = leaving.gossip().apply(start.channel());
+      gossip.serve(number -> Optional.empty(), false);
+      // Leaving fails if the node is no longer in the channel, which is the desired state.
+      return gossip.leave().exceptionally(gone -> null).thenCompose(left -> stopped);
+    });
+  }
+
+  /** Closes the ledger. Call this only after {@link #detach} or {@link #leave} has completed. */
+  public void close() {
+    loop.call(scope::close);
+    committer.close();
+  }
+
+  private CompletionStage<Void> onLoop(Supplier<CompletionStage<Void>> transition) {
+    return CompletableFuture.supplyAsync(transition, loop::execute).thenCompose(stage -> stage);
+  }
+
+  private CompletionStage<Void> startRun(Node by) {
+    Run next = new Run(by);
+    run = next;
+    next.follower.scope().run(next::start);
+    return next.joined;
+  }
+
+  private CompletionStage<Void> stopRun() {
+    Run current = run;
+    if (current != null) {
+      current.follower.close();
+    }
+    // The loop of old blocks runs this after its current step.
+    return CompletableFuture.runAsync(() -> {}, historyLoop::execute);
+  }
+
+  /** Leaves the channel, and tries to rejoin it until that succeeds. */
+  private void suspend(ChannelGossip gossip) {
+    isSuspended = true;
+    var ignored = gossip.leave();
+    scope.after(RETRY, () -> resume(""));
+  }
+
+  /**
+   * Rejoins a suspended channel.
+   *
+   * @param reported the last failure reason that was logged
+   */
+  private void resume(String reported) {
+    Node by = node;
+    if (by == null) {
+      scope.after(RETRY, () -> resume(reported));
+      return;
+    }
+    try {
+      committer.recover();
+      scope.when(startRun(by), joined -> resumed(), failed -> retry(failed, reported));
+    } catch (RuntimeException failed) {
+      retry(failed, reported);
+    }
+  }
+
+  private void resumed() {
+    LOG.info("channel '{}' has resumed: its blocks are being stored again", start.channel());
+  }
+
+  private void retry(RuntimeException failed, String reported) {
+    if (failed instanceof SetupException) {
+      failure = new RefusedBlockException(String.valueOf(failed.getMessage()));
+      LOG.error("channel '{}' has stopped: {}", start.channel(), failed.getMessage());
+      return;
+    }
+    String reason = failed instanceof LedgerWriteException ? reported : failed.toString();
+    if (!reason.equals(reported)) {
+      LOG.warn("channel '{}' cannot be rejoined yet", start.channel(), failed);
+    }
+    scope.after(RETRY, () -> resume(reason));
+  }
+
+  /** The state machines that work for one node, from when it joins until the follower stops. */
+  private final class Run {
+    private final Node by;
+    private final ChannelGossip gossip;
+    private final Follower follower;
+    private final CompletableFuture<Void> joined = new CompletableFuture<>();
+    private volatile @Nullable ChannelDelivery delivery;
+    private volatile @Nullable CatchUp catchUp;
+    private volatile @Nullable Backfill backfill;
+
+    Run(Node by) {
+      this.by = by;
+      this.gossip = by.gossip().apply(start.channel());
+      CommitTarget target = committer.attach(gossip, by.ports().crypto(), by.listeners());
+      this.follower = new Follower(target, gossip, loop, this::stopped);
+    }
+
+    void start() {
+      follower.start();
+      gossip.serve(committer.verified(), committer.isStored());
+      if (committer.isMember()) {
+        follower.join(committer.config());
+      }
+      follower.then(() -> {
+        startFetching();
+        committer.backfillable().ifPresent(this::startBackfill);
+        isSuspended = false;
+        failure = null;
+        joined.complete(null);
+      });
+    }
+
+    private void startFetching() {
+      DeliveryClientSettings settings = by.delivery();
+      switch (settings.leadership()) {
+        case NONE -> {}
+        case STATIC -> lead(/* isStatic= */ true, () -> {});
+        case ELECTED ->
+            new ChannelCandidate(
+                    follower,
+                    gossip,
+                    settings.election(),
+                    settings.gossipsBlocks(),
+                    gaveUp -> lead(/* isStatic= */ false, gaveUp),
+                    this::resign)
+                .start();
+      }
+      LoopScope own =
+          follower
+              .scope()
+              .child("channel '" + start.channel() + "': stopped fetching missing blocks");
+      CatchUp started = new CatchUp(committer, follower, ports(own));
+      catchUp = started;
+      own.run(started::start);
+    }
+
+    private void lead(boolean isStatic, Runnable gaveUp) {
+      DeliveryClientSettings settings = by.delivery();
+      ChannelDelivery started =
+          new ChannelDelivery(
+              new ChannelDelivery.Source(
+                  by.ports().crypto(),
+                  by.orderers(),
+                  settings.patience(),
+                  settings.gossipsBlocks()),
+              follower,
+              gossip,
+              () -> settings.overridden(committer.orderers()));
+      delivery = started;
+      started.start(
+          isStatic,
+          () -> {
+            delivery = null;
+            gaveUp.run();
+          });
+    }
+
+    private void resign() {
+      Optional.ofNullable(delivery).ifPresent(ChannelDelivery::stop);
+      delivery = null;
+    }
+
+    private void startBackfill(BackfillableLedger ledger) {
+      LoopScope root =
+          new LoopScope(historyLoop, fatal -> loop.execute(() -> follower.abort(fatal)));
+      LoopScope history =
+          root.child("channel '" + start.channel() + "': stopped fetching old blocks");
+      follower.scope().onClose(() -> historyLoop.execute(root::close));
+      Backfill started =
+          new Backfill(
+              ledger, committer, committer.verified(), by.ports().format(), ports(history));
+      backfill = started;
+      Optional<Semaphore> turns =
+          Optional.of(by.backfillTurns()).filter(permits -> by.ports().ledgers().backfills());
+      history.execute(() -> started.start(turns, this::areConfigurationsProven));
+    }
+
+    /**
+     * Starts over if backfilling has closed a gap above the join block, so that the committer
+     * checks the configurations after the gap. Called on the loop of old blocks.
+     */
+    private boolean areConfigurationsProven() {
+      if (!committer.canProveConfigurations()) {
+        return true;
+      }
+      follower
+          .scope()
+          .execute(() -> {
+            follower.close();
+            if (!isSuspended) {
+              suspend(gossip);
+            }
+          });
+      return false;
+    }
+
+    private HistoryPorts ports(LoopScope on) {
+      return new HistoryPorts(on, gossip, by.ports().crypto(), by.delivery(), by.orderers());
+    }
+
+    /**
+     * Handles the end of the follower. Two kinds of failure affect only this channel: a rejected
+     * block, and a full disk if the ledger is {@linkplain LedgerStore#isOptional optional}.
+     */
+    private void stopped(Optional<Throwable> cause) {
+      if (!joined.isDone()) {
+        joined.completeExceptionally(
+            cause.orElseGet(() -> new IllegalStateException("the node has stopped")));
+      } else {
+        cause.ifPresent(this::failed);
+      }
+    }
+
+    private void failed(Throwable reason) {
+      failure = reason;
+      if (reason instanceof LedgerWriteException && by.ports().ledgers().isOptional()) {
+        LOG.warn(
+            "channel '{}' is stalled until its blocks can be stored again: {}",
+            start.channel(),
+            reason.getMessage());
+        suspend(gossip);
+      } else if (!(reason instanceof RefusedBlockException)) {
+        Follower.log(start.channel(), reason);
+        onFatal.accept(reason);
+      }
+    }
+  }
+
+  // ---- State
+
+  /**
+   * Publishes a block through the node, and then stores it.
+   *
+   * @return a stage that fails if the block could not be published or stored
+   */
+  public CompletionStage<Void> publish(long number, Bytes block) {
+    Run current = run;
+    return current == null
+        ? CompletableFuture.failedStage(new UnknownChannelException(start.channel()))
+        : current.follower.publish(number, block);
+  }
+
+  /** Returns the block with which the channel was joined. */
+  public JoinBlock joinBlock() {
+    return start;
+  }
+
+  /** Returns the channel's committer, for reading its state. */
+  public Committer committer() {
+    return committer;
+  }
+
+  /** Returns the failure that has stopped or suspended the channel, if any. */
+  public Optional<Throwable> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  /** Returns the status of the delivery from orderers, or empty if this node is not the leader. */
+  public Optional<DeliveryView> delivery() {
+    return Optional.ofNullable(run).map(current -> current.delivery).map(ChannelDelivery::view);
+  }
+
+  /** Returns what the channel is waiting for and what to do about it, or an empty string. */
+  public String waiting() {
+    return Optional.ofNullable(run)
+        .map(current -> current.catchUp)
+        .map(CatchUp::problem)
+        .orElse("");
+  }
+
+  /** Returns the progress of backfilling. */
+  public BackfillStatus backfill() {
+    return Optional.ofNullable(run)
+        .map(current -> current.backfill)
+        .map(Backfill::status)
+        .orElse(BackfillStatus.NONE);
+  }
+}

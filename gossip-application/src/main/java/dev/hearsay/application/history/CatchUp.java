@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.history;
+
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.delivery.FetchedBlockVerifier;
+import dev.hearsay.application.history.BatchResult.Outcome;
+import dev.hearsay.application.ledger.Follower;
+import dev.hearsay.application.ledger.ReorderBuffer.Item;
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.discovery.NetworkMember;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.Rejection;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.SigningException;
+import dev.hearsay.domain.time.Now;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Extends a ledger forward when gossip does not supply its next block. This happens in two cases.
+ *
+ * <p><b>The configuration at the ledger's height does not admit this node.</b> That configuration
+ * may be long outdated: the organization was added later, was removed and added again, or has since
+ * replaced its CA. Peers and orderers grant access according to their own, current configuration,
+ * so the node simply asks them for the next blocks, until one of those blocks admits it.
+ *
+ * <p><b>The ledger has stalled</b> although later blocks exist. The node asks the sources that
+ * gossip is not asking. If that does not help, the channel waits. Only a join block that is ahead
+ * of the ledger moves the ledger past the gap, because only an operator can supply such a block.
+ *
+ * <p>Confined to the follower's loop, except for {@link #problem}.
+ */
+public final class CatchUp implements FetchTarget {
+
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+  private static final Bytes PROBE = Bytes.utf8("hearsay: is this node a reader?");
+
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration UNTIL_FETCH = Duration.ofSeconds(8);
+  private static final Duration UNTIL_JOIN_BLOCK = Duration.ofSeconds(16);
+  private static final Duration UNTIL_WARNING = Duration.ofSeconds(30);
+
+  /** How long to wait for the blocks before the join block if no peer denies having them. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(400);
+
+  private final ChannelLedger ledger;
+  private final Follower follower;
+  private final HistoryPorts ports;
+  private final Sources sources;
+  private final FetchedBlockVerifier verifier;
+  private final BatchFetcher fetcher;
+
+  /** The last configuration that was checked, and whether it accepts this node's certificate. */
+  private @Nullable ChannelConfig checked;
+
+  private boolean acceptsCertificate;
+
+  /** The height at the last check, and the last time that the ledger grew or lacked nothing. */
+  private long height;
+
+  private long progressNanos;
+
+  /**
+   * The sources that have not responded to their last request, and may be sending a large block.
+   */
+  private final Set<String> silent = new HashSet<>();
+
+  /** Whether a source has responded that it does not have the next block. */
+  private boolean wasDenied;
+
+  private boolean hasFetched;
+  private volatile String problem = "";
+
+  /** Creates an instance that does nothing until {@link #start} is called. */
+  public CatchUp(ChannelLedger ledger, Follower follower, HistoryPorts ports) {
+    this.ledger = ledger;
+    this.follower = follower;
+    this.ports = ports;
+    this.sources = new Sources(ledger, ports);
+    this.verifier = new FetchedBlockVerifier(ports.gossip().channel(), ports.crypto(), follower);
+    this.fetcher =
+        new BatchFetcher(
+            this, sources.inOrder(this::peers, this::usesOrderers), new Semaphore(1), ports);
+  }
+
+  /** Starts watching the ledger. */
+  public void start() {
+    progressNanos = ports.now().elapsedNanos();
+    check();
+  }
+
+  /** Returns what the channel is waiting for and what to do about it, or empty. Thread-safe. */
+  public String problem() {
+    return problem;
+  }
+
+  private void check() {
+    ports.loop().after(CHECK_INTERVAL, this::check);
+    Now now = ports.now();
+    if (height != ledger.height() || !hasLaterBlocks()) {
+      height = ledger.height();
+      progressNanos = now.elapsedNanos();
+      wasDenied = false;
+      silent.clear();
+      problem = "";
+    } else if (isBeforeJoinBlock() && isGapPermanent(now)) {
+      ledger.joinBlock().ifPresent(block -> follower.skipTo(ledger.joinNumber(), block));
+    } else if (problem.isEmpty() && now.hasPassed(UNTIL_WARNING, progressNanos)) {
+      problem =
+          ("block %s has not arrived, although later blocks exist; if no peer or orderer has it,"
+                  + " run 'hearsay channel join' with a newer configuration block")
+              .formatted(Long.toUnsignedString(height));
+      LOG.warn("channel '{}' is waiting: {}", ports.gossip().channel(), problem);
+    }
+    fetcher.wake();
+  }
+
+  private boolean hasLaterBlocks() {
+    return follower.hasGap()
+        || isBeforeJoinBlock()
+        || isBelow(ledger.height(), ports.gossip().advertisedHeight());
+  }
+
+  private boolean isBeforeJoinBlock() {
+    return !isBelow(ledger.joinNumber(), ledger.height());
+  }
+
+  /** Returns whether the peers have had enough time to supply the next block. */
+  private boolean isGapPermanent(Now now) {
+    boolean isCertain = (wasDenied || !ports.gossip().peers().isEmpty()) && silent.isEmpty();
+    return now.hasPassed(isCertain ? UNTIL_JOIN_BLOCK : LONGEST_WAIT, progressNanos);
+  }
+
+  /** Gossip asks the peers itself, unless it has given up. Asking twice would double the load. */
+  private List<NetworkMember> peers(long number) {
+    if (!isAdmitted()) {
+      return sources.possibleMembers();
+    }
+    return follower.isNextGivenUp() || isBeforeJoinBlock() ? sources.peersAbove(number) : List.of();
+  }
+
+  /** A static leader's own stream asks the orderers too, but does not reveal their response. */
+  private boolean usesOrderers() {
+    Leadership leadership = ports.delivery().leadership();
+    return leadership == Leadership.ELECTED
+        || (leadership == Leadership.STATIC && isBeforeJoinBlock());
+  }
+
+  @Override
+  public boolean prepare() {
+    if (follower.isWaitingForNode()) {
+      follower.then(() -> ports.loop().execute(fetcher::wake));
+      return false;
+    }
+    boolean isNeeded = hasFetched || ports.now().hasPassed(UNTIL_FETCH, progressNanos);
+    hasFetched = false;
+    return !isAdmitted() || (isNeeded && hasLaterBlocks());
+  }
+
+  @Override
+  public OptionalLong next() {
+    return follower.isWaitingForNode() ? OptionalLong.empty() : OptionalLong.of(ledger.height());
+  }
+
+  private boolean isAdmitted() {
+    if (!ledger.isMember()) {
+      return false;
+    }
+    ChannelConfig config = ledger.config();
+    if (checked == null || checked.sequence() != config.sequence()) {
+      checked = config;
+      acceptsCertificate = isReader(config.channel());
+    }
+    return acceptsCertificate;
+  }
+
+  private boolean isReader(ChannelId channel) {
+    MessageCryptoService crypto = ports.crypto();
+    try {
+      return crypto.verifyByChannel(channel, crypto.self().identity(), crypto.sign(PROBE), PROBE);
+    } catch (SigningException unavailable) {
+      return true; // Without its key, the node could not fetch anything.
+    }
+  }
+
+  @Override
+  public BlockRange range(long count) {
+    return new BlockRange(ledger.height(), ledger.height() + count);
+  }
+
+  @Override
+  public Verdict accept(long number, Bytes block, String source) {
+    Optional<String> rejection = verifier.problemWith(number, block);
+    if (rejection.isPresent()) {
+      return new Verdict.Rejected(Rejection.BAD_BLOCK, rejection.get());
+    }
+    hasFetched = true;
+    follower.add(new Item(number, block));
+    ports.loop().execute(follower::force); // Runs after the rest of the batch.
+    return new Verdict.Stored();
+  }
+
+  @Override
+  public Duration finished(BatchResult result) {
+    if (result.outcome() == Outcome.SILENT) {
+      silent.add(result.source());
+    } else {
+      silent.remove(result.source());
+    }
+    wasDenied |= result.outcome() == Outcome.LACKING;
+    return Duration.ZERO;
+  }
+}

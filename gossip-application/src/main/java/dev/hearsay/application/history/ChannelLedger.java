@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.history;
+
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.id.Bytes;
+import java.util.Optional;
+
+/** What the state machines in this package need to know about a channel's ledger. Thread-safe. */
+public interface ChannelLedger {
+
+  /** Returns the newest known configuration. */
+  ChannelConfig config();
+
+  /** Returns whether that configuration lists the local organization. */
+  boolean isMember();
+
+  /** Returns the orderers in that configuration. */
+  OrderingService orderers();
+
+  /** Returns the number of the next block, unsigned. */
+  long height();
+
+  /** Returns the number of the join block, unsigned. */
+  long joinNumber();
+
+  /** Returns the join block, or empty if it can no longer be read. */
+  Optional<Bytes> joinBlock();
+}

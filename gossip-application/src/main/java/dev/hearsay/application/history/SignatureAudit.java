@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.history;
+
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
+import dev.hearsay.application.log.PrintableText;
+import dev.hearsay.domain.id.BlockNumbers;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.port.BackfillableLedger;
+import dev.hearsay.domain.port.BlockFormat;
+import dev.hearsay.domain.port.BlockVerifier;
+import dev.hearsay.domain.port.MessageCryptoService;
+import dev.hearsay.domain.port.MessageCryptoService.BlockVerdict;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Verifies the signatures of backfilled blocks, from the newest to the oldest. The hash chain
+ * proves a block's content but not its metadata. The signatures of a block must satisfy the
+ * configuration that precedes the block, so the audit first searches the stored blocks for that
+ * configuration, and then verifies the blocks above it. The audit stops at a block that fails,
+ * until that block has been replaced.
+ */
+final class SignatureAudit {
+
+  private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
+
+  private final BackfillableLedger ledger;
+  private final VerifiedBlocks verified;
+  private final BlockFormat format;
+  private final MessageCryptoService crypto;
+  private final ChannelId channel;
+
+  /** The value of {@link VerifiedBlocks#first} that the other fields refer to. */
+  private long first = -1;
+
+  /** The lowest block that the search has read. If there is a verifier, its configuration block. */
+  private long searched;
+
+  /** Configurations with this sequence number or a higher one did not take effect. */
+  private long sequenceLimit;
+
+  private @Nullable BlockVerifier verifier;
+  private String failure = "";
+  private boolean hasWarned;
+
+  SignatureAudit(
+      BackfillableLedger ledger, VerifiedBlocks verified, BlockFormat format, HistoryPorts ports) {
+    this.ledger = ledger;
+    this.verified = verified;
+    this.format = format;
+    this.crypto = ports.crypto();
+    this.channel = ports.gossip().channel();
+  }
+
+  /** Returns the number of the block to verify next. */
+  long next() {
+    return verified.first() - 1;
+  }
+
+  /** Returns why the block to verify next has failed, or empty if it has not. */
+  String failure() {
+    return first == verified.first() ? failure : "";
+  }
+
+  /**
+   * Reads one stored block, either to verify it or to search it for a configuration.
+   *
+   * @param lowest the number of the ledger's first block
+   * @param isComplete whether no earlier block will ever be stored
+   * @return the size of the block, or 0 if the audit cannot continue now
+   * @throws UncheckedIOException if the ledger cannot be read
+   */
+  int step(long lowest, boolean isComplete) {
+    if (!failure().isEmpty() || !isBelow(lowest, verified.first())) {
+      return 0;
+    }
+    if (first != verified.first()) {
+      startSearch();
+    }
+    if (verifier == null && isBelow(lowest, searched)) {
+      return search();
+    }
+    if (verifier == null && !isComplete) {
+      return 0;
+    }
+    Bytes block = read(next());
+    failure = problemWith(block).orElse("");
+    if (failure.isEmpty()) {
+      passed(lowest);
+    }
+    return block.length();
+  }
+
+  private void startSearch() {
+    first = verified.first();
+    searched = next();
+    verifier = null;
+    failure = "";
+    sequenceLimit =
+        format
+            .configSequence(read(searched))
+            .or(() -> ledger.read(first).flatMap(format::configSequence))
+            .orElse(BlockNumbers.HIGHEST);
+  }
+
+  private int search() {
+    Bytes block = read(searched - 1);
+    searched--;
+    if (format
+        .configSequence(block)
+        .filter(sequence -> isBelow(sequence, sequenceLimit))
+        .isPresent()) {
+      verifier = verifierOf(block);
+    }
+    return block.length();
+  }
+
+  private BlockVerifier verifierOf(Bytes configuration) {
+    String reason = "the crypto adapter does not implement verifierOf";
+    try {
+      Optional<BlockVerifier> found =
+          format.configuration(configuration).flatMap(crypto::verifierOf);
+      if (found.isPresent()) {
+        return found.get();
+      }
+    } catch (IllegalArgumentException unusable) {
+      reason = String.valueOf(unusable.getMessage());
+    }
+    if (!hasWarned) {
+      hasWarned = true;
+      LOG.warn(
+          "channel '{}': the signatures of the backfilled blocks after block {} cannot be verified:"
+              + " {}",
+          channel,
+          Long.toUnsignedString(searched),
+          PrintableText.of(reason));
+    }
+    return crypto::verifyContent;
+  }
+
+  /**
+   * Returns the reason why a copy of the block to verify next is invalid, or empty if it is valid.
+   * No configuration precedes the genesis block, so only its content is verified.
+   */
+  Optional<String> problemWith(Bytes block) {
+    BlockVerifier current = verifier == null ? crypto::verifyContent : verifier;
+    return current.verifyBlock(channel, next(), block) instanceof BlockVerdict.Refused(var detail)
+        ? Optional.of(detail)
+        : Optional.empty();
+  }
+
+  /**
+   * Records that the block to verify next is valid, or has been replaced with a valid copy. The
+   * ledger remembers the progress whenever a configuration has been dealt with.
+   */
+  void passed(long lowest) {
+    long number = first - 1;
+    failure = "";
+    if (verified.add(number)
+        && (number == lowest || (verifier != null && number == searched + 1))) {
+      ledger.markVerified(number);
+    } else {
+      first = number;
+    }
+  }
+
+  /** Reads a block that must be in the ledger. */
+  Bytes read(long number) {
+    return ledger
+        .read(number)
+        .orElseThrow(() ->
+            new UncheckedIOException(
+                "block " + Long.toUnsignedString(number) + " cannot be read", new IOException()));
+  }
+}

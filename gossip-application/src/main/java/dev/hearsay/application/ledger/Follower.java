@@ -1,0 +1,362 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.ledger;
+
+import static dev.hearsay.domain.id.BlockNumbers.isBelow;
+
+import dev.hearsay.application.ledger.ReorderBuffer.Item;
+import dev.hearsay.application.loop.EventLoop;
+import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.Rejection;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes a channel's blocks to a ledger in order, whatever their source, and reports the ledger's
+ * durable height to the node.
+ *
+ * <p>Every request is a step in a queue. Steps normally run immediately, but they wait while the
+ * node is joining the channel or applying a configuration. The queue is bounded by the channel's
+ * limit on unread blocks.
+ *
+ * <p>The follower stops when it is closed or when the ledger throws. It then closes its {@link
+ * #scope}, which also stops the state machines that supply it with blocks. Confined to its loop,
+ * unless noted otherwise.
+ */
+@InternalApi
+public final class Follower {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LedgerFollower.class);
+
+  private final CommitTarget ledger;
+  private final ChannelGossip gossip;
+  private final EventLoop loop;
+  private final LoopScope scope;
+  private final Consumer<Optional<Throwable>> onStop;
+  private final ReorderBuffer buffer;
+  private final Queue<Runnable> steps = new ArrayDeque<>();
+
+  /** The results of {@link #request} that are not complete yet, oldest first. */
+  private final Queue<CompletableFuture<Void>> requests = new ArrayDeque<>();
+
+  /** The actions to run once the blocks that were appended since the last force are durable. */
+  private final List<Runnable> whenDurable = new ArrayList<>();
+
+  private boolean isRunningSteps;
+  private boolean isWaitingForNode;
+  private boolean nodeLacksHeight;
+
+  /**
+   * Creates a follower that does nothing until {@link #start} is called.
+   *
+   * @param onStop called once, with the failure that stopped the follower if there is one
+   */
+  public Follower(
+      CommitTarget ledger,
+      ChannelGossip gossip,
+      EventLoop loop,
+      Consumer<Optional<Throwable>> onStop) {
+    this.ledger = ledger;
+    this.gossip = gossip;
+    this.loop = loop;
+    this.scope = new LoopScope(loop, this::abort);
+    this.onStop = onStop;
+    this.buffer = new ReorderBuffer(ledger.height());
+  }
+
+  /** Subscribes to the channel's blocks. Call this before {@link #join}, so no block is missed. */
+  public void start() {
+    gossip.subscribe(this);
+  }
+
+  /** Has the node join the channel, and reports the height. Later steps wait for both. */
+  public void join(ChannelConfig config) {
+    awaitNode(
+        gossip.join(config), () -> awaitNode(gossip.updateHeight(height(), lastHash()), () -> {}));
+  }
+
+  // ---- Steps
+
+  /** Adds a verified block. It is not durable until the next call to {@link #force}. */
+  public void add(Item block) {
+    change(block.number(), () -> buffer.put(block));
+  }
+
+  /** Records that the node will not deliver the missing blocks in a range. */
+  public void giveUp(long from, long to) {
+    change(from, () -> buffer.giveUp(from, to));
+  }
+
+  /** Continues with a later block that the ledger trusts, and drops the blocks before it. */
+  public void skipTo(long number, Bytes block) {
+    then(() -> {
+      if (!isBelow(number, height())) {
+        buffer.withdraw(height(), number + 1);
+        buffer.giveUp(height(), number);
+        buffer.put(new Item(number, block));
+      }
+    });
+    force();
+  }
+
+  /** Drops the waiting blocks in a range, because they belong to a fork. */
+  public void withdraw(long from, long to) {
+    change(from, () -> buffer.withdraw(from, to));
+  }
+
+  /**
+   * A number below the ledger height means that the node does not know the height, for example
+   * because it has just rejoined the channel.
+   */
+  private void change(long number, Runnable change) {
+    then(() -> {
+      nodeLacksHeight |= isBelow(number, height());
+      change.run();
+    });
+  }
+
+  /** Makes the appended blocks durable, and then reports the height. */
+  public void force() {
+    then(this::makeDurable);
+  }
+
+  /** Runs an action once all earlier steps have taken effect. */
+  public void then(Runnable step) {
+    steps.add(step);
+    scope.run(this::proceed);
+  }
+
+  /**
+   * Takes steps on behalf of another thread. Thread-safe.
+   *
+   * @return a stage that completes once the steps have taken effect, or fails with the reason why
+   *     this follower has stopped
+   */
+  public CompletionStage<Void> request(Runnable action) {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    loop.call(() -> {
+      if (!scope.isOpen()) {
+        result.completeExceptionally(stopped());
+        return;
+      }
+      requests.add(result);
+      scope.run(action);
+      then(() -> requests.remove().complete(null));
+    });
+    return result;
+  }
+
+  /** Publishes a block through the node, and then stores it. Thread-safe. */
+  public CompletionStage<Void> publish(long number, Bytes block) {
+    return gossip
+        .publish(number, block)
+        .thenComposeAsync(
+            published -> request(() -> store(number, block)), Thread::startVirtualThread);
+  }
+
+  /** Adds a block that the node does not deliver, and makes it durable. */
+  public void store(long number, Bytes block) {
+    add(new Item(number, block));
+    force();
+  }
+
+  // ---- Committing
+
+  private void proceed() {
+    if (isRunningSteps) {
+      return;
+    }
+    isRunningSteps = true;
+    while (!isWaitingForNode && scope.isOpen()) {
+      Optional<Item> next = buffer.poll(item -> ledger.maySkipTo(item.number(), item.block()));
+      if (next.isPresent()) {
+        commit(next.get());
+      } else if (steps.isEmpty()) {
+        break;
+      } else {
+        steps.remove().run();
+      }
+    }
+    isRunningSteps = false;
+  }
+
+  private void commit(Item item) {
+    long begin = loop.now().elapsedNanos();
+    switch (ledger.prepare(item.number(), item.block())) {
+      case CommitTarget.Ready(Runnable append) -> append(item, append, begin);
+      case CommitTarget.Pending(CompletionStage<Void> change, Runnable append) ->
+          awaitNode(change, () -> append(item, append, begin));
+      case CommitTarget.Discarded(String reason) -> {
+        buffer.discard(item, height());
+        reportRejection(reason);
+      }
+    }
+  }
+
+  private void awaitNode(CompletionStage<Void> stage, Runnable action) {
+    isWaitingForNode = true;
+    scope.when(
+        stage,
+        done -> {
+          isWaitingForNode = false;
+          action.run();
+          proceed();
+        });
+  }
+
+  private void append(Item item, Runnable append, long beginNanos) {
+    if (item.number() != height()) {
+      LOG.warn(
+          "skipped blocks {} to {} of channel '{}': they can no longer be pulled",
+          Long.toUnsignedString(height()),
+          Long.toUnsignedString(item.number() - 1),
+          gossip.channel());
+    }
+    append.run();
+    Runnable done = item.done();
+    whenDurable.add(() -> {
+      gossip
+          .metrics()
+          .on(new GossipEvent.BlockCommitted(gossip.channel(), loop.now().since(beginNanos)));
+      done.run();
+    });
+  }
+
+  private void makeDurable() {
+    boolean hasGrown = !whenDurable.isEmpty();
+    if (hasGrown) {
+      ledger.force();
+      whenDurable.forEach(Runnable::run);
+      whenDurable.clear();
+    }
+    if (hasGrown || nodeLacksHeight) {
+      nodeLacksHeight = false;
+      gossip.ledgerGrew(height(), lastHash());
+    }
+    gossip.metrics().on(new GossipEvent.BlocksWaiting(gossip.channel(), buffer.size()));
+  }
+
+  private void reportRejection(String reason) {
+    gossip
+        .metrics()
+        .on(new GossipEvent.Rejected(Rejection.BAD_BLOCK, "channel " + gossip.channel(), reason));
+  }
+
+  // ---- Stopping
+
+  /** Makes the appended blocks durable and stops. Blocks that are still waiting are dropped. */
+  public void close() {
+    scope.run(this::makeDurable);
+    if (scope.isOpen()) {
+      try {
+        scope.close();
+      } finally {
+        end(Optional.empty());
+      }
+    }
+  }
+
+  /** Stops because of a failure, which is reported even if logging or cleaning up throws. */
+  public void abort(Throwable failure) {
+    if (failure instanceof RefusedBlockException) {
+      // The earlier blocks must not be lost. If this fails, the follower stops for that reason.
+      scope.run(this::makeDurable);
+    }
+    if (!scope.isOpen()) {
+      return;
+    }
+    try {
+      scope.close();
+      if (failure instanceof RefusedBlockException) {
+        LOG.error(
+            "the ledger of channel '{}' stopped at a rejected block: {}",
+            gossip.channel(),
+            failure.getMessage());
+        reportRejection(String.valueOf(failure.getMessage()));
+      }
+    } catch (Throwable secondary) {
+      suppress(secondary, failure);
+    } finally {
+      end(Optional.of(failure));
+    }
+  }
+
+  private void end(Optional<Throwable> failure) {
+    steps.clear();
+    onStop.accept(failure);
+    while (!requests.isEmpty()) {
+      requests.remove().completeExceptionally(failure.orElseGet(this::stopped));
+    }
+  }
+
+  private Throwable stopped() {
+    return new IllegalStateException(
+        "the ledger of channel '" + gossip.channel() + "' has stopped");
+  }
+
+  /** Logs an unexpected failure. Never throws, even if the heap is exhausted. */
+  public static void log(ChannelId channel, Throwable failure) {
+    try {
+      LOG.error("the ledger of channel '{}' failed", channel, failure);
+    } catch (Throwable secondary) {
+      suppress(secondary, failure);
+    }
+  }
+
+  /**
+   * Adds a suppressed exception unless it is the failure itself. The JVM can reuse one {@link
+   * OutOfMemoryError} instance, and an exception cannot suppress itself.
+   */
+  static void suppress(Throwable secondary, Throwable failure) {
+    if (!secondary.equals(failure)) {
+      failure.addSuppressed(secondary);
+    }
+  }
+
+  // ---- State
+
+  /** Returns the scope of this follower, which is closed when the follower stops. */
+  public LoopScope scope() {
+    return scope;
+  }
+
+  /** Returns the number of the next block, unsigned. */
+  public long height() {
+    return ledger.height();
+  }
+
+  /** Returns the hash of the last block, or empty if it is unknown. */
+  public Bytes lastHash() {
+    return ledger.lastHash();
+  }
+
+  /**
+   * Returns whether the node is joining or applying a configuration, so that steps have to wait.
+   */
+  public boolean isWaitingForNode() {
+    return isWaitingForNode;
+  }
+
+  /** Returns whether later blocks are waiting for the next block. */
+  public boolean hasGap() {
+    return buffer.size() > 0;
+  }
+
+  /** Returns whether the node has stopped looking for the next block. */
+  public boolean isNextGivenUp() {
+    return buffer.isNextGivenUp();
+  }
+}

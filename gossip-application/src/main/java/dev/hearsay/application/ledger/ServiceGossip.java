@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.application.ledger;
+
+import dev.hearsay.application.ledger.ReorderBuffer.Item;
+import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.node.ChannelMessage;
+import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.service.BlockDelivery;
+import dev.hearsay.application.service.BlockNews;
+import dev.hearsay.application.service.ChainNews;
+import dev.hearsay.application.service.GossipService;
+import dev.hearsay.application.service.MessageFilter;
+import dev.hearsay.application.service.Subscription;
+import dev.hearsay.application.service.SubscriptionCutOffException;
+import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.Content.LeadershipMessage;
+import dev.hearsay.domain.message.Content.Payload;
+import dev.hearsay.domain.message.Content.RemoteStateRequest;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.GossipMetrics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** Connects the state machines of one channel to a running node. */
+@InternalApi
+public record ServiceGossip(GossipService service, ChannelId channel) implements ChannelGossip {
+
+  /** The maximum number of deliveries that share the cost of being made durable. */
+  private static final int MAX_BATCH = 256;
+
+  @Override
+  public NodeView view() {
+    return service.view();
+  }
+
+  @Override
+  public GossipMetrics metrics() {
+    return service.metrics();
+  }
+
+  @Override
+  public CompletionStage<Void> join(ChannelConfig config) {
+    return service.joinChan(config);
+  }
+
+  @Override
+  public CompletionStage<Void> leave() {
+    return service.leaveChan(channel);
+  }
+
+  @Override
+  public void serve(BlockReader ledger, boolean needsEveryBlock) {
+    service.serveBlocks(channel, ledger);
+    service.requireEveryBlock(channel, needsEveryBlock);
+  }
+
+  @Override
+  public CompletionStage<Void> updateHeight(long height, Bytes lastHash) {
+    return service.updateLedgerHeight(height, lastHash, channel);
+  }
+
+  @Override
+  public void ledgerGrew(long height, Bytes lastHash) {
+    service.ledgerGrew(height, lastHash, channel);
+  }
+
+  @Override
+  public CompletionStage<Void> publish(long number, Bytes block) {
+    return service.gossipBlock(channel, number, block);
+  }
+
+  @Override
+  public CompletionStage<List<Payload>> fetch(PeerAddress peer, RemoteStateRequest range) {
+    return service.fetchBlocks(channel, peer, range);
+  }
+
+  @Override
+  public void gossip(LeadershipMessage message) {
+    var ignored = service.gossip(new GossipMessage(0, channel, Tag.CHAN_AND_ORG, message));
+  }
+
+  @Override
+  public void subscribe(Follower follower) {
+    feed(
+        service.acceptChain(channel),
+        follower.scope(),
+        batch -> {
+          batch.forEach(news -> enter(news, follower));
+          follower.force();
+        },
+        follower::close);
+  }
+
+  private static void enter(ChainNews news, Follower follower) {
+    switch (news) {
+      case BlockDelivery block ->
+          follower.add(new Item(block.number(), block.block(), block::done));
+      case BlockNews.GivenUp(var ignored, long from, long to) -> follower.giveUp(from, to);
+      case ChainNews.Withdrawn(var ignored, long from, long to) -> follower.withdraw(from, to);
+    }
+  }
+
+  @Override
+  public void subscribe(LoopScope scope, Consumer<LeadershipMessage> handler) {
+    feed(
+        service.accept(
+            MessageFilter.<ChannelMessage>everything().in(channel).saying(LeadershipMessage.class)),
+        scope,
+        batch -> batch.forEach(message -> handler.accept((LeadershipMessage) message.content())),
+        scope::close);
+  }
+
+  /**
+   * Moves messages to a loop. The next batch is read only after the loop has handled the previous
+   * one, so any backlog stays in the subscription, where it is bounded.
+   *
+   * @param onEnd runs on the loop if the subscription ends because the node has stopped
+   */
+  private <T> void feed(
+      Subscription<T> messages, LoopScope scope, Consumer<List<T>> handler, Runnable onEnd) {
+    scope.onClose(messages::close);
+    Runnable reader =
+        () -> {
+          try {
+            for (T first : messages) {
+              List<T> batch = batchOf(first, messages);
+              scope.call(() -> handler.accept(batch));
+            }
+            scope.call(onEnd);
+          } catch (RuntimeException | Error failure) {
+            scope.call(() -> {
+              throw failure;
+            });
+          }
+        };
+    var ignored = Thread.ofVirtual().name("hearsay-channel-" + channel).start(reader);
+  }
+
+  private static <T> List<T> batchOf(T first, Subscription<T> messages) {
+    List<T> batch = new ArrayList<>(List.of(first));
+    try {
+      boolean hasMore = true;
+      while (hasMore && batch.size() < MAX_BATCH) {
+        hasMore = messages.poll(Duration.ZERO).map(batch::add).isPresent();
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } catch (SubscriptionCutOffException ended) {
+      // The next read will throw this exception again, after the batch has been handled.
+    }
+    return batch;
+  }
+}

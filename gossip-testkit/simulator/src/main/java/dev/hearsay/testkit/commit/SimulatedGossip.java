@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package dev.hearsay.testkit.commit;
+
+import dev.hearsay.application.ledger.ChannelGossip;
+import dev.hearsay.application.ledger.Follower;
+import dev.hearsay.application.ledger.ReorderBuffer.Item;
+import dev.hearsay.application.loop.LoopScope;
+import dev.hearsay.application.node.ChannelMessage;
+import dev.hearsay.application.node.Input.Command;
+import dev.hearsay.application.node.Interest;
+import dev.hearsay.application.node.Load;
+import dev.hearsay.application.node.NodeView;
+import dev.hearsay.application.node.Output;
+import dev.hearsay.application.node.Reply;
+import dev.hearsay.application.service.PendingCommands;
+import dev.hearsay.domain.block.BlockEvent;
+import dev.hearsay.domain.block.BlockRange;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.connection.PeerAddress;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
+import dev.hearsay.domain.message.Content;
+import dev.hearsay.domain.message.Content.LeadershipMessage;
+import dev.hearsay.domain.message.Content.Payload;
+import dev.hearsay.domain.message.Content.RemoteStateRequest;
+import dev.hearsay.domain.message.Envelope;
+import dev.hearsay.domain.message.GossipMessage;
+import dev.hearsay.domain.message.SignedMessage;
+import dev.hearsay.domain.message.Tag;
+import dev.hearsay.domain.port.BlockReader;
+import dev.hearsay.domain.port.GossipMetrics;
+import dev.hearsay.domain.port.MessageCodec;
+import dev.hearsay.domain.trust.MessageSigner;
+import dev.hearsay.testkit.crypto.KeylessAuthority;
+import dev.hearsay.testkit.simulation.SimulatedNode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * Connects the state machines of one channel to one process of a simulated node. Once that process
+ * has ended, commands have no effect and never complete.
+ */
+public class SimulatedGossip implements ChannelGossip {
+
+  /** Subscription IDs start here, to avoid collisions with those of other channels. */
+  private static final long FIRST_SUBSCRIPTION = 1_000;
+
+  private final MessageCodec codec;
+  private final SimulatedNode node;
+  private final ChannelId channel;
+  private final SimulatedLoop loop;
+  private final Map<Long, CompletableFuture<Reply>> awaited = new HashMap<>();
+  private final Map<Long, Consumer<Output>> subscribers = new HashMap<>();
+  private long subscriptions = FIRST_SUBSCRIPTION;
+  private NodeView view;
+
+  /** Creates a connection. Pass the node's outputs to {@link #told}. */
+  public SimulatedGossip(
+      MessageCodec codec, SimulatedNode node, ChannelId channel, SimulatedLoop loop) {
+    this.codec = codec;
+    this.node = node;
+    this.channel = channel;
+    this.loop = loop;
+    this.view = node.view();
+  }
+
+  /**
+   * Handles an output from the node. The node is in the middle of a step, so this defers all work.
+   */
+  public void told(Output output) {
+    switch (output) {
+      case Output.Replied(long ticket, Reply reply) when ticket != 0 ->
+          loop.execute(() ->
+              Optional.ofNullable(awaited.remove(ticket)).ifPresent(to -> to.complete(reply)));
+      case Output.Delivered(long id, var ignored) -> deliver(id, output);
+      case Output.OfBlocks(long id, var ignored, var event) -> deliver(id, output);
+      default -> {}
+    }
+  }
+
+  private void deliver(long subscription, Output output) {
+    Optional.ofNullable(subscribers.get(subscription)).ifPresent(to -> to.accept(output));
+  }
+
+  private CompletionStage<Reply> request(Command command) {
+    CompletableFuture<Reply> reply = new CompletableFuture<>();
+    loop.call(() -> awaited.put(node.command(command), reply));
+    return reply.thenApply(PendingCommands::orThrow);
+  }
+
+  private CompletionStage<Void> execute(Command command) {
+    return request(command).thenAccept(reply -> {});
+  }
+
+  private void send(Command command) {
+    loop.call(() -> node.command(command));
+  }
+
+  @Override
+  public ChannelId channel() {
+    return channel;
+  }
+
+  @Override
+  public NodeView view() {
+    loop.call(() -> view = node.view());
+    return view;
+  }
+
+  /** Events do not need to be reported, because the invariants check the ledgers. */
+  @Override
+  public GossipMetrics metrics() {
+    return event -> {};
+  }
+
+  @Override
+  public CompletionStage<Void> join(ChannelConfig config) {
+    return execute(new Command.JoinChannel(config));
+  }
+
+  @Override
+  public CompletionStage<Void> leave() {
+    return execute(new Command.LeaveChannel(channel));
+  }
+
+  @Override
+  public void serve(BlockReader ledger, boolean needsEveryBlock) {
+    node.serveBlocks(channel, ledger);
+    send(new Command.RequireEveryBlock(channel, needsEveryBlock));
+  }
+
+  @Override
+  public CompletionStage<Void> updateHeight(long height, Bytes lastHash) {
+    return execute(new Command.UpdateLedgerHeight(channel, height, lastHash));
+  }
+
+  @Override
+  public void ledgerGrew(long height, Bytes lastHash) {
+    var ignored = updateHeight(height, lastHash);
+  }
+
+  @Override
+  public CompletionStage<Void> publish(long number, Bytes block) {
+    GossipMessage message = message(new Content.DataMessage(new Payload(number, block, List.of())));
+    SignedMessage unsigned = new SignedMessage(Envelope.unsigned(codec.encode(message)), message);
+    return execute(new Command.Gossip(unsigned, KeylessAuthority.linkOf(block)));
+  }
+
+  @Override
+  public void gossip(LeadershipMessage message) {
+    MessageSigner signer = new MessageSigner(node.crypto(), codec);
+    send(new Command.Gossip(signer.sign(message(message), Optional.empty())));
+  }
+
+  private GossipMessage message(Content content) {
+    return new GossipMessage(0, channel, Tag.CHAN_AND_ORG, content);
+  }
+
+  @Override
+  public CompletionStage<List<Payload>> fetch(PeerAddress peer, RemoteStateRequest range) {
+    return request(new Command.FetchBlocks(channel, peer, range))
+        .thenApply(reply -> ((Reply.Fetched) reply).blocks());
+  }
+
+  @Override
+  public void subscribe(Follower follower) {
+    subscribe(
+        Content.DataMessage.class,
+        follower.scope(),
+        output -> {
+          switch (output) {
+            case Output.Delivered(long id, ChannelMessage message) -> {
+              Payload block = ((Content.DataMessage) message.content()).payload();
+              Command read = new Command.SubscriberRead(id, loadOf(message), Load.NONE);
+              follower.add(new Item(block.number(), block.block(), () -> send(read)));
+            }
+            case Output.OfBlocks(var id, var name, BlockEvent.GivenUp(BlockRange range)) ->
+                follower.giveUp(range.from(), range.to());
+            case Output.OfBlocks(var id, var name, BlockEvent.Withdrawn(BlockRange range)) ->
+                follower.withdraw(range.from(), range.to());
+            default -> {}
+          }
+          // The deliveries that are already queued share this force.
+          follower.scope().execute(follower::force);
+        });
+  }
+
+  @Override
+  public void subscribe(LoopScope scope, Consumer<LeadershipMessage> handler) {
+    subscribe(
+        LeadershipMessage.class,
+        scope,
+        output -> {
+          if (output instanceof Output.Delivered(long id, ChannelMessage message)) {
+            send(new Command.SubscriberRead(id, Load.NONE, loadOf(message)));
+            handler.accept((LeadershipMessage) message.content());
+          }
+        });
+  }
+
+  private void subscribe(Class<? extends Content> type, LoopScope scope, Consumer<Output> handler) {
+    long id = subscriptions++;
+    subscribers.put(id, output -> scope.execute(() -> handler.accept(output)));
+    send(new Command.Subscribe(id, new Interest(List.of(type), channel)));
+    scope.onClose(() -> send(new Command.Unsubscribe(id)));
+  }
+
+  private static Load loadOf(ChannelMessage message) {
+    return new Load(1, message.signed().weight());
+  }
+}
