@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.commit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.ledger.RefusedBlockException;
+import dev.hearsay.application.testing.Chain;
+import dev.hearsay.application.testing.ChannelFixture;
+import dev.hearsay.application.testing.FakeGossip;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ChannelLifecycleTest extends ChannelFixture {
+  private static final Chain CHAIN = Chain.of("C..C.");
+
+  /** Returns a channel that has failed to store block 1. The disk is still full. */
+  private ChannelLifecycle fillDisk() {
+    ChannelLifecycle channel = join(CHAIN, 0);
+    ledger.isFull = true;
+    deliver(CHAIN, 1);
+    return channel;
+  }
+
+  private void assertResumes(ChannelLifecycle channel) {
+    ledger.isFull = false;
+    loop.advance(10);
+    deliver(CHAIN, 1, 2);
+    assertThat(gossip.served()).containsExactly(0L, 1L, 2L);
+    assertThat(channel.failure()).isEmpty();
+  }
+
+  @Test
+  void channelIsLeftWhileTheDiskIsFullAndThenResumes() {
+    ChannelLifecycle channel = fillDisk();
+    loop.advance(10);
+    assertThat(gossip.isInChannel()).isFalse();
+    assertThat(channel.failure()).containsInstanceOf(LedgerWriteException.class);
+
+    assertResumes(channel);
+    assertThat(gossip.joins).hasSize(2);
+  }
+
+  @Test
+  void fullDiskStopsTheNodeIfTheLedgerIsRequired() {
+    isLedgerOptional = false;
+
+    fillDisk();
+
+    assertThat(fatal).singleElement().isInstanceOf(LedgerWriteException.class);
+    fatal.clear();
+  }
+
+  @Test
+  void rejoiningIsRetriedWhateverFails() {
+    ChannelLifecycle channel = fillDisk();
+    ledger.isFull = false;
+    gossip.joinFailure = new IllegalStateException("planted");
+    loop.advance(10);
+    gossip.joinFailure = null;
+
+    assertResumes(channel);
+    assertThat(gossip.joins).hasSize(2);
+  }
+
+  @Test
+  void blocksThatAFailedWriteHasLostAreCommittedAgain() {
+    ChannelLifecycle channel = join(CHAIN, 0);
+    deliver(CHAIN, 1, 2);
+    ledger.isFull = true;
+    deliver(CHAIN, 3);
+    ledger.blocks.tailMap(1L).clear();
+
+    assertResumes(channel);
+    deliver(CHAIN, 3, 4);
+    assertThat(ledger.height()).isEqualTo(5);
+    assertThat(ledger.configuration()).contains(CHAIN.block(3));
+  }
+
+  @Test
+  void rejectedBlockStopsTheChannelOnlyOnceTheEarlierBlocksAreDurable() {
+    Chain chain = Chain.of("C.U");
+    ChannelLifecycle channel = join(chain, 0);
+    ledger.failsToForce = true;
+    deliver(chain, 2, 1);
+    ledger.blocks.tailMap(1L).clear();
+    ledger.failsToForce = false;
+    loop.advance(10);
+
+    deliver(chain, 1, 2);
+
+    assertThat(gossip.served()).containsExactly(0L, 1L);
+    assertThat(channel.failure()).containsInstanceOf(RefusedBlockException.class);
+  }
+
+  @Test
+  void channelThatIsLeftWhileSuspendedStaysLeft() {
+    await(fillDisk().leave());
+    ledger.isFull = false;
+
+    loop.advance(10);
+
+    assertThat(gossip.joins).hasSize(1);
+    assertThat(gossip.served()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 10})
+  void nodeThatTakesOverASuspendedChannelJoinsItOnce(long secondsWithoutNode) {
+    ChannelLifecycle channel = fillDisk();
+    FakeGossip previous = gossip;
+    await(channel.detach());
+    ledger.isFull = false;
+    loop.advance(secondsWithoutNode);
+    gossip = newNode();
+    attach(channel);
+
+    assertResumes(channel);
+    assertThat(previous.joins).hasSize(1);
+    assertThat(gossip.joins).hasSize(1);
+  }
+
+  @Test
+  void leavingStopsCommittingAndFetching() {
+    leadership = Leadership.STATIC;
+    ChannelLifecycle channel = join(CHAIN, 0);
+
+    await(channel.leave());
+    deliver(CHAIN, 1, 2, 3);
+
+    assertThat(ledger.height()).isEqualTo(1);
+    assertThat(gossip.isInChannel()).isFalse();
+    assertThat(orderer.isOpen).isFalse();
+  }
+}

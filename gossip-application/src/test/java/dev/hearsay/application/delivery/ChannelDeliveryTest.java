@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.delivery.DeliveryClientSettings.Leadership;
+import dev.hearsay.application.service.ForkedBlockException;
+import dev.hearsay.application.testing.Chain;
+import dev.hearsay.application.testing.ChannelFixture;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.PeerTime;
+import dev.hearsay.domain.id.PkiId;
+import dev.hearsay.domain.message.Content.LeadershipMessage;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ChannelDeliveryTest extends ChannelFixture {
+  private static final Chain CHAIN = Chain.of("CC" + ".".repeat(30));
+
+  private ChannelLifecycle start(Leadership mode) {
+    leadership = mode;
+    return join(CHAIN, 0);
+  }
+
+  private void sendThrough(long last) {
+    LongStream.rangeClosed(1, last).mapToObj(CHAIN::block).forEach(orderer::send);
+    loop.advance(0);
+  }
+
+  @Test
+  void eachBlockIsVerifiedWithTheConfigurationBeforeItAndPublishedAndCommitted() {
+    start(Leadership.STATIC);
+
+    sendThrough(3);
+
+    assertThat(gossip.published).containsExactly(1L, 2L, 3L);
+    assertThat(gossip.reportedHeight).isEqualTo(4);
+  }
+
+  static Stream<Bytes> invalidBlocks() {
+    return Stream.of(new Chain("fork", "C.").block(1), CHAIN.signed(1, 99));
+  }
+
+  @ParameterizedTest
+  @MethodSource("invalidBlocks")
+  void invalidBlockIsNeitherPublishedNorStoredAndIsRequestedAgain(Bytes invalid) {
+    start(Leadership.STATIC);
+
+    orderer.send(invalid);
+    loop.advance(40);
+
+    assertThat(gossip.published).isEmpty();
+    assertThat(ledger.height()).isEqualTo(1);
+    assertThat(orderer.requests).containsExactly(1L, 1L);
+  }
+
+  @Test
+  void blockThatExtendsTheLedgerIsStoredEvenIfGossipHasSeenAnotherWithItsNumber() {
+    gossip.publishFailure = new ForkedBlockException(Chain.CHANNEL, 1, "another block is known");
+    start(Leadership.STATIC);
+
+    sendThrough(1);
+    loop.advance(1);
+
+    assertThat(ledger.height()).isEqualTo(2);
+    assertThat(gossip.published).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, 2", "1, 12"})
+  void leaderWaitsForASlowPeerUntilThePeerCatchesUpOrStalls(long peerHeight, long seconds) {
+    gossip.peer("slow", 0, 1, CHAIN::block);
+    start(Leadership.STATIC);
+    sendThrough(25);
+    loop.advance(1);
+    assertThat(gossip.published).hasSize(20);
+    assertThat(gossip.reportedHeight).isEqualTo(21);
+
+    gossip.peer("slow", 0, peerHeight, CHAIN::block);
+    loop.advance(seconds);
+
+    assertThat(gossip.published).hasSize(25);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STATIC, true", "ELECTED, false"})
+  void onlyAnElectedLeaderGivesUpOnUnreachableOrderers(Leadership mode, boolean keepsTrying) {
+    orderer.isUnreachable = true;
+    ChannelLifecycle channel = start(mode);
+    loop.advance(3_600);
+    assertThat(channel.delivery()).isPresent();
+
+    loop.advance(30);
+
+    assertThat(channel.delivery().isPresent()).isEqualTo(keepsTrying);
+    assertThat(orderer.isOpen).isEqualTo(keepsTrying);
+  }
+
+  @Test
+  void electedLeaderFetchesBlocksUntilAPeerWithALowerIdDeclaresItself() {
+    gossip.peer("first", 0, 1, CHAIN::block);
+    start(Leadership.ELECTED);
+    loop.advance(6);
+    assertThat(gossip.sent).extracting(LeadershipMessage::declaration).containsExactly(false, true);
+    assertThat(orderer.isOpen).isTrue();
+
+    gossip.candidate.accept(
+        new LeadershipMessage(new PkiId(Bytes.utf8("first")), new PeerTime(1, 1), true));
+    sendThrough(1);
+
+    assertThat(orderer.isOpen).isFalse();
+    assertThat(ledger.height()).isEqualTo(1);
+  }
+
+  @Test
+  void candidateIsIdleWhileTheNodeIsOutsideTheChannel() {
+    ChannelLifecycle channel = start(Leadership.ELECTED);
+    loop.advance(6);
+    await(gossip.leave());
+    loop.advance(60);
+    assertThat(channel.delivery()).isEmpty();
+
+    await(gossip.join(channel.committer().config()));
+    loop.advance(20);
+    assertThat(channel.delivery()).isPresent();
+  }
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.testing.Chain;
+import dev.hearsay.application.testing.ChannelFixture;
+import dev.hearsay.domain.event.GossipEvent;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.message.Rejection;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BackfillTest extends ChannelFixture {
+  private static final Chain CHAIN = Chain.of("C..C..C");
+
+  /** Returns the chain's blocks, except that the signature of block 4 is damaged. */
+  private static Bytes damaged(long number) {
+    return number == 4 ? CHAIN.signed(4, 99) : CHAIN.block(number);
+  }
+
+  private void storeDamagedHistory() {
+    ledger.store(CHAIN, 6);
+    for (long number = 5; number >= 0; number--) {
+      ledger.prepend(number, damaged(number));
+    }
+  }
+
+  @Test
+  void blocksOfFormerOrderersAreServedOnlyOnceTheirConfigurationIsKnown() {
+    gossip.peer("peer", 2, 7, CHAIN::block);
+    ChannelLifecycle channel = join(CHAIN, 6);
+    loop.advance(60);
+    assertThat(ledger.first()).isEqualTo(2);
+    assertThat(gossip.served()).containsExactly(4L, 5L, 6L);
+
+    gossip.peer("peer", 0, 7, CHAIN::block);
+    loop.advance(120);
+    assertThat(gossip.served()).hasSize(7);
+    assertThat(ledger.firstVerified()).isZero();
+    assertThat(channel.backfill().remaining()).isZero();
+    assertThat(gossip.rejections).isEmpty();
+  }
+
+  @Test
+  void blockWithABadSignatureIsWithheldUntilItIsReplacedAndItsSupplierIsReported() {
+    gossip.peer("liar", 0, 7, BackfillTest::damaged);
+    ChannelLifecycle channel = join(CHAIN, 6);
+    loop.advance(10);
+    assertThat(gossip.served()).containsExactly(5L, 6L);
+    assertThat(channel.backfill().remaining()).isPositive();
+    assertThat(gossip.rejections)
+        .first()
+        .isEqualTo(
+            new GossipEvent.Rejected(
+                Rejection.BAD_BLOCK, "peer liar:7051", "backfilled block 4: wrong signature"));
+
+    gossip.peer("honest", 0, 7, CHAIN::block);
+    loop.advance(60);
+    assertThat(ledger.read(4)).contains(CHAIN.block(4));
+    assertThat(gossip.served()).hasSize(7);
+  }
+
+  @Test
+  void blockOfAnotherChainIsNotStored() {
+    gossip.peer("liar", 0, 7, new Chain("fork", CHAIN.kinds())::block);
+    join(CHAIN, 6);
+
+    loop.advance(10);
+
+    assertThat(ledger.first()).isEqualTo(6);
+    assertThat(gossip.rejections)
+        .extracting(GossipEvent.Rejected::reason)
+        .containsOnly(Rejection.WRONG_PREVIOUS_HASH);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 7", "false, 2"})
+  void storedHistoryIsAlwaysAuditedButRepairedOnlyIfBackfillIsOn(boolean backfills, int served) {
+    store = backfills ? store : store.withoutBackfill();
+    storeDamagedHistory();
+    gossip.peer("honest", 0, 7, CHAIN::block);
+    join(CHAIN, 6);
+
+    loop.advance(10);
+
+    assertThat(gossip.served()).hasSize(served);
+    assertThat(gossip.rejections)
+        .extracting(GossipEvent.Rejected::source)
+        .containsExactly("the stored history of channel trade");
+  }
+
+  @Test
+  void onlyContentIsCheckedIfTheCryptoAdapterCannotVerifyOldSignatures() {
+    crypto.implementsVerifierOf = false;
+    storeDamagedHistory();
+    join(CHAIN, 6);
+
+    loop.advance(10);
+
+    assertThat(gossip.served()).hasSize(7);
+  }
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.application.commit.ChannelLifecycle;
+import dev.hearsay.application.testing.Chain;
+import dev.hearsay.application.testing.ChannelFixture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CatchUpTest extends ChannelFixture {
+  private static final Chain CHAIN = Chain.of("C.C..C.");
+
+  @ParameterizedTest
+  @CsvSource({"peer denies having the blocks, 16", "peer is silent, 400", "no peer, 400"})
+  void storedLedgerSkipsToTheJoinBlockOnlyAfterWaitingForPeers(String situation, long seconds) {
+    ledger.store(CHAIN, 0, 1);
+    gossip.isSilent = situation.equals("peer is silent");
+    if (!situation.equals("no peer")) {
+      gossip.peer("peer", 5, 7, CHAIN::block);
+    }
+    join(CHAIN, 5);
+
+    loop.advance(seconds - 1);
+    assertThat(ledger.height()).isEqualTo(2);
+
+    loop.advance(1);
+    deliver(CHAIN, 6);
+    assertThat(ledger.blocks).containsOnlyKeys(0L, 1L, 5L, 6L);
+    assertThat(ledger.configuration()).contains(CHAIN.block(5));
+  }
+
+  @Test
+  void blocksBeforeTheJoinBlockAreFetchedIfAPeerHasThem() {
+    ledger.store(CHAIN, 0, 1);
+    gossip.peer("peer", 0, 6, CHAIN::block);
+    join(CHAIN, 5);
+
+    loop.advance(14);
+
+    assertThat(gossip.served()).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
+    assertThat(gossip.joins).containsExactly(2L);
+  }
+
+  @Test
+  void stalledChannelSaysWhatToDoUntilTheBlockArrives() {
+    ChannelLifecycle channel = join(CHAIN, 0);
+    deliver(CHAIN, 2);
+
+    loop.advance(29);
+    assertThat(channel.waiting()).isEmpty();
+    loop.advance(1);
+    assertThat(channel.waiting()).contains("block 1 ", "'hearsay channel join'");
+
+    deliver(CHAIN, 1);
+    loop.advance(2);
+    assertThat(channel.waiting()).isEmpty();
+  }
+
+  @Test
+  void blockThatArrivesAfterTheTimeoutIsMadeDurableAndReported() {
+    gossip.peer("peer", 0, 2, CHAIN::block);
+    gossip.isSilent = true;
+    join(CHAIN, 0);
+    gossip.follower().giveUp(1, 2);
+    loop.advance(12);
+
+    gossip.lateResponses.getFirst().run();
+    loop.advance(60);
+
+    assertThat(ledger.height()).isEqualTo(2);
+    assertThat(gossip.reportedHeight).isEqualTo(2);
+  }
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.application.testing;
+
+import dev.hearsay.domain.config.OrderingService;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.port.DeliveryEnd;
+import dev.hearsay.domain.port.OrdererClient;
+import dev.hearsay.domain.port.OrdererListener;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** An orderer client that sends only what a test tells it to send. */
+public final class FakeOrderer implements OrdererClient {
+  /** The number of the first block in each request. */
+  public final List<Long> requests = new ArrayList<>();
+
+  public boolean isOpen;
+
+  /** The block with which the orderer answers every request immediately, if any. */
+  public @Nullable Bytes answer;
+
+  public boolean isUnreachable;
+
+  private @Nullable OrdererListener listener;
+  private long current;
+
+  /** Sends a block in response to the last request. */
+  public void send(Bytes block) {
+    Objects.requireNonNull(listener).received(current, block);
+  }
+
+  @Override
+  public void start(OrdererListener next) {
+    listener = next;
+    isOpen = true;
+  }
+
+  @Override
+  public void deliver(long delivery, OrderingService.Orderer orderer, DeliverRequest request) {
+    current = delivery;
+    requests.add(request.first());
+    if (isUnreachable) {
+      Objects.requireNonNull(listener).ended(delivery, DeliveryEnd.UNREACHABLE, "no route");
+    } else if (answer != null) {
+      send(answer);
+    }
+  }
+
+  @Override
+  public void request(long delivery, int blocks) {}
+
+  @Override
+  public void cancel(long delivery) {}
+
+  @Override
+  public void close() {
+    isOpen = false;
+  }
+}
