@@ -48,6 +48,11 @@ class HsmSectionTest {
     return Objects.requireNonNull(config.read(yaml + more.indent(6)).msp().module());
   }
 
+  /** Returns the error without the directory, whose random name may contain the PIN's digits. */
+  private String errorOf(String yaml) {
+    return config.errorOf(yaml).replace(folder.toString(), "");
+  }
+
   @Test
   void sectionOfAFabricPeerIsRead() {
     HardwareModule module = module("");
@@ -105,7 +110,7 @@ class HsmSectionTest {
       config.variable("CORE_PEER_BCCSP_PKCS11_" + name, name.equals(missing) ? "" : PIN);
     }
 
-    assertThat(config.errorOf("peer: {mspConfigPath: msp, BCCSP: {Default: PKCS11}}"))
+    assertThat(errorOf("peer: {mspConfigPath: msp, BCCSP: {Default: PKCS11}}"))
         .containsIgnoringCase("peer.BCCSP.PKCS11." + missing + " is ''")
         .contains("; " + remedy)
         .doesNotContain(PIN);
@@ -117,7 +122,7 @@ class HsmSectionTest {
     config.variable("CORE_PEER_BCCSP_PKCS11_PIN", PIN);
     String section = "{Library: a, Label: b, KeyIds: " + ids + "}";
 
-    assertThat(config.errorOf("peer: {BCCSP: {Default: PKCS11, PKCS11: " + section + "}}"))
+    assertThat(errorOf("peer: {BCCSP: {Default: PKCS11, PKCS11: " + section + "}}"))
         .contains("peer.BCCSP.PKCS11.KeyIds", "is missing 'SKI' or 'ID'", "use a list such as")
         .doesNotContain(PIN);
   }
