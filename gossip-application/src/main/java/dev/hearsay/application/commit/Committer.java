@@ -151,11 +151,14 @@ public final class Committer implements ChannelLedger, AutoCloseable {
             format, crypto, new ActiveConfiguration(format, joinNumber, block, start.config()));
     this.position = after(block, joinNumber);
     continueFromLedger();
+    this.isUnproven = isBelow(joinNumber + 1, verified.first()) && hasLaterConfiguration();
+  }
+
+  /** Returns whether a configuration after the join block is active, or named by the last block. */
+  private boolean hasLaterConfiguration() {
     long named =
         ledger.read(height() - 1).map(last -> blocks.summary(last).lastConfiguration()).orElse(0L);
-    this.isUnproven =
-        isBelow(joinNumber + 1, verified.first())
-            && isBelow(joinNumber, higher(named, configurations.activeNumber()));
+    return isBelow(joinNumber, higher(named, configurations.activeNumber()));
   }
 
   // ---- Committing a block
