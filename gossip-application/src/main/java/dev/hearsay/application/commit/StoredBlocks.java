@@ -60,7 +60,8 @@ public final class StoredBlocks {
     }
   }
 
-  static boolean isNewer(ChannelConfig one, ChannelConfig other) {
+  /** Returns whether the first configuration has a higher sequence number than the second. */
+  public static boolean isNewer(ChannelConfig one, ChannelConfig other) {
     return Long.compareUnsigned(one.sequence(), other.sequence()) > 0;
   }
 }

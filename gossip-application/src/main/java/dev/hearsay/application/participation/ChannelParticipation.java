@@ -5,6 +5,7 @@ package dev.hearsay.application.participation;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
 import dev.hearsay.application.commit.JoinBlock;
+import dev.hearsay.application.commit.StoredBlocks;
 import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.application.participation.ParticipationStore.LastCommand;
 import dev.hearsay.domain.id.ChannelId;
@@ -254,8 +255,7 @@ public final class ChannelParticipation {
    */
   private static boolean isNeeded(ChannelHost node, JoinBlock block) {
     return node.find(block.channel())
-        .map(
-            known -> Long.compareUnsigned(known.config().sequence(), block.config().sequence()) < 0)
+        .map(known -> StoredBlocks.isNewer(block.config(), known.config()))
         .orElse(true);
   }
 
