@@ -72,6 +72,12 @@ public final class FaultInjector {
     return Collections.unmodifiableSet(kinds);
   }
 
+  /** Returns the kinds of faults that only a scenario with commits can simulate. */
+  @InternalApi
+  public static List<FaultKind> commitKinds() {
+    return CommitFaults.KINDS;
+  }
+
   /** Schedules all the given faults, relative to the current time. */
   public void inject(FaultSchedule schedule) {
     schedule.faults().forEach(this::plan);

@@ -16,6 +16,7 @@ import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Generates one random scenario per seed, for tests that run many seeds. */
 public final class RandomScenarios {
@@ -44,17 +45,10 @@ public final class RandomScenarios {
 
   private static final Duration DURATION_OF_COMMITS = Duration.ofMinutes(5);
   private static final List<FaultKind> COMMIT_FAULTS =
-      List.of(
-          FaultKind.CRASH,
-          FaultKind.RESTART,
-          FaultKind.PAUSE,
-          FaultKind.CRASH_IN_COMMIT,
-          FaultKind.NEWER_JOIN_BLOCK,
-          FaultKind.FULL_DISK,
-          FaultKind.LOST_DISK,
-          FaultKind.LYING_ORDERER,
-          FaultKind.LYING_HISTORY,
-          FaultKind.WRONG_JOIN_BLOCK);
+      Stream.concat(
+              Stream.of(FaultKind.CRASH, FaultKind.RESTART, FaultKind.PAUSE),
+              FaultInjector.commitKinds().stream())
+          .toList();
 
   private RandomScenarios() {}
 
