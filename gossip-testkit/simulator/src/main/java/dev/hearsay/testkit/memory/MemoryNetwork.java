@@ -42,7 +42,6 @@ public final class MemoryNetwork {
   private static final String NO_HANDSHAKE = "the TLS handshake failed";
 
   private final Delivery delivery;
-  private final int windowBytes;
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<Endpoint, MemoryComm> serving = new TreeMap<>();
   private final Map<String, MemoryComm> running = new TreeMap<>();
@@ -50,6 +49,7 @@ public final class MemoryNetwork {
   private final Certificates certificates = new Certificates();
   private final LinkDirections directions = new LinkDirections(this);
   private final Map<String, Uplink> uplinks = new TreeMap<>();
+  private volatile int windowBytes;
   private volatile int largestMessage = DEFAULT_LARGEST_MESSAGE;
   private WireListener listener = (from, to) -> envelope -> {};
 
@@ -65,12 +65,20 @@ public final class MemoryNetwork {
    * @throws IllegalArgumentException if the window size is not positive
    */
   public MemoryNetwork(Delivery delivery, int windowBytes) {
-    if (windowBytes < 1) {
-      throw new IllegalArgumentException(
-          "window of " + windowBytes + " bytes; it must be positive");
-    }
     this.delivery = delivery;
-    this.windowBytes = windowBytes;
+    setWindow(windowBytes);
+  }
+
+  /**
+   * Sets the window size of future links.
+   *
+   * @throws IllegalArgumentException if the size is not positive
+   */
+  public void setWindow(int bytes) {
+    if (bytes < 1) {
+      throw new IllegalArgumentException("window of " + bytes + " bytes; it must be positive");
+    }
+    windowBytes = bytes;
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.hearsay.testkit.scenario;
 
 import dev.hearsay.domain.port.Randomness;
 import dev.hearsay.testkit.fault.FaultSchedule;
-import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import java.time.Duration;
 
@@ -128,7 +127,7 @@ final class BlockPlan {
       return Duration.ZERO;
     }
     double allBytes = (double) bytes * settings.size().channels();
-    double windows = allBytes / MemoryNetwork.DEFAULT_WINDOW_BYTES / fewestLinks();
+    double windows = allBytes / settings.links().windowBytes() / fewestLinks();
     double roundTripNanos = 2.0 * settings.links().longestLatency().toNanos();
     return longer(
         settings.links().timeToSend(allBytes * copies),

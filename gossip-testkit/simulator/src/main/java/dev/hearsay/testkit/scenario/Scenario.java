@@ -170,6 +170,7 @@ public final class Scenario {
     if (settings.links().areLimited()) {
       long rate = settings.links().uplinkBytesPerSecond();
       simulation.nodes().forEach(node -> simulation.limitUplink(node, rate));
+      simulation.network().setWindow(settings.links().windowBytes());
     }
     if (settings.links().areLossy()) {
       Probability probability =

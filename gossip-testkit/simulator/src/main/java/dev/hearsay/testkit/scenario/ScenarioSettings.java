@@ -6,6 +6,7 @@ import dev.hearsay.domain.routing.PushSettings;
 import dev.hearsay.domain.routing.StrategyProvider;
 import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
+import dev.hearsay.testkit.memory.MemoryNetwork;
 import dev.hearsay.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.util.List;
@@ -123,6 +124,7 @@ public record ScenarioSettings(
 
     private static final long BYTES_PER_KILOBIT = 125;
     private static final double NANOS_PER_SECOND = 1e9;
+    private static final int LARGEST_WINDOW_BYTES = 8 << 20;
 
     /**
      * Validates the loss and the uplink. The latencies are validated with the simulation settings.
@@ -169,6 +171,15 @@ public record ScenarioSettings(
 
     long uplinkBytesPerSecond() {
       return uplinkKilobits * BYTES_PER_KILOBIT;
+    }
+
+    /**
+     * Returns the flow control window of each link. Like the window of a gRPC link that has been in
+     * use for a while, it holds what the uplink sends in one round trip.
+     */
+    int windowBytes() {
+      long bytes = 2 * longestLatency.toMillis() * uplinkBytesPerSecond() / 1_000;
+      return Math.clamp(bytes, MemoryNetwork.DEFAULT_WINDOW_BYTES, LARGEST_WINDOW_BYTES);
     }
 
     /** Returns how long a limited uplink takes to send the given number of bytes. */
