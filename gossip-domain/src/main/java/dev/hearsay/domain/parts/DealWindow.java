@@ -21,34 +21,36 @@ import java.util.List;
 final class DealWindow {
 
   /**
-   * The size of the window in bytes. Two blocks may be in flight even if their combined size
-   * exceeds the window.
+   * The limit on blocks in flight, and also on blocks kept for repairs. A member remembers this
+   * many finished blocks, and accepts more announcements than the window and the queue hold
+   * together.
    */
-  private static final int WINDOW_BYTES = 2 << 20;
+  private static final int MAX_BLOCKS = 128;
 
-  private static final int MAX_IN_FLIGHT = 32;
-  private static final int MAX_KEPT = 32;
   private static final int GAPS_KEPT = 3;
 
   private static final class Started {
     private final Deal deal;
     private final Layout layout;
     private final long turn;
+    private final WindowSizer.Start start;
     private boolean isInFlight = true;
 
     /** The last time that the block was in flight or one of its parts was sent. */
     private long activeNanos;
 
-    Started(Deal deal, long turn) {
+    Started(Deal deal, long turn, WindowSizer.Start start) {
       this.deal = deal;
       this.layout = deal.manifest().layout();
       this.turn = turn;
+      this.start = start;
     }
   }
 
   private final PartServices services;
   private final long maxBytes;
   private final RelaySelector relaySelector = new RelaySelector();
+  private final WindowSizer sizer = new WindowSizer();
   private final List<Started> started = new ArrayList<>();
 
   /** The last time that any part was sent or any block was acknowledged. */
@@ -64,13 +66,17 @@ final class DealWindow {
     this.maxBytes = maxBytes;
   }
 
-  boolean hasRoomFor(int size) {
-    List<Started> inFlight = started.stream().filter(each -> each.isInFlight).toList();
+  boolean hasRoomFor(int size, Now now) {
+    List<Started> inFlight = inFlight();
     long bytes = size + bytesOf(inFlight);
     return inFlight.isEmpty()
-        || (inFlight.size() < MAX_IN_FLIGHT
+        || (inFlight.size() < MAX_BLOCKS
             && bytes <= maxBytes / 2
-            && (inFlight.size() == 1 || bytes <= WINDOW_BYTES));
+            && sizer.allows(inFlight.size() + 1, bytes, now));
+  }
+
+  private List<Started> inFlight() {
+    return started.stream().filter(each -> each.isInFlight).toList();
   }
 
   private static long bytesOf(List<Started> blocks) {
@@ -80,7 +86,9 @@ final class DealWindow {
   /** Starts dealing a block to one or more members. */
   void start(Deal.Prepared block, List<Reachable> members, Now now) {
     Deal deal = new Deal(services, block, members, relaySelector.next(members), now);
-    started.add(new Started(deal, relaySelector.turn()));
+    List<Started> ahead = inFlight();
+    long bytes = block.whole().length() + bytesOf(ahead);
+    started.add(new Started(deal, relaySelector.turn(), sizer.start(ahead.size() + 1, bytes, now)));
     services.reportCopies(deal.manifest().number(), 1);
     progressNanos = now.elapsedNanos();
     advance(now);
@@ -101,7 +109,7 @@ final class DealWindow {
   }
 
   private void relayFailed(PkiId relay, Started block) {
-    relaySelector.failed(relay, block.turn);
+    relaySelector.failed(relay, block.turn, inFlight().size());
     services.rejections().add(Rejection.PARTS_NOT_RELAYED, relay, block.deal.manifest().block());
   }
 
@@ -117,6 +125,9 @@ final class DealWindow {
       }
       if (hasSent) {
         progressNanos = now.elapsedNanos();
+      }
+      if (each.isInFlight && each.deal.hasReachedHalf()) {
+        sizer.delivered(each.start, each.layout.size(), now);
       }
       each.isInFlight &= !each.deal.hasReachedHalf() && !isStuck(each.layout, now);
     }
@@ -138,7 +149,7 @@ final class DealWindow {
   private void dropExcess() {
     List<Started> kept =
         new ArrayList<>(started.stream().filter(each -> !each.isInFlight).toList());
-    while (kept.size() > MAX_KEPT || (kept.size() > 1 && bytesOf(kept) > maxBytes)) {
+    while (kept.size() > MAX_BLOCKS || (kept.size() > 1 && bytesOf(kept) > maxBytes)) {
       started.remove(kept.removeFirst());
     }
   }

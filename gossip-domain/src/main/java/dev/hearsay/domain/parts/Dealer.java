@@ -213,7 +213,7 @@ final class Dealer {
 
   private boolean mayStart(Queued queued, Now now) {
     return (!isContested || now.hasPassed(CONTEST, queued.announcedNanos))
-        && window.hasRoomFor(queued.block.whole().length())
+        && window.hasRoomFor(queued.block.whole().length(), now)
         && !yields(queued, now);
   }
 

@@ -14,6 +14,9 @@ import java.util.Map;
  * Chooses the relays for each block. A relay that fails is suspended for the next two blocks. Each
  * time the relay fails again right after a suspension, the next suspension is four times as long. A
  * suspended relay is not given a share to forward, but still receives all parts.
+ *
+ * <p>These lengths apply if two blocks are in flight. With more blocks in flight, a failure delays
+ * more blocks, so the suspension and the probation are longer in proportion.
  */
 final class RelaySelector {
 
@@ -27,7 +30,7 @@ final class RelaySelector {
    */
   private static final int PROBATION = 2;
 
-  /** A suspension for {@code length} blocks, up to and including turn {@code last}. */
+  /** A suspension up to and including turn {@code last}, and its length before scaling. */
   private record Suspension(int length, long last) {}
 
   private final Map<PkiId, Suspension> suspensions = BoundedCollections.map(MAX_MEMBERS);
@@ -60,15 +63,20 @@ final class RelaySelector {
     return suspension != null && atTurn <= suspension.last();
   }
 
-  /** Records that a relay did not forward its share of the block dealt in {@code failedTurn}. */
-  void failed(PkiId relay, long failedTurn) {
+  /**
+   * Records that a relay did not forward its share of the block dealt in {@code failedTurn}.
+   *
+   * @param inFlight the number of blocks in flight
+   */
+  void failed(PkiId relay, long failedTurn, int inFlight) {
     if (!isSuspended(relay, failedTurn)) {
+      long scale = Math.max(1, Math.ceilDiv(inFlight, 2));
       Suspension before = suspensions.get(relay);
       int length =
-          before != null && failedTurn <= before.last() + PROBATION
+          before != null && failedTurn <= before.last() + PROBATION * scale
               ? Math.min(4 * before.length(), MAX_SUSPENSION)
               : FIRST_SUSPENSION;
-      suspensions.put(relay, new Suspension(length, turn + length));
+      suspensions.put(relay, new Suspension(length, turn + length * scale));
     }
   }
 }

@@ -20,7 +20,8 @@
  *   <li>The data: {@code Layout}, {@code Manifest} with {@code MerkleTree}, and {@code
  *       PartMessage}.
  *   <li>The source: {@code Deal} sends and repairs one block. {@code Dealer} and {@code DealWindow}
- *       decide when to send, and {@code RelaySelector} chooses the relays.
+ *       decide when to send, {@code WindowSizer} how much, and {@code RelaySelector} chooses the
+ *       relays.
  *   <li>The receiver: {@code PartialBlock} collects and forwards one block, and {@code Deadlines}
  *       decides when parts are late. {@code Assembler} enforces limits across all blocks, {@code
  *       PartAuthenticator} checks incoming messages, and {@code Reputation} remembers bad sources.

@@ -26,7 +26,7 @@ final class RelaySelectorTest {
   }
 
   private int failAndCountSkippedBlocks() {
-    choice.failed(bad.pkiId(), choice.turn());
+    choice.failed(bad.pkiId(), choice.turn(), 2);
     return blocksUntilBadRelaysAgain();
   }
 
@@ -53,19 +53,31 @@ final class RelaySelectorTest {
     choice.next(members);
     choice.next(members);
 
-    choice.failed(bad.pkiId(), 1);
-    choice.failed(bad.pkiId(), 2);
+    choice.failed(bad.pkiId(), 1, 2);
+    choice.failed(bad.pkiId(), 2, 2);
 
     assertThat(blocksUntilBadRelaysAgain()).isEqualTo(2);
   }
 
   @Test
+  void suspensionAndProbationGrowWithTheNumberOfBlocksInFlight() {
+    choice.next(members);
+    choice.failed(bad.pkiId(), choice.turn(), 20);
+    assertThat(blocksUntilBadRelaysAgain()).isEqualTo(20);
+
+    IntStream.range(1, 20).forEach(block -> choice.next(members));
+    choice.failed(bad.pkiId(), choice.turn(), 20);
+
+    assertThat(blocksUntilBadRelaysAgain()).isEqualTo(80);
+  }
+
+  @Test
   void allMembersRelayIfMostHaveFailed() {
     choice.next(members);
-    members.subList(0, 2).forEach(member -> choice.failed(member.pkiId(), 1));
+    members.subList(0, 2).forEach(member -> choice.failed(member.pkiId(), 1, 2));
     assertThat(choice.next(members)).hasSize(2);
 
-    choice.failed(members.get(2).pkiId(), 2);
+    choice.failed(members.get(2).pkiId(), 2, 2);
 
     assertThat(choice.next(members)).containsExactlyInAnyOrderElementsOf(members);
   }

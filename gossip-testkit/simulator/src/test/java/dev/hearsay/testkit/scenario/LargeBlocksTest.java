@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The default strategy spreads large blocks at 20 Mbit/s close to the physical limit. */
+/** The default strategy spreads large blocks close to the physical limit. */
 @Tag("slow")
 class LargeBlocksTest {
 
@@ -69,6 +69,16 @@ class LargeBlocksTest {
     ScenarioReport report = run(network(8, new Blocks(100, 100_000).withLoad(40)));
 
     assertThat(report.uplink().orElseThrow().carried()).isGreaterThanOrEqualTo(0.39);
+  }
+
+  @Test
+  void streamAtFiftyPercentOfALongFastLinkIsCarriedWithoutRepairs() {
+    Links links = new Links(Duration.ofMillis(30), Duration.ofMillis(50)).withUplink(1_000_000);
+    ScenarioReport report =
+        run(network(8, new Blocks(100, MEGABYTE, 1, 1).withLoad(50)).withLinks(links));
+
+    assertThat(report.uplink().orElseThrow().carried()).isGreaterThanOrEqualTo(0.45);
+    assertThat(report.uplink().orElseThrow().copiesPerNode()).isLessThan(1.03);
   }
 
   @Test
