@@ -11,6 +11,7 @@ import dev.hearsay.testkit.fault.FaultInjector;
 import dev.hearsay.testkit.fault.FaultKind;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Blocks;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Faults;
+import dev.hearsay.testkit.scenario.ScenarioSettings.Links;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Nodes;
 import dev.hearsay.testkit.scenario.ScenarioSettings.Size;
 import java.time.Duration;
@@ -42,6 +43,10 @@ public final class RandomScenarios {
   private static final int BLOCKS = 30;
   private static final Duration DURATION_OF_SINGLES = Duration.ofMinutes(4);
   private static final Duration DURATION_OF_STREAM = Duration.ofMinutes(1);
+
+  private static final int ONE_IN_FAST = 4;
+  private static final int FAST_STREAM_BYTES = 30_000_000;
+  private static final int MAX_FAST_BLOCKS = 150;
 
   private static final Duration DURATION_OF_COMMITS = Duration.ofMinutes(5);
   private static final List<FaultKind> COMMIT_FAULTS =
@@ -85,7 +90,8 @@ public final class RandomScenarios {
    * Returns a scenario with the network and faults of {@link #withSmallBlocks}, uplinks of 4 to 20
    * Mbit/s, and blocks of 70 KB to 1 MB mixed with small ones. Most of these scenarios use the
    * default strategy, and some have two publishers or a node that starts late. Half of them publish
-   * a continuous stream of blocks at a rate that the strategy can sustain.
+   * a continuous stream of blocks at a rate that the strategy can sustain. One scenario in four has
+   * {@linkplain #onLongFastLinks long, fast links} instead.
    */
   public static ScenarioSettings withLargeBlocks(long seed) {
     Randomness randomness = new SeededRandomness(seed).fork("large blocks");
@@ -103,7 +109,31 @@ public final class RandomScenarios {
                 small.links().withUplink(1_000 * megabits(randomness, bytes, nodes.faster())))
             .withBlocks(new Blocks(BLOCKS, bytes, publishers, 0, 10 * randomness.nextInt(7), 0))
             .withNodes(new Nodes(mostlyDefaultStrategy(randomness), nodes.faster(), nodes.tight()));
-    return randomness.nextInt(2) == 0 ? singles : asStream(singles, randomness);
+    ScenarioSettings slow = randomness.nextInt(2) == 0 ? singles : asStream(singles, randomness);
+    return randomness.nextInt(ONE_IN_FAST) == 0 ? onLongFastLinks(singles, randomness) : slow;
+  }
+
+  /**
+   * Returns a scenario with uplinks of 200 to 1,000 Mbit/s, latencies of 20 to 150 ms, and a stream
+   * of split blocks that makes the window grow. The stream is so short that random faults rarely
+   * coincide with it, so half of these scenarios have a steady fault instead.
+   */
+  private static ScenarioSettings onLongFastLinks(ScenarioSettings singles, Randomness randomness) {
+    Duration shortest = Duration.ofMillis(20 + randomness.nextInt(101));
+    Links links = new Links(shortest, shortest.plusMillis(randomness.nextInt(31)));
+    Blocks few = singles.blocks();
+    Nodes nodes = singles.nodes();
+    int count = Math.min(MAX_FAST_BLOCKS, FAST_STREAM_BYTES / few.bytes());
+    Faults steady = new Faults(singles.faults().kinds(), 1, true);
+    ScenarioSettings fast =
+        singles
+            .withDuration(DURATION_OF_STREAM)
+            .withLinks(links.withUplink(1_000 * (200 + randomness.nextInt(801))))
+            .withBlocks(new Blocks(count, few.bytes(), few.publishers(), 0, few.smallPercent(), 0))
+            .withNodes(new Nodes(PrefixTreePush.NAME, nodes.faster(), nodes.tight()))
+            .withFaults(randomness.nextInt(2) == 0 ? steady : singles.faults());
+    int capacity = new BlockPlan(fast, randomness).capacityPercent();
+    return fast.withBlocks(fast.blocks().withLoad(capacity));
   }
 
   /**

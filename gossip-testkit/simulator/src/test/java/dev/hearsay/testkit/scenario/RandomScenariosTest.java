@@ -39,6 +39,22 @@ class RandomScenariosTest {
   }
 
   @Test
+  void manyStreamsNeedMoreThanTwiceTheMinimumWindowAndSomeHaveASteadyFault() {
+    assertThat(LARGE)
+        .filteredOn(settings -> bytesPerRoundTrip(settings) > 4 << 20)
+        .hasSizeGreaterThan(150)
+        .anyMatch(settings -> settings.faults().steady())
+        .anyMatch(settings -> !settings.faults().steady());
+  }
+
+  /** A part passes a relay, so its acknowledgment returns after three hops. */
+  private static long bytesPerRoundTrip(ScenarioSettings settings) {
+    long perSecond =
+        settings.links().uplinkBytesPerSecond() * settings.blocks().loadPercent() / 100;
+    return perSecond * 3 * settings.links().longestLatency().toMillis() / 1_000;
+  }
+
+  @Test
   void noStreamExceedsTheCapacityOfItsStrategy() {
     assertThat(LARGE)
         .allMatch(settings ->
