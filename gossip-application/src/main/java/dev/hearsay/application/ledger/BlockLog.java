@@ -197,7 +197,7 @@ public final class BlockLog implements BlockSink, Ledger {
     new BlockLogScan(file, disk.channel(), end, last == null ? null : last.number(), forced)
         .run(block -> {
           boolean isKnownAsInvalid = isLedger && block.isInvalid();
-          add(block, !isKnownAsInvalid && configures.test(this, block.block()));
+          add(block, block.checksum(), !isKnownAsInvalid && configures.test(this, block.block()));
         });
   }
 
@@ -384,8 +384,7 @@ public final class BlockLog implements BlockSink, Ledger {
               .formatted(Long.toUnsignedString(number), Long.toUnsignedString(height())));
     }
     try {
-      disk.write(end, record.encode());
-      add(record, configures);
+      add(record, disk.at(end, record::write), configures);
     } catch (IOException failure) {
       truncateTail(failure);
       throw failed("append to", file, failure);
@@ -393,11 +392,10 @@ public final class BlockLog implements BlockSink, Ledger {
   }
 
   /** Indexes a block that is already at the end of the file. */
-  private void add(BlockLogRecord block, boolean configures) throws IOException {
+  private void add(BlockLogRecord block, int checksum, boolean configures) throws IOException {
     Entry last = index.last();
     long before = last == null ? 0 : last.configuration();
-    index.add(
-        new Entry(block.number(), end, configures ? index.size() + 1 : before, block.checksum()));
+    index.add(new Entry(block.number(), end, configures ? index.size() + 1 : before, checksum));
     end += block.length();
   }
 

@@ -63,7 +63,7 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
   int checksum() {
     CRC32C crc = new CRC32C();
     crc.update(header());
-    crc.update(block.asByteBuffer());
+    crc.update(block.<ByteBuffer>read(ByteBuffer::wrap)); // A read-only buffer would be copied.
     return (int) crc.getValue();
   }
 
@@ -72,9 +72,23 @@ record BlockLogRecord(long number, Bytes block, boolean isInvalid) {
     return (long) HEADER_BYTES + block.length() + TRAILER_BYTES;
   }
 
-  byte[] encode() {
-    ByteBuffer record = ByteBuffer.allocate(Math.toIntExact(length()));
-    return record.put(header()).put(block.asByteBuffer()).putInt(checksum()).array();
+  /**
+   * Writes this record and returns its checksum. A large block is written in chunks, because the
+   * JDK copies each write through an off-heap buffer of the same size.
+   */
+  int write(RandomAccessFile file) throws IOException {
+    int checksum = checksum();
+    int chunkBytes = Math.min(CHUNK_BYTES, block.length());
+    ByteBuffer chunk = ByteBuffer.allocate(HEADER_BYTES + chunkBytes + TRAILER_BYTES).put(header());
+    int at = 0;
+    for (; block.length() - at > chunkBytes; at += chunkBytes) {
+      chunk.put(block.slice(at, chunkBytes).asByteBuffer());
+      file.write(chunk.array(), 0, chunk.position());
+      chunk.clear();
+    }
+    chunk.put(block.slice(at, block.length() - at).asByteBuffer()).putInt(checksum);
+    file.write(chunk.array(), 0, chunk.position());
+    return checksum;
   }
 
   /**

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +70,18 @@ class BlockLogTest {
     write(1);
 
     assertThat(records()).containsExactly(new BlockLogRecord(1, Bytes.utf8("block 1"), false));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 65_535, 65_536, 65_537, 131_072, 200_000})
+  void blockThatIsWrittenInChunksIsReadWhole(int length) throws IOException {
+    byte[] block = new byte[length];
+    new Random(length).nextBytes(block);
+    try (BlockLog log = open()) {
+      log.append(1, Bytes.wrap(block));
+    }
+
+    assertThat(records()).containsExactly(new BlockLogRecord(1, Bytes.wrap(block), false));
   }
 
   @Test
