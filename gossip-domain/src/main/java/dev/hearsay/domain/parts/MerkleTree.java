@@ -3,6 +3,7 @@ package dev.hearsay.domain.parts;
 
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.Sha256;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +89,7 @@ final class MerkleTree {
     MessageDigest digest = Sha256.digest();
     digest.update(new byte[] {prefix});
     for (Bytes input : inputs) {
-      digest.update(input.asByteBuffer());
+      digest.update(input.<ByteBuffer>read(ByteBuffer::wrap)); // A read-only one would be copied.
     }
     return Bytes.wrap(digest.digest());
   }
