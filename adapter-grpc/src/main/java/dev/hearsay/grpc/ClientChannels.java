@@ -64,7 +64,7 @@ record ClientChannels(
 
   private NioSocketChannel newSocket(EndpointResolver resolver) {
     NioSocketChannel socket = resolver.newSocket();
-    transports.windows().watch(socket);
+    transports.tune(socket);
     return socket;
   }
 }

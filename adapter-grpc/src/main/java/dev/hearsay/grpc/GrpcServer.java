@@ -63,7 +63,7 @@ final class GrpcServer {
     ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     Server server =
         builder
-            .channelFactory(() -> new ServerSocket(limiter, connections, transports.windows()))
+            .channelFactory(() -> new ServerSocket(limiter, connections, transports))
             .bossEventLoopGroup(transports.eventLoops())
             .workerEventLoopGroup(transports.eventLoops())
             .directExecutor()
@@ -151,12 +151,12 @@ final class GrpcServer {
 
     private final ConnectionLimiter limiter;
     private final ChannelGroup connections;
-    private final ReceiveWindowTuner windows;
+    private final GrpcTransports transports;
 
-    ServerSocket(ConnectionLimiter limiter, ChannelGroup connections, ReceiveWindowTuner windows) {
+    ServerSocket(ConnectionLimiter limiter, ChannelGroup connections, GrpcTransports transports) {
       this.limiter = limiter;
       this.connections = connections;
-      this.windows = windows;
+      this.transports = transports;
     }
 
     @Override
@@ -171,7 +171,7 @@ final class GrpcServer {
         return 0;
       }
       connections.add(connection);
-      windows.watch(connection);
+      transports.tune(connection);
       return count;
     }
   }

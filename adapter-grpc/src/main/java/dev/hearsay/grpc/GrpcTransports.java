@@ -2,8 +2,10 @@
 package dev.hearsay.grpc;
 
 import io.grpc.SynchronizationContext;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.WriteBufferWaterMark;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
@@ -43,6 +45,13 @@ public final class GrpcTransports implements AutoCloseable {
 
   /** Limits the total growth of all receive windows to 1/16 of the heap. */
   private static final int HEAP_PER_WINDOWS = 16;
+
+  /**
+   * How much a connection encrypts before it writes to its socket. With Netty's default of 64 KiB,
+   * each part of a large block would take two writes.
+   */
+  private static final WriteBufferWaterMark WRITE_BUFFER =
+      new WriteBufferWaterMark(128 * 1024, 256 * 1024);
 
   private final EventLoopGroup eventLoops;
   private final ExecutorService blocking;
@@ -119,8 +128,10 @@ public final class GrpcTransports implements AutoCloseable {
     return dials;
   }
 
-  ReceiveWindowTuner windows() {
-    return windows;
+  /** Prepares a new connection, inbound or outbound, for large messages. */
+  void tune(Channel connection) {
+    connection.config().setWriteBufferWaterMark(WRITE_BUFFER);
+    windows.watch(connection);
   }
 
   Future<?> schedule(Duration delay, Runnable action) {

@@ -11,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2LocalFlowController;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Settings;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -20,8 +21,8 @@ import java.util.function.LongSupplier;
  * a stream's window, it must wait a round trip for the receiver to confirm that the data has been
  * read.
  *
- * <p>A window doubles, up to 8 MiB, if a full window of data arrives within a few round trips. The
- * window does not grow while the node itself leaves data unread.
+ * <p>A window doubles, up to 8 MiB, if a full window of data arrives within a few round trips or 20
+ * ms. The window does not grow while the node itself leaves data unread.
  *
  * <p>Remote nodes can fill each window with data that this node must hold in memory, so the total
  * growth of the windows is limited. gRPC's own auto-tuning is not used, because it has no such
@@ -39,6 +40,16 @@ final class ReceiveWindowTuner {
    * too small fills in two round trips, because gRPC replenishes half of it at a time.
    */
   private static final int ROUND_TRIPS = 3;
+
+  /**
+   * A window is also too small if it fills faster than this. On a fast local network, the sender
+   * would stall whenever this node briefly waits for a CPU, and both sides would spend much of
+   * their time on window updates.
+   */
+  private static final long MIN_FILL_NANOS = 20_000_000;
+
+  /** The frame size for a fast connection. Frames of the default 16 KiB cost more CPU time. */
+  private static final int LARGE_FRAME_BYTES = 128 * 1024;
 
   private final long limit;
   private final LongSupplier nanoTime;
@@ -149,9 +160,10 @@ final class ReceiveWindowTuner {
         ping(context);
       }
       if (received >= window) {
-        boolean waiting = nanoTime.getAsLong() - begun <= ROUND_TRIPS * roundTrip;
-        if (waiting && windows().unconsumedBytes(stream) <= window / 2) {
-          enlarge(stream, window);
+        boolean isTooSmall =
+            nanoTime.getAsLong() - begun <= Math.max(ROUND_TRIPS * roundTrip, MIN_FILL_NANOS);
+        if (isTooSmall && windows().unconsumedBytes(stream) <= window / 2) {
+          enlarge(context, stream, window);
         }
         received = 0;
       }
@@ -180,10 +192,15 @@ final class ReceiveWindowTuner {
 
     /**
      * Doubles a stream's window if the limits allow, and makes the connection's window at least as
-     * large.
+     * large. The first time, also allows the sender to use larger frames.
      */
-    private void enlarge(Http2Stream stream, int window) throws Http2Exception {
+    private void enlarge(ChannelHandlerContext context, Http2Stream stream, int window)
+        throws Http2Exception {
       if (window > 0 && window <= LARGEST / 2 && reserve(window)) {
+        if (grown(stream) == 0) {
+          Http2Settings frames = new Http2Settings().maxFrameSize(LARGE_FRAME_BYTES);
+          var ignored = http2.encoder().writeSettings(context, frames, context.newPromise());
+        }
         stream.setProperty(growth, grown(stream) + window);
         windows().incrementWindowSize(stream, window);
         Http2Stream all = http2.connection().connectionStream();

@@ -83,6 +83,16 @@ class ReceiveWindowTunerTest {
     assertThat(windows.granted()).isZero();
   }
 
+  @Test
+  void windowThatFillsWithinMillisecondsGrowsEvenIfTheRoundTripIsShorter() {
+    measureTheRoundTrip();
+    now.addAndGet(10_000_000);
+    send(dialling, out, dialled, in);
+    send(dialled, in, dialling, out);
+
+    assertThat(windows.granted()).isEqualTo(WINDOW);
+  }
+
   /**
    * The clock is read when a window begins and ends, and when a ping leaves and its answer comes.
    */
