@@ -40,18 +40,23 @@ final class ChannelPartPeers implements PartPeers {
   /** Checks the latest heartbeats, because a member may have restarted with a different version. */
   @Override
   public List<Reachable> members() {
-    return acceptsParts(self())
-        ? peers.inTree().stream().filter(member -> acceptsParts(member.pkiId())).toList()
+    return signals(self(), ACCEPTS_PARTS)
+        ? peers.inTree().stream().filter(member -> signals(member.pkiId(), ACCEPTS_PARTS)).toList()
         : List.of();
   }
 
-  private boolean acceptsParts(PkiId peer) {
+  @Override
+  public boolean acceptLargeParts() {
+    return members().stream().allMatch(member -> signals(member.pkiId(), ACCEPTS_LARGE_PARTS));
+  }
+
+  private boolean signals(PkiId peer, long bit) {
     return node.members()
         .lookup(peer)
         .map(member -> node.services().codec().decode(member.envelope()))
         .filter(decoded ->
             decoded instanceof Decoded.Value<SignedMessage>(SignedMessage heartbeat)
-                && (heartbeat.message().nonce() & HEARTBEAT_NONCE) != 0)
+                && (heartbeat.message().nonce() & bit) != 0)
         .isPresent();
   }
 

@@ -75,6 +75,13 @@ final class DealWindow {
             && sizer.allows(inFlight.size() + 1, bytes, now));
   }
 
+  /** Returns the layout that suits the members and the measured speed of the links. */
+  Layout layoutFor(int size, int members) {
+    int maxPartBytes =
+        services.peers().acceptLargeParts() ? Layout.MAX_PART_BYTES : Layout.COMPATIBLE_PART_BYTES;
+    return Layout.of(size, members).merged(sizer.timeFor(size), maxPartBytes);
+  }
+
   private List<Started> inFlight() {
     return started.stream().filter(each -> each.isInFlight).toList();
   }

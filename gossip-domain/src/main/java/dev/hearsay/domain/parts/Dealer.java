@@ -174,7 +174,7 @@ final class Dealer {
 
   private void sign(Queued queued) {
     Bytes whole = queued.block.whole();
-    Layout layout = Layout.of(whole.length(), queued.block.members());
+    Layout layout = window.layoutFor(whole.length(), queued.block.members());
     MerkleTree tree = new MerkleTree(layout.split(whole));
     Manifest manifest =
         new Manifest(queued.block.number(), services.peers().self(), tree.root(), layout);

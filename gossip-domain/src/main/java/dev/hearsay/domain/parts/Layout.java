@@ -18,13 +18,22 @@ import java.util.stream.IntStream;
 record Layout(int size, int shares, int rounds) {
 
   static final int MIN_PART_BYTES = 4 * 1024;
-  static final int MAX_PART_BYTES = 64 * 1024;
+  static final int MAX_PART_BYTES = 256 * 1024;
+
+  /** The largest part that every Hearsay version accepts. */
+  static final int COMPATIBLE_PART_BYTES = 64 * 1024;
 
   /**
    * The preferred number of rounds. A relay starts forwarding after one round, so distributing a
    * block takes 1 + 1/rounds times as long as sending one copy.
    */
   private static final int PREFERRED_ROUNDS = 4;
+
+  /**
+   * Rounds that are shorter than this are merged. Every part costs CPU time, and merging delays a
+   * block by no more than one round.
+   */
+  private static final Duration SHORTEST_ROUND = Duration.ofMillis(15);
 
   private static final Duration JITTER = Duration.ofMillis(500);
   private static final Duration MAX_GAP = Duration.ofSeconds(5);
@@ -36,9 +45,21 @@ record Layout(int size, int shares, int rounds) {
   static Layout of(int size, int members) {
     int shares = Math.clamp(size / MIN_PART_BYTES, 1, members);
     int shareBytes = (size - 1) / shares + 1;
-    int needed = (shareBytes - 1) / MAX_PART_BYTES + 1;
+    int needed = Math.ceilDiv(shareBytes, COMPATIBLE_PART_BYTES);
     int preferred = Math.min(PREFERRED_ROUNDS, shareBytes / (2 * MIN_PART_BYTES));
     return new Layout(size, shares, Math.max(needed, preferred));
+  }
+
+  /**
+   * Returns a layout with fewer and larger parts if the links are fast, and this layout otherwise.
+   *
+   * @param copyTime the expected time to send one copy of the block
+   * @param maxPartBytes the largest part that all members accept
+   */
+  Layout merged(Duration copyTime, int maxPartBytes) {
+    int needed = Math.ceilDiv(Math.ceilDiv(size, shares), maxPartBytes);
+    long wanted = Math.ceilDiv(copyTime.toNanos(), SHORTEST_ROUND.toNanos());
+    return new Layout(size, shares, Math.clamp(wanted, needed, rounds));
   }
 
   /**

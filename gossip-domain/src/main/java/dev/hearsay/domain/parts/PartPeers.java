@@ -18,11 +18,17 @@ import java.util.function.BiConsumer;
 public interface PartPeers {
 
   /**
-   * The nonce that a node puts in its heartbeat messages to show that it accepts parts. Fabric
-   * peers and older Hearsay nodes send 0. They ignore the nonce in the heartbeats that they
+   * The bit that a node sets in the nonce of its heartbeat messages to show that it accepts parts.
+   * Fabric peers and older Hearsay nodes send 0. They ignore the nonce in the heartbeats that they
    * receive, and relay those heartbeats unchanged.
    */
-  long HEARTBEAT_NONCE = 1;
+  long ACCEPTS_PARTS = 1;
+
+  /** The bit in the same nonce that shows that a node accepts parts of more than 64 KiB. */
+  long ACCEPTS_LARGE_PARTS = 2;
+
+  /** The nonce in the heartbeat messages of a node that accepts parts. */
+  long HEARTBEAT_NONCE = ACCEPTS_PARTS | ACCEPTS_LARGE_PARTS;
 
   /** An implementation for a node that sends and accepts only whole blocks. */
   PartPeers NONE =
@@ -35,6 +41,11 @@ public interface PartPeers {
         @Override
         public List<Reachable> members() {
           return List.of();
+        }
+
+        @Override
+        public boolean acceptLargeParts() {
+          return false;
         }
 
         @Override
@@ -69,6 +80,9 @@ public interface PartPeers {
    * The list is empty if this node does not accept parts.
    */
   List<Reachable> members();
+
+  /** Returns whether all {@link #members} accept parts of more than 64 KiB. */
+  boolean acceptLargeParts();
 
   /** Returns the unsigned ledger height that a member claims. */
   long heightClaimedBy(PkiId member);

@@ -42,6 +42,7 @@ final class WindowSizer {
   private long baseDelayNanos;
   private long drainedNanos;
   private long windowBytes;
+  private double bytesPerNano;
   private boolean isDraining;
 
   /** Returns whether this many blocks with this total size may be in flight. */
@@ -51,6 +52,11 @@ final class WindowSizer {
       return blocks == 1;
     }
     return isWithinMinimum(blocks, bytes) || (isFresh && bytes <= windowBytes);
+  }
+
+  /** Returns the time to send a block at the last delivery rate, or a huge value if unknown. */
+  Duration timeFor(int size) {
+    return Duration.ofNanos((long) (size / bytesPerNano));
   }
 
   private static boolean isWithinMinimum(int blocks, long bytes) {
@@ -72,7 +78,7 @@ final class WindowSizer {
     deliveredNanos = now.elapsedNanos();
     long delayNanos = Math.max(1, deliveredNanos - start.nanos());
     baseDelayNanos = start.blocks() == 1 ? delayNanos : Math.min(baseDelayNanos, delayNanos);
-    double bytesPerNano = (double) (deliveredBytes - start.deliveredBytes()) / delayNanos;
+    bytesPerNano = (double) (deliveredBytes - start.deliveredBytes()) / delayNanos;
     windowBytes = (long) (bytesPerNano * Math.min(GAIN * baseDelayNanos, HORIZON.toNanos()));
     // After a delay beyond the horizon, no base delay would enlarge the window.
     isDraining |=

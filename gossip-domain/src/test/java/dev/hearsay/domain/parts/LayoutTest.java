@@ -4,6 +4,7 @@ package dev.hearsay.domain.parts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.time.SlowLink;
+import java.time.Duration;
 import java.util.IntSummaryStatistics;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -38,8 +39,25 @@ final class LayoutTest {
       assertThat(layout.isValid()).as("%s", layout).isTrue();
       assertThat(lengths.getSum()).isEqualTo(size);
       assertThat(lengths.getMin()).isGreaterThanOrEqualTo(Layout.MIN_PART_BYTES);
-      assertThat(lengths.getMax()).isLessThanOrEqualTo(Layout.MAX_PART_BYTES);
+      assertThat(lengths.getMax()).isLessThanOrEqualTo(Layout.COMPATIBLE_PART_BYTES);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2000000, 3, 16, 262144, 3",
+    "2000000, 3, 80, 262144, 6",
+    "2000000, 3, 800, 262144, 11",
+    "2000000, 3, 16, 65536, 11",
+    "2000000, 15, 16, 65536, 3",
+    "100000, 3, 0, 65536, 1"
+  })
+  void shortRoundsAreMergedAsFarAsThePartSizeAllows(
+      int size, int members, int copyMillis, int maxPartBytes, int rounds) {
+    Layout merged = Layout.of(size, members).merged(Duration.ofMillis(copyMillis), maxPartBytes);
+
+    assertThat(merged).isEqualTo(new Layout(size, members, rounds));
+    assertThat(merged.isValid()).isTrue();
   }
 
   @ParameterizedTest
@@ -48,7 +66,7 @@ final class LayoutTest {
     "65536, 1, 0",
     "65536, -1, -1",
     "-65536, 1, 1",
-    "65537, 1, 1",
+    "262145, 1, 1",
     "65535, 16, 1",
     "65536, 65536, 65536"
   })

@@ -131,6 +131,7 @@ final class PartsFixture {
     int abandoned;
     long claimedHeight;
     boolean canSign = true;
+    boolean acceptsLargeParts = true;
 
     /** How many more parts the send queues take. */
     int room = Integer.MAX_VALUE;
@@ -200,6 +201,11 @@ final class PartsFixture {
           .filter(other -> !other.equals(this))
           .<Reachable>map(other -> TestIdentities.member(other.name))
           .toList();
+    }
+
+    @Override
+    public boolean acceptLargeParts() {
+      return nodes.stream().allMatch(node -> node.acceptsLargeParts);
     }
 
     @Override

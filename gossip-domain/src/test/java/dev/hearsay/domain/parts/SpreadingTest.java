@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearsay.domain.parts;
 
+import static dev.hearsay.domain.parts.PartsFixture.BLOCK_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.domain.event.GossipEvent;
@@ -10,10 +11,13 @@ import dev.hearsay.domain.parts.PartMessage.Announcement;
 import dev.hearsay.domain.parts.PartMessage.Part;
 import dev.hearsay.domain.parts.PartMessage.Status;
 import dev.hearsay.domain.parts.PartsFixture.Node;
+import dev.hearsay.domain.parts.PartsFixture.Sent;
 import dev.hearsay.domain.testing.TestIdentities;
 import dev.hearsay.domain.time.SlowLink;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,6 +43,29 @@ final class SpreadingTest {
 
   private long sentBy(Node node) {
     return fixture.partsSent(sent -> sent.from().equals(node));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 250000", "false, 62500"})
+  void partsGrowOnFastLinksIfAllMembersAcceptThem(boolean accepts, int partBytes) {
+    d.acceptsLargeParts = accepts;
+    source.publish(fixture.block(1, 2_000_000));
+    fixture.advanceMillis(1_000);
+    assertThat(partSizes(sent -> true)).containsOnly(62_500);
+    fixture.sent.clear();
+
+    source.publish(fixture.block(2, 2_000_000));
+    fixture.advanceMillis(1_000);
+
+    assertAllHave(1L, 2L);
+    assertThat(partSizes(sent -> true)).containsOnly(partBytes);
+  }
+
+  private IntStream partSizes(Predicate<Sent> which) {
+    return fixture.sent.stream()
+        .filter(Sent::isPart)
+        .filter(which)
+        .mapToInt(sent -> ((PartMessage.Part) sent.message()).bytes().length());
   }
 
   @Test
@@ -300,8 +327,8 @@ final class SpreadingTest {
       fixture.advanceMillis(5_000);
     }
 
-    assertThat(fixture.partsSent(sent -> true)).isEqualTo(3 * 4 * PARTS);
-    assertThat(sentBy(source)).isEqualTo(3 * PARTS);
+    assertThat(partSizes(sent -> true).sum()).isEqualTo(3 * 4 * BLOCK_BYTES);
+    assertThat(partSizes(sent -> sent.from().equals(source)).sum()).isEqualTo(3 * BLOCK_BYTES);
     assertThat(fixture.nodes).allMatch(node -> node.blamed(Rejection.INCOMPLETE_BLOCK).isEmpty());
   }
 
