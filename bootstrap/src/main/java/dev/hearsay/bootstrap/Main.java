@@ -109,6 +109,7 @@ public final class Main extends CommandGroup {
           "hearsay: Java cannot run " + program + ": rename the directory whose name ends with !");
       System.exit(ExitCodes.WRONG_USAGE);
     }
+    HeapGrowth.limitSoon();
     PrintWriter out =
         ResultStream.writer(new FileOutputStream(FileDescriptor.out), System.out.charset());
     PrintWriter err = new PrintWriter(System.err, true, System.err.charset());

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearsay.bootstrap;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.management.NotificationEmitter;
+
+/**
+ * Keeps the serial collector's old generation in proportion to the live data.
+ *
+ * <p>A node stores each block for a while, so every block is promoted to the old generation before
+ * it becomes garbage. In Java 25, the serial collector does not collect the old generation until it
+ * has expanded to the maximum heap size, and no JVM option changes that. The maximum cannot be
+ * lowered, because it determines the largest block that a node accepts. This class therefore
+ * requests a full collection whenever the old generation has grown by half, and by at least 64 MiB.
+ * Other collectors size their heaps themselves and are left alone.
+ */
+final class HeapGrowth {
+  private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
+
+  /** The minimum growth between full collections, which keeps them rare while little is live. */
+  private static final long MIN_GROWTH_BYTES = 64 << 20;
+
+  private HeapGrowth() {}
+
+  /**
+   * Limits the growth of this JVM's heap. Call this once. The limit takes effect after a second, so
+   * that loading the management classes does not delay startup or short commands.
+   */
+  static void limitSoon() {
+    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(HeapGrowth::limit);
+  }
+
+  /** Limits the growth of this JVM's heap from now on. */
+  static void limit() {
+    ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getName().equals(SERIAL_OLD_GENERATION))
+        .forEach(HeapGrowth::limit);
+  }
+
+  private static void limit(MemoryPoolMXBean old) {
+    NotificationEmitter thresholds = (NotificationEmitter) ManagementFactory.getMemoryMXBean();
+    thresholds.addNotificationListener((notification, handback) -> collect(old), null, null);
+    setThreshold(old);
+  }
+
+  private static void collect(MemoryPoolMXBean old) {
+    if (old.isUsageThresholdExceeded()) {
+      System.gc();
+      setThreshold(old);
+    }
+  }
+
+  private static void setThreshold(MemoryPoolMXBean old) {
+    long live = old.getUsage().getUsed();
+    long threshold = live + Math.max(live / 2, MIN_GROWTH_BYTES);
+    old.setUsageThreshold(Math.min(threshold, old.getUsage().getMax()));
+  }
+}
