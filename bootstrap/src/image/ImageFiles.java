@@ -170,15 +170,17 @@ public final class ImageFiles {
    * overridden by {@code JAVA_TOOL_OPTIONS}.
    *
    * <p>For fast startup, the heap starts small, class loading does not trigger a full collection,
-   * and the optimizing compiler (C2) waits for three times as many invocations as usual. The young
-   * generation is small, which keeps collection pauses short. Warnings go to standard error,
-   * because standard output is reserved for results. The Corretto and JNA native libraries are
-   * loaded from the system library directory instead of from their JARs.
+   * and the optimizing compiler (C2) waits for three times as many invocations as usual and inlines
+   * less. The young generation is small, which keeps collection pauses short. Warnings go to
+   * standard error, because standard output is reserved for results. The Corretto and JNA native
+   * libraries are loaded from the system library directory instead of from their JARs.
    */
   private static String options() {
     String options =
-        "-XX:-UsePerfData -Xlog:disable -Xlog:all=warning:stderr -Xms32m -XX:MaxNewSize=8m"
-            + " -XX:MetaspaceSize=64m -XX:CompileThresholdScaling=3"
+        "-XX:-UsePerfData -Xlog:disable -Xlog:all=warning:stderr -Xms32m -XX:NewSize=8m"
+            + " -XX:NewRatio=7 -XX:MetaspaceSize=64m -XX:CompileThresholdScaling=3"
+            + " -XX:MaxInlineLevel=6 -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000"
+            + " -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled"
             + " -Dcom.amazon.corretto.crypto.provider.useExternalLib=true"
             + " -Djna.boot.library.path=/usr/lib";
     if (VERSION == 25 || VERSION == 26) {

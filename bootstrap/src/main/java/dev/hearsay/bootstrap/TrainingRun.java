@@ -21,8 +21,11 @@ import java.util.concurrent.TimeUnit;
 public final class TrainingRun {
   private static final int TIMEOUT_MINUTES = 5;
 
-  private static final String NETWORK =
-      "bench dissemination --nodes 4 --blocks 3000 --rate 400 --warmup 2s";
+  /** Small blocks travel whole and large blocks travel in parts, so they run different code. */
+  private static final List<String> NETWORKS =
+      List.of(
+          "bench dissemination --nodes 4 --blocks 3000 --rate 400 --warmup 2s",
+          "bench dissemination --nodes 4 --blocks 150 --rate 20 --warmup 2s --block-size 1000000");
 
   private static final String CONFIGURATION =
       """
@@ -54,6 +57,7 @@ public final class TrainingRun {
     // This process may run unattended, so make sure that it exits even if something hangs.
     CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES)
         .execute(() -> Runtime.getRuntime().halt(ExitCodes.GOAL_MISSED));
+    HeapGrowth.limit();
     try (TemporaryDirectory folder = TemporaryDirectory.create()) {
       new TrainingRun(folder.path()).run();
     }
@@ -66,7 +70,7 @@ public final class TrainingRun {
     Thread node =
         Thread.ofPlatform().start(() -> run(List.of("node", "--config", file.toString())));
     try {
-      run(List.of(NETWORK.split(" ")));
+      NETWORKS.forEach(network -> run(List.of(network.split(" "))));
     } finally {
       node.interrupt();
       node.join();

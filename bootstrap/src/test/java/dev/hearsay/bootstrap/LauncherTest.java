@@ -121,14 +121,52 @@ class LauncherTest {
   }
 
   @Test
-  void startsWithOtherOptionsMakeAndUseNoCache() throws Exception {
+  void noCacheIsMadeIfItCouldNotBeUsed() throws Exception {
     launch("24", Map.of(), "node");
     launch("25", Map.of(), "members");
-    launch("25", Map.of("HEARSAY_OPTS", "-Xmx1g"), "node");
-    launch("25", Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseZGC"), "node");
+    launch("25", Map.of("HEARSAY_OPTS", "-Xshare:off"), "node");
+    launch("25", Map.of("JAVA_TOOL_OPTIONS", "-XX:SharedArchiveFile=own.jsa"), "node");
     waitUntilNoCacheIsMade();
 
     assertThat(caches()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"HEARSAY_OPTS", "JAVA_TOOL_OPTIONS"})
+  void additionalOptionKeepsTheCacheButIsNotUsedForTraining(String variable) throws Exception {
+    launch("25", Map.of(variable, "-Xmx1g"), "node");
+    waitUntilNoCacheIsMade();
+
+    assertThat(Files.readAllLines(caches().getFirst()))
+        .contains("-XX:+UseSerialGC", "-Xms24m")
+        .doesNotContain("-Xmx1g");
+    assertThat(launch("25", Map.of(variable, "-Xmx1g"), "node"))
+        .anyMatch(LauncherTest::namesACache);
+  }
+
+  @Test
+  void additionalOptionKeepsTheDefaults() throws Exception {
+    assertThat(launch("25", Map.of("HEARSAY_OPTS", "-Xmx1g"), "node"))
+        .containsSubsequence("-XX:+UseSerialGC", "-Xms24m", "-XX:MetaspaceSize=64m", "-Xmx1g");
+  }
+
+  @Test
+  void otherCollectorSizesItsOwnHeap() throws Exception {
+    assertThat(launch("25", Map.of("HEARSAY_OPTS", "-XX:+UseG1GC"), "node"))
+        .contains("-XX:MetaspaceSize=64m")
+        .doesNotContain("-XX:+UseSerialGC", "-Xms24m", "-XX:NewSize=8m");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node, 16", "node, 64", "simulate, 64"})
+  void smallMaximumHeapIsAcceptedWithoutAWarning(String command, int megabytes) throws Exception {
+    Map<String, String> variables =
+        Map.of("HEARSAY_OPTS", SHOW_OPTIONS + " -Xshare:auto -Xmx" + megabytes + "m -version");
+    Path realJava = Path.of(System.getProperty("java.home"));
+
+    assertThat(String.join("\n", run(home.resolve("hearsay"), realJava, variables, command)))
+        .contains("-XX:MaxHeapSize=" + (megabytes << 20), "Runtime Environment")
+        .doesNotContainIgnoringCase("warning");
   }
 
   private static boolean namesACache(String argument) {
@@ -195,7 +233,7 @@ class LauncherTest {
     String trim = "-XX:TrimNativeHeapInterval=10000";
 
     assertThat(launch("25", Map.of(), "node"))
-        .contains("-XX:+UseSerialGC", "-Xms24m", "-XX:MaxNewSize=8m", trim);
+        .contains("-XX:+UseSerialGC", "-Xms24m", "-XX:NewSize=8m", trim);
     assertThat(launch("21", Map.of(), "node"))
         .contains("-XX:+UseSerialGC", "-Xms24m")
         .doesNotContain(trim);
