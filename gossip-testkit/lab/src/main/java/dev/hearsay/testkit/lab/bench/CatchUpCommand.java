@@ -2,14 +2,11 @@
 
 package dev.hearsay.testkit.lab.bench;
 
-import dev.hearsay.cli.support.ExitCodes;
-import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.Quantity;
-import dev.hearsay.cli.support.Termination;
 import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.lab.network.LabHost;
-import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,31 +36,14 @@ public final class CatchUpCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     UsageCheck.run(spec.commandLine(), options::check);
-    options.json().check();
-    Thread runner = Thread.currentThread();
-    try (Termination termination = Termination.listen(runner::interrupt, host::flushLog)) {
-      return termination.exitWith(run());
-    }
+    return Benchmark.run(host, spec.commandLine(), options.json(), this::measure);
   }
 
-  private int run() {
-    PrintWriter out = OutputTarget.report(spec.commandLine(), options.json());
-    print(out, "creating " + Quantity.of(options.blocks, "block"));
-    try (CatchUpRun run = new CatchUpRun(host, options, line -> print(out, line))) {
-      CatchUpRun.Result result = run.run();
-      print(out, result.summary());
-      options.json().writeJson(result.toJson(), spec.commandLine().getOut());
-      return ExitCodes.GOAL_MET;
-    } catch (NotFormedException e) {
-      print(out, String.valueOf(e.getMessage()));
-      return ExitCodes.GOAL_MISSED;
-    } catch (InterruptedException stopped) {
-      return ExitCodes.GOAL_MISSED;
+  private Benchmark.Result measure(Consumer<String> progress)
+      throws InterruptedException, NotFormedException {
+    progress.accept("creating " + Quantity.of(options.blocks, "block"));
+    try (CatchUpRun run = new CatchUpRun(host, options, progress)) {
+      return run.run();
     }
-  }
-
-  private static void print(PrintWriter out, String line) {
-    out.println(line);
-    out.flush();
   }
 }

@@ -59,9 +59,16 @@ final class CatchUpRun implements AutoCloseable {
   }
 
   /** The result of all runs. */
-  record Result(CatchUpOptions options, List<Run> runs) {
+  record Result(CatchUpOptions options, List<Run> runs) implements Benchmark.Result {
 
-    String summary() {
+    /** Returns true, because a run that does not complete has no result. */
+    @Override
+    public boolean goalMet() {
+      return true;
+    }
+
+    @Override
+    public String summary() {
       List<Run> sorted = runs.stream().sorted(Comparator.comparingDouble(Run::millis)).toList();
       return String.format(
           Locale.ROOT,
@@ -74,8 +81,8 @@ final class CatchUpRun implements AutoCloseable {
       return options.blocks * 1_000 / run.millis();
     }
 
-    /** Returns the JSON fields in output order. */
-    Map<String, @Nullable Object> toJson() {
+    @Override
+    public Map<String, @Nullable Object> toJson() {
       Map<String, @Nullable Object> json = new LinkedHashMap<>();
       json.put("peers", options.peers);
       json.put("blocks", options.blocks);

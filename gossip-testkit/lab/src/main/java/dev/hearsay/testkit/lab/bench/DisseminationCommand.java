@@ -2,16 +2,13 @@
 
 package dev.hearsay.testkit.lab.bench;
 
-import dev.hearsay.cli.support.ExitCodes;
-import dev.hearsay.cli.support.OutputTarget;
 import dev.hearsay.cli.support.Quantity;
-import dev.hearsay.cli.support.Termination;
 import dev.hearsay.cli.support.UsageCheck;
 import dev.hearsay.testkit.lab.network.LabHost;
 import dev.hearsay.testkit.lab.network.LocalNetwork;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,32 +40,14 @@ public final class DisseminationCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     UsageCheck.run(spec.commandLine(), options::check);
-    options.json().check();
-    Thread runner = Thread.currentThread();
-    try (Termination termination = Termination.listen(runner::interrupt, host::flushLog)) {
-      return termination.exitWith(run());
-    }
+    return Benchmark.run(host, spec.commandLine(), options.json(), this::measure);
   }
 
-  private int run() {
-    PrintWriter out = OutputTarget.report(spec.commandLine(), options.json());
-    print(out, "generating keys for " + Quantity.of(options.nodes, "node"));
+  private Benchmark.Result measure(Consumer<String> progress)
+      throws InterruptedException, NotFormedException {
+    progress.accept("generating keys for " + Quantity.of(options.nodes, "node"));
     try (LocalNetwork network = options.network.open(options.plan(), slot -> List.of(), null)) {
-      DisseminationResult result =
-          new DisseminationRun(host, options, network, line -> print(out, line)).run();
-      print(out, result.summary());
-      options.json().writeJson(result.toJson(), spec.commandLine().getOut());
-      return result.goalMet() ? ExitCodes.GOAL_MET : ExitCodes.GOAL_MISSED;
-    } catch (NotFormedException e) {
-      print(out, String.valueOf(e.getMessage()));
-      return ExitCodes.GOAL_MISSED;
-    } catch (InterruptedException stopped) {
-      return ExitCodes.GOAL_MISSED;
+      return new DisseminationRun(host, options, network, progress).run();
     }
-  }
-
-  private static void print(PrintWriter out, String line) {
-    out.println(line);
-    out.flush();
   }
 }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a measurement. Scripts depend on the names of the JSON fields.
+ * The result of a measurement.
  *
  * @param options the options of the measurement
  * @param membership how the network formed
@@ -29,7 +29,8 @@ record DisseminationResult(
     DeliveryReport deliveries,
     Cost cost,
     double publishSeconds,
-    Map<Rejection, Long> rejections) {
+    Map<Rejection, Long> rejections)
+    implements Benchmark.Result {
 
   /**
    * Statistics on how the network formed.
@@ -56,12 +57,14 @@ record DisseminationResult(
   }
 
   /** Returns whether every node received every block exactly once. */
-  boolean goalMet() {
+  @Override
+  public boolean goalMet() {
     return deliveries.published() == options.workload().blocks() && deliveries.isExact();
   }
 
   /** Returns a one-line summary of the result. */
-  String summary() {
+  @Override
+  public String summary() {
     LatencyPercentiles pushed = deliveries.latencies().pushed();
     String latency =
         pushed.count() == 0
@@ -85,7 +88,8 @@ record DisseminationResult(
   }
 
   /** Returns the JSON fields in output order. */
-  Map<String, @Nullable Object> toJson() {
+  @Override
+  public Map<String, @Nullable Object> toJson() {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("nodes", options.nodes);
     json.put("orgs", options.network.orgs());
