@@ -10,5 +10,10 @@ import picocli.CommandLine.Command;
     name = "bench",
     description = "Measures the speed and cost of gossip.",
     mixinStandardHelpOptions = true,
-    subcommands = {DisseminationCommand.class, CompareCommand.class, CatchUpCommand.class})
+    subcommands = {
+      DisseminationCommand.class,
+      CompareCommand.class,
+      CatchUpCommand.class,
+      SoakCommand.class
+    })
 public final class BenchCommand extends CommandGroup {}

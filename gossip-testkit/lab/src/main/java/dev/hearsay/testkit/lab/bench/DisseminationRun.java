@@ -32,7 +32,7 @@ import java.util.function.IntFunction;
  */
 final class DisseminationRun {
   private static final Duration FORMATION_TIMEOUT = Duration.ofMinutes(3);
-  private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(1);
+  static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration COOL_DOWN = Duration.ofMillis(500);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -90,7 +90,8 @@ final class DisseminationRun {
    * @throws NotFormedException if the network does not form within three minutes
    */
   DisseminationResult run() throws InterruptedException, NotFormedException {
-    long membershipMillis = form();
+    progress.accept("starting");
+    long membershipMillis = form(network);
     Optional<MemberProcess> further = startExtraMember();
     double idle = idle();
     int uncounted = warmUp();
@@ -116,8 +117,8 @@ final class DisseminationRun {
     }
   }
 
-  private long form() throws InterruptedException, NotFormedException {
-    progress.accept("starting");
+  /** Starts a network, and returns the milliseconds that its nodes took to discover each other. */
+  static long form(LocalNetwork network) throws InterruptedException, NotFormedException {
     long lastStart = network.start();
     boolean known = await(FORMATION_TIMEOUT, () -> network.membershipProgress().isComplete());
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastStart);
@@ -212,8 +213,7 @@ final class DisseminationRun {
     return growth;
   }
 
-  private static boolean await(Duration timeout, BooleanSupplier condition)
-      throws InterruptedException {
+  static boolean await(Duration timeout, BooleanSupplier condition) throws InterruptedException {
     long end = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - end >= 0) {

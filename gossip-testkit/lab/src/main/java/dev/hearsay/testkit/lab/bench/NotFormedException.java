@@ -2,7 +2,7 @@
 
 package dev.hearsay.testkit.lab.bench;
 
-/** Thrown when nothing can be measured because the members do not discover each other in time. */
+/** Thrown when nothing can be measured because the network does not form or stops working. */
 final class NotFormedException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -3,6 +3,7 @@
 package dev.hearsay.testkit.lab.load;
 
 import dev.hearsay.testkit.lab.load.DeliveryReport.Latencies;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +46,10 @@ final class DeliverySums {
     deliveries = other.deliveries;
     duplicates = other.duplicates;
     pulled = other.pulled;
+  }
+
+  void discardLatencies() {
+    List.of(all, pushed, lastNode, lastNodePushOnly).forEach(SortedMap::clear);
   }
 
   /** The deliveries of one block. */

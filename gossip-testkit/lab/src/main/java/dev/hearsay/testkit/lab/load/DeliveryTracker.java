@@ -190,6 +190,11 @@ public final class DeliveryTracker {
     }
   }
 
+  /** Drops the latencies of the settled blocks, whose histograms keep growing in a long run. */
+  public synchronized void discardSettledLatencies() {
+    settled.discardLatencies();
+  }
+
   private void add(long number, DeliverySums sums) {
     DeliverySums.Block block = sums.next();
     long since = Objects.requireNonNull(blocks.get(number));
