@@ -6,6 +6,9 @@ import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.participation.JoinBlockSource;
 import dev.hearsay.domain.InternalApi;
+import dev.hearsay.domain.config.ChannelConfig;
+import dev.hearsay.domain.id.Bytes;
+import dev.hearsay.domain.id.ChannelId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,7 +33,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A file is read only when it has changed. Because a file may still be incomplete, it is not
  * reported as a problem until it is the same in two consecutive scans. The first scan reports all
- * problems immediately. Not thread-safe.
+ * problems immediately.
+ *
+ * <p>The blocks are not kept in memory, so a file costs less than 1 KB whatever its size. A block's
+ * file is read again when the node joins with it. Not thread-safe.
  */
 @InternalApi
 public final class JoinBlockDirectory implements JoinBlockSource {
@@ -59,6 +65,38 @@ public final class JoinBlockDirectory implements JoinBlockSource {
       @Nullable JoinBlock block,
       @Nullable String problem,
       boolean isSettled) {}
+
+  /** A block that stays in its file. Reading it fails if the file has changed. */
+  private record StoredBlock(Path file, ChannelId channel, JoinBlock.Version version)
+      implements JoinBlock {
+
+    static StoredBlock of(ChannelFile read) {
+      return new StoredBlock(read.file(), read.channel(), read.version());
+    }
+
+    private ChannelFile read() {
+      ChannelFile read = ChannelFile.read(file);
+      if (!equals(of(read))) {
+        throw new SetupException(file + ": the file changed while it was being read");
+      }
+      return read;
+    }
+
+    @Override
+    public ChannelConfig config() {
+      return read().config();
+    }
+
+    @Override
+    public Bytes block() {
+      return read().block();
+    }
+
+    @Override
+    public String source() {
+      return file.toString();
+    }
+  }
 
   /** Creates a source for all visible files in a directory. */
   public JoinBlockDirectory(Path directory) {
@@ -122,7 +160,7 @@ public final class JoinBlockDirectory implements JoinBlockSource {
       if (stamp == null) {
         throw new SetupException(file + ": not a regular file, or a broken link; remove it");
       }
-      return new Entry(stamp, ChannelFile.read(file), null, true);
+      return new Entry(stamp, StoredBlock.of(ChannelFile.read(file)), null, true);
     } catch (SetupException unusable) {
       return isUnchanged || isFirstScan
           ? new Entry(stamp, null, unusable.getMessage(), isUnchanged)

@@ -3,6 +3,7 @@
 package dev.hearsay.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.participation.JoinBlockSource.Contents;
@@ -142,6 +143,19 @@ class JoinBlockDirectoryTest {
     Files.createSymbolicLink(directory.resolve("link"), Path.of("nowhere"));
 
     assertThat(source.scan().problems()).singleElement().asString().contains("broken link");
+  }
+
+  @Test
+  void blockIsReadFromItsFileWhenItIsNeeded() throws IOException {
+    Path file = Files.write(directory.resolve("a"), first);
+    JoinBlock found = source.scan().blocks().getFirst();
+    assertThat(found.block().toArray()).isEqualTo(first);
+    assertThat(found.version()).isEqualTo(ChannelFile.read(file).version());
+
+    Files.write(file, second);
+
+    assertThat(found.channel()).isEqualTo(ChannelId.of("first"));
+    assertThatThrownBy(found::config).hasMessageContaining("the file changed");
   }
 
   /** Writes a new version of the files and switches to it, as the kubelet does. */

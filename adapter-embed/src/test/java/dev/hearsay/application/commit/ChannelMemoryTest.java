@@ -44,4 +44,16 @@ class ChannelMemoryTest {
             "1000 channels need 95 MB of memory, but a heap of 128 MB has room for 85 MB;"
                 + " start with -Xmx190m, or with fewer channels");
   }
+
+  @Test
+  void addedChannelsLeaveThreeQuartersOfTheHeap(@TempDir Path folder) {
+    ChannelConfig channel = new SampleNetwork(folder).channels("mychannel").getFirst().config();
+
+    ChannelMemory.requireRoom(Collections.nCopies(200, channel), 64L * MEGABYTE);
+
+    assertThatThrownBy(
+            () -> ChannelMemory.requireRoom(Collections.nCopies(250, channel), 64L * MEGABYTE))
+        .isInstanceOf(SetupException.class)
+        .hasMessageStartingWith("a heap of 64 MB has no room for more channels");
+  }
 }

@@ -4,12 +4,14 @@ package dev.hearsay.bootstrap.node;
 
 import dev.hearsay.application.commit.ChannelManager;
 import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
+import dev.hearsay.application.commit.ChannelMemory;
 import dev.hearsay.application.commit.JoinBlock;
 import dev.hearsay.application.participation.ChannelHost;
 import dev.hearsay.application.startup.NodeStartup;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.ChannelId;
 import dev.hearsay.ledger.ChannelFile;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +54,9 @@ final class PreviewedChannels implements ChannelHost {
 
   @Override
   public void join(JoinBlock start) {
-    joinAll(List.of(start));
+    JoinBlock file = ChannelFile.read(Path.of(start.source()));
+    ChannelMemory.requireRoomFor(file, channels.values());
+    joinAll(List.of(file));
   }
 
   @Override

@@ -37,6 +37,7 @@ public final class ChannelManager implements AutoCloseable {
   private static final long LAST_BLOCK_SECONDS = 10;
 
   private final List<JoinBlock> joinBlocks;
+  private final List<ChannelId> configured;
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
   private final Map<ChannelId, ChannelLifecycle> opened = new ConcurrentHashMap<>();
 
@@ -55,6 +56,7 @@ public final class ChannelManager implements AutoCloseable {
    */
   public ChannelManager(List<? extends JoinBlock> channels) {
     this.joinBlocks = new CopyOnWriteArrayList<>(channels);
+    this.configured = channels.stream().map(JoinBlock::channel).toList();
   }
 
   /**
@@ -174,6 +176,9 @@ public final class ChannelManager implements AutoCloseable {
   public void add(JoinBlock start, ChannelLifecycle.Node node, boolean canFetchFromOutside) {
     if (opened.containsKey(start.channel())) {
       throw new IllegalStateException("channel '" + start.channel() + "' has already been added");
+    }
+    if (!configured.contains(start.channel())) {
+      ChannelMemory.requireRoomFor(start, joinBlocks);
     }
     joinBlocks.add(start);
     try {

@@ -3,10 +3,12 @@
 package dev.hearsay.application.commit;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.config.ChannelConfig.Organization;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,7 +17,8 @@ import java.util.stream.Stream;
  * configuration, state and metrics, but not its blocks. If the heap size were not checked against
  * this estimate, a node with too little heap would collect garbage forever instead of starting.
  */
-final class ChannelMemory {
+@InternalApi
+public final class ChannelMemory {
   private static final long NODE_BYTES = 20_000_000;
   private static final long CHANNEL_BYTES = 34_000;
 
@@ -30,6 +33,9 @@ final class ChannelMemory {
    * blocks and garbage.
    */
   private static final int HEADROOM_FACTOR = 2;
+
+  /** Channels are added to a running node only while they fit in the heap divided by this value. */
+  private static final int HEAP_SHARE = 4;
 
   private ChannelMemory() {}
 
@@ -55,6 +61,25 @@ final class ChannelMemory {
     long heap = Runtime.getRuntime().maxMemory();
     if (needed > heap / HEADROOM_FACTOR) {
       require(channels.size(), needed, heap, longLivedHeapBytes());
+    }
+  }
+
+  /**
+   * Checks that one more channel leaves the rest of the heap to the node's buffers.
+   *
+   * @throws SetupException if it does not
+   */
+  public static void requireRoomFor(JoinBlock added, Collection<JoinBlock> joined) {
+    requireRoom(
+        Stream.concat(joined.stream(), Stream.of(added)).map(JoinBlock::config).toList(),
+        Runtime.getRuntime().maxMemory());
+  }
+
+  static void requireRoom(List<ChannelConfig> channels, long heap) {
+    if (of(channels) - NODE_BYTES > heap / HEAP_SHARE) {
+      throw new SetupException(
+          "a heap of %s MB has no room for more channels; increase the heap with -Xmx, or leave a channel"
+              .formatted(heap >> 20));
     }
   }
 

@@ -2,6 +2,7 @@
 package dev.hearsay.application.commit;
 
 import dev.hearsay.application.base.SetupException;
+import dev.hearsay.domain.InternalApi;
 import dev.hearsay.domain.config.ChannelConfig;
 import dev.hearsay.domain.id.Bytes;
 import dev.hearsay.domain.id.ChannelId;
@@ -29,4 +30,19 @@ public interface JoinBlock {
   default ChannelId channel() {
     return config().channel();
   }
+
+  /** Returns what distinguishes this block from other join blocks. Reads no file. */
+  @InternalApi
+  default Version version() {
+    return new Version(config().sequence(), config().hashCode());
+  }
+
+  /**
+   * Identifies a configuration of a channel without retaining it.
+   *
+   * @param sequence the configuration's unsigned sequence number
+   * @param hash the configuration's hash code
+   */
+  @InternalApi
+  record Version(long sequence, int hash) {}
 }

@@ -61,7 +61,7 @@ public final class StoredBlocks {
   }
 
   /** Returns whether the first configuration has a higher sequence number than the second. */
-  public static boolean isNewer(ChannelConfig one, ChannelConfig other) {
+  static boolean isNewer(ChannelConfig one, ChannelConfig other) {
     return Long.compareUnsigned(one.sequence(), other.sequence()) > 0;
   }
 }

@@ -5,7 +5,6 @@ package dev.hearsay.application.participation;
 import dev.hearsay.application.base.SetupException;
 import dev.hearsay.application.commit.ChannelManager.ChannelInfo;
 import dev.hearsay.application.commit.JoinBlock;
-import dev.hearsay.application.commit.StoredBlocks;
 import dev.hearsay.application.log.PrintableText;
 import dev.hearsay.application.participation.ParticipationStore.LastCommand;
 import dev.hearsay.domain.id.ChannelId;
@@ -48,7 +47,7 @@ public final class ChannelParticipation {
   private static final Logger LOG = LoggerFactory.getLogger("hearsay.node");
 
   private static final Comparator<JoinBlock> NEWEST_FIRST =
-      (one, other) -> Long.compareUnsigned(other.config().sequence(), one.config().sequence());
+      (one, other) -> Long.compareUnsigned(other.version().sequence(), one.version().sequence());
 
   private final ParticipationStore store;
   private final JoinBlockSource directory;
@@ -255,7 +254,8 @@ public final class ChannelParticipation {
    */
   private static boolean isNeeded(ChannelHost node, JoinBlock block) {
     return node.find(block.channel())
-        .map(known -> StoredBlocks.isNewer(block.config(), known.config()))
+        .map(known ->
+            Long.compareUnsigned(block.version().sequence(), known.config().sequence()) > 0)
         .orElse(true);
   }
 
@@ -271,7 +271,7 @@ public final class ChannelParticipation {
 
   /** A channel has only one configuration for each sequence number. */
   private static boolean areOfDifferentChannels(JoinBlock one, JoinBlock other) {
-    return NEWEST_FIRST.compare(one, other) == 0 && !one.config().equals(other.config());
+    return NEWEST_FIRST.compare(one, other) == 0 && !one.version().equals(other.version());
   }
 
   /** Returns whether an operator has left a block's channel, and logs that the first time. */
